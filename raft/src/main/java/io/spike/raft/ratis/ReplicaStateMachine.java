@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -81,6 +82,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   private final Events events;
   private final ReentrantLock gate = new ReentrantLock();
   private final AtomicLong bytesSinceSnapshot = new AtomicLong();
+  private final Collection<Runnable> applyListeners = new CopyOnWriteArrayList<>();
   /** Guarded by gate: a snapshot is about to replace the replica. */
   private boolean paused;
   private volatile boolean broken;
@@ -101,6 +103,20 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   /** Raft index that a replica must have reached to hold all that anybody was answered here. */
   public long answered() {
     return Math.max(told, replica.applied().index());
+  }
+
+  /** The listener runs after each applied entry and must not block. */
+  void addApplyListener(Runnable listener) {
+    applyListeners.add(listener);
+  }
+
+  void removeApplyListener(Runnable listener) {
+    applyListeners.remove(listener);
+  }
+
+  private void applied() {
+    events.applied();
+    applyListeners.forEach(Runnable::run);
   }
 
   /** Bytes of proposals applied since the last snapshot. */
@@ -153,7 +169,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     } finally {
       gate.unlock();
     }
-    events.applied();
+    applied();
     return CompletableFuture.completedFuture(Message.valueOf(UnsafeByteOperations.unsafeWrap(outcomes)));
   }
 
@@ -182,7 +198,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     } finally {
       gate.unlock();
     }
-    events.applied();
+    applied();
   }
 
   @Override
@@ -236,7 +252,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
       gate.unlock();
     }
     events.installEnded();
-    events.applied();
+    applied();
   }
 
   private void adoptApplied() {

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class Reads {
 
   private static final Logger LOG = LoggerFactory.getLogger(Reads.class);
-  /** A follower that has the entry but not the news that it is committed would wait for a heartbeat. */
+  /** Leaders of older versions send the commit index only with the next entry or heartbeat, so a waiting follower asks for an entry. */
   private static final Duration PATIENCE = Duration.ofMillis(20);
 
   /** What reads know of this node's part in the group. */

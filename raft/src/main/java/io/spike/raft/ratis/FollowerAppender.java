@@ -1,0 +1,114 @@
+package io.spike.raft.ratis;
+
+import java.io.IOException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.AwaitForSignal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicates the leader's log to one follower, with two workarounds for Ratis 3.3.0.
+ *
+ * <p>Ratis sends the commit index only with the next entry or heartbeat, so a follower applies the last write of a burst up to a
+ * heartbeat interval late, and its reads, forwarded writes and watches wait that long. This appender sends it immediately.
+ *
+ * <p>A follower whose snapshot ends where the leader's log begins needs no other snapshot, and says so. Ratis keeps asking it to
+ * install one, and sends it no entries until that part of the log is purged.
+ */
+final class FollowerAppender extends GrpcLogAppender {
+
+  private final Wakeup wakeup = new Wakeup();
+  /** Used by the appender's thread only. */
+  private long sentCommit = RaftLog.INVALID_LOG_INDEX;
+
+  FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+    super(server, state, follower);
+  }
+
+  @Override
+  public void run() throws IOException {
+    ReplicaStateMachine machine = (ReplicaStateMachine) getServer().getStateMachine();
+    Runnable listener = wakeup::signal;
+    machine.addApplyListener(listener);
+    try {
+      super.run();
+    } finally {
+      machine.removeApplyListener(listener);
+    }
+  }
+
+  @Override
+  public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    // A follower commits only entries that it has, and ignores the commit index of a heartbeat that may overtake entries.
+    long commit = Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
+    boolean due = commit > Math.max(sentCommit, getFollower().getCommitIndex()) && !hasPendingDataRequests();
+    AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+    if (!due) {
+      return request;
+    }
+    // If this request is lost, the next regular heartbeat carries the commit index.
+    sentCommit = commit;
+    return request != null ? request : super.newAppendEntriesRequest(callId, true);
+  }
+
+  @Override
+  public AwaitForSignal getEventAwaitForSignal() {
+    return wakeup;
+  }
+
+  @Override
+  public GrpcServicesImpl getServerRpc() {
+    return getServer().getRaftServer().getServerRpc() instanceof AddressedServices addressed
+        ? addressed.unwrapped()
+        : super.getServerRpc();
+  }
+
+  @Override
+  public boolean shouldInstallSnapshot(boolean hasSnapshot) {
+    return super.shouldInstallSnapshot(hasSnapshot) && !continuesFromItsSnapshot();
+  }
+
+  /** Whether the follower has reported the snapshot that precedes its next entry, and the leader still has that entry. */
+  private boolean continuesFromItsSnapshot() {
+    FollowerInfo follower = getFollower();
+    long next = follower.getNextIndex();
+    return follower.hasAttemptedToInstallSnapshot() && follower.getSnapshotIndex() > 0
+        && next == follower.getSnapshotIndex() + 1 && next == getRaftLog().getStartIndex();
+  }
+
+  /** Keeps a signal that arrives while the appender is busy. Ratis drops it, and the appender sleeps until the next heartbeat. */
+  private static final class Wakeup extends AwaitForSignal {
+    private final Semaphore signals = new Semaphore(0);
+
+    Wakeup() {
+      super("appender");
+    }
+
+    @Override
+    public void await() throws InterruptedException {
+      signals.acquire();
+      signals.drainPermits();
+    }
+
+    @Override
+    public boolean await(long time, TimeUnit unit) throws InterruptedException {
+      boolean signalled = signals.tryAcquire(time, unit);
+      signals.drainPermits();
+      return signalled;
+    }
+
+    @Override
+    public void signal() {
+      signals.release();
+    }
+  }
+}
