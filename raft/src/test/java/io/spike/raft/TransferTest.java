@@ -87,6 +87,18 @@ class TransferTest {
   }
 
   @Test
+  void aTransferToAnUnreachableNodeIsRefusedAndNotRetried(@TempDir Path directory) throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory)) {
+      String leader = cluster.leader();
+      String dead = cluster.follower();
+      cluster.crash(dead);
+      assertThat(
+          cluster.node(leader).order(new MemberOrder(MemberOrder.Kind.LEAD, dead, false), TestCluster.soon()).join())
+          .hasValueSatisfying(why -> assertThat(why).contains(dead + " is unreachable"));
+    }
+  }
+
+  @Test
   void whoLacksMuchIsNoHeirHoweverPreferred() {
     Heirs heirs = new Heirs(peer -> peer.id().startsWith("near") ? 2 : 1);
     assertThat(heirs.best(List.of(peer("far", 1000), peer("near-1", 950), peer("near-2", 960))))

@@ -111,6 +111,20 @@ final class ChangeRules {
         : majority(view, left, 0, CAUGHT_UP, "without it there would be no majority that is well: ");
   }
 
+  /** Whether leadership may be transferred to another member. Writes wait during an attempt, so it must be likely to succeed. */
+  static Optional<String> mayLead(String name, View view) {
+    Optional<PeerName> voter = view.voter(name);
+    if (voter.isEmpty()) {
+      return Optional.of("there is no member '" + name + "'");
+    }
+    if (view.report(name).isEmpty()) {
+      return Optional.of("node " + name + " is unreachable; start it, or transfer leadership to another node");
+    }
+    return healthy(voter.get(), view, CAUGHT_UP)
+        ? Optional.empty()
+        : Optional.of("node " + name + " has not caught up with the leader; retry when 'spike status' shows no lag");
+  }
+
   /** Of those and so many new ones, a majority must be well; why not, one clause. */
   private static Optional<String> majority(View view, Set<PeerName> voters, int fresh, long slack, String otherwise) {
     List<String> unwell = voters.stream().filter(voter -> !healthy(voter, view, slack)).map(PeerName::name).sorted()

@@ -132,9 +132,11 @@ public final class MemberOrders {
     if (busy.isPresent()) {
       return answer("the members are being changed, and nobody else can lead until that is done: " + busy.get());
     }
-    return node.equals(self) && changes.group().leads()
-        ? answer("")
-        : handOver.apply(node).thenApply(_ -> new byte[0]);
+    if (node.equals(self) && changes.group().leads()) {
+      return answer("");
+    }
+    return look().thenCompose(view -> ChangeRules.mayLead(node, view).map(MemberOrders::answer)
+        .orElseGet(() -> handOver.apply(node).thenApply(_ -> new byte[0])));
   }
 
   private CompletableFuture<byte[]> add(MemberOrder order, ChangeRules.View view) {
