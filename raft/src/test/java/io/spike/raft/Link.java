@@ -20,6 +20,7 @@ public final class Link implements AutoCloseable {
   private final int port;
   private final int target;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+  private final Set<Socket> abandoned = ConcurrentHashMap.newKeySet();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition healed = lock.newCondition();
   private boolean cut;
@@ -51,6 +52,11 @@ public final class Link implements AutoCloseable {
   public void refuse() throws IOException {
     listener.close();
     reset();
+  }
+
+  /** Existing connections stay open and drop everything, while new ones work: the host has returned at another IP address. */
+  public void abandonConnections() {
+    abandoned.addAll(sockets);
   }
 
   /** From now on nothing passes. */
@@ -122,7 +128,9 @@ public final class Link implements AutoCloseable {
       OutputStream out = to.getOutputStream();
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
         pass();
-        out.write(buffer, 0, read);
+        if (!abandoned.contains(from)) {
+          out.write(buffer, 0, read);
+        }
       }
     } catch (IOException _) {
       // One side is gone; so is the other, below.

@@ -5,6 +5,7 @@ import io.spike.raft.RaftSettings;
 import io.spike.raft.clock.ClockHandOver;
 import io.spike.raft.membership.Joining;
 import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.ratis.SilentFollowers;
 import io.spike.raft.ratis.StuckFollower;
 import io.spike.raft.recovery.Marker;
 import io.spike.raft.recovery.MetaNote;
@@ -35,6 +36,7 @@ public final class SelfWatch {
   private final Path log;
   private final RatisGroup group;
   private final StuckFollower stuckFollower = new StuckFollower();
+  private final SilentFollowers silentFollowers = new SilentFollowers();
   private final ClockHandOver clockHandOver;
   private final Supplier<CompletableFuture<List<PeerReport>>> peers;
   private final Function<String, CompletableFuture<@Nullable Void>> transfer;
@@ -69,7 +71,7 @@ public final class SelfWatch {
     this.closing = closing;
   }
 
-  /** Looks once; may block for a moment. */
+  /** Looks once; may block for seconds, while later calls proceed. */
   public void look() {
     if (closing.getAsBoolean()) {
       return;
@@ -91,6 +93,8 @@ public final class SelfWatch {
     snapshots.watch();
     recallSnapshot();
     noteMeta();
+    // Last, because closing a dead connection blocks for seconds.
+    silentFollowers.check(group.roleInfo()).forEach(group::reconnect);
   }
 
   private void recallSnapshot() {

@@ -8,6 +8,7 @@ import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.MetadataUtils;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class PeerChannel implements AutoCloseable {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  /** The host name is resolved again only after a failure; Netty would try a dead IP address for 30 seconds. */
+  private static final int CONNECT_TIMEOUT_MILLIS = 3000;
 
   private final ManagedChannel channel;
   private final Channel addressed;
@@ -28,7 +31,7 @@ public final class PeerChannel implements AutoCloseable {
   public PeerChannel(String address, @Nullable SslContext tls, Metadata headers) {
     NettyChannelBuilder builder = NettyChannelBuilder.forTarget(address).directExecutor()
         .maxInboundMessageSize(Grpc.MAX_MESSAGE_BYTES).keepAliveTime(10, TimeUnit.SECONDS)
-        .keepAliveTimeout(3, TimeUnit.SECONDS);
+        .keepAliveTimeout(3, TimeUnit.SECONDS).withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS);
     channel = (tls == null ? builder.usePlaintext() : builder.sslContext(tls)).build();
     addressed = ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
   }

@@ -4,8 +4,11 @@ import io.spike.raft.peer.AddressBook;
 import io.spike.raft.peer.PeerName;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -30,6 +33,11 @@ final class AddressedServices implements GrpcServices {
   /** How gRPC tells that there is no connection: the second where the other side hangs up before the handshake has ended. */
   private static final Set<Status.Code> UNCONNECTED = Set.of(Status.Code.UNAVAILABLE, Status.Code.UNKNOWN);
 
+  /** Ratis' request timeout. */
+  private static final Duration VOTE_TIMEOUT = Duration.ofSeconds(3);
+
+  /** Time spent waiting for each peer's votes since its last response. */
+  private final Map<RaftPeerId, Duration> unansweredVotes = new ConcurrentHashMap<>();
   private final GrpcServicesImpl services;
   private final AddressBook addresses;
 
@@ -51,14 +59,23 @@ final class AddressedServices implements GrpcServices {
   /**
    * gRPC leaves an address alone that did not take its connection: for a second at first, for two minutes at last. Ratis ends that for
    * what a leader sends, but not for votes, so that nobody would be elected long after nodes reach, or believe, each other again.
+   *
+   * <p>A connection to a host that has disappeared never fails, and an election cancels its requests before they time out. Their
+   * waiting time is therefore added up.
    */
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+    RaftPeerId peer = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
+    long start = System.nanoTime();
     try {
-      return services.requestVote(request);
+      RequestVoteReplyProto reply = services.requestVote(request);
+      unansweredVotes.remove(peer);
+      return reply;
     } catch (StatusRuntimeException e) {
-      if (UNCONNECTED.contains(e.getStatus().getCode())) {
-        services.handleException(RaftPeerId.valueOf(request.getServerRequest().getReplyId()), e, true);
+      Duration waited = unansweredVotes.merge(peer, Duration.ofNanos(System.nanoTime() - start), Duration::plus);
+      if (UNCONNECTED.contains(e.getStatus().getCode()) || waited.compareTo(VOTE_TIMEOUT) >= 0) {
+        unansweredVotes.remove(peer);
+        services.handleException(peer, e, true);
       }
       throw e;
     }

@@ -202,9 +202,9 @@ public final class RatisGroup implements Changes.Group, LeaderWatch.Group {
         .map(peer -> new Member(PeerName.of(peer.getId()).name(), peer.getAddress())).toList();
   }
 
-  /** Connects anew to a node that has moved. Blocks for seconds. */
+  /** Replaces the connections to a node that has moved or does not respond. Blocks for seconds. */
   public void reconnect(PeerName peer) {
-    server.getServerRpc().handleException(peer.id(), new IOException("node " + peer + " has moved"), true);
+    server.getServerRpc().handleException(peer.id(), new IOException("reconnecting to node " + peer), true);
   }
 
   private static Set<String> names(Collection<RaftPeer> peers) {
