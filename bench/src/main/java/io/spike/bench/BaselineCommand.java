@@ -47,8 +47,4 @@ final class BaselineCommand extends BenchVerb {
     out().flush();
     return report.errors().isEmpty() ? Bench.OK : Bench.FAILED;
   }
-
-  private void say(String text) {
-    err().println("bench: " + text);
-  }
 }

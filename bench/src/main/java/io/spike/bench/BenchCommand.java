@@ -319,8 +319,4 @@ final class BenchCommand extends BenchVerb {
   static Series disk(Path directory, int seconds) throws BenchException, InterruptedException {
     return Series.of(DISK, "appending 1 KiB and fsync", DiskProbe.run(directory, Duration.ofSeconds(seconds)));
   }
-
-  private void say(String text) {
-    err().println("bench: " + text);
-  }
 }

@@ -89,8 +89,4 @@ final class FailoverCommand extends BenchVerb {
   private String title() {
     return planned ? "the leader is asked to stop" : "the leader is killed";
   }
-
-  private void say(String text) {
-    err().println("bench: " + text);
-  }
 }

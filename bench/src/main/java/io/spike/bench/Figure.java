@@ -1,6 +1,7 @@
 package io.spike.bench;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -27,6 +28,11 @@ record Figure(double value, List<Double> rounds) {
   Figure over(Figure other) {
     return new Figure(value / other.value, IntStream.range(0, Math.min(rounds.size(), other.rounds.size()))
         .mapToObj(i -> rounds.get(i) / other.rounds.get(i)).toList());
+  }
+
+  /** The value, followed by the range of the rounds. */
+  String withRange() {
+    return String.format(Locale.ROOT, "%.2f (%.2f - %.2f)", value, lowest(), highest());
   }
 
   /** The lowest of all rounds. */

@@ -79,13 +79,6 @@ final class NoisyCommand extends BenchVerb {
     json = given.file("--json");
   }
 
-  private static int positive(Parsed given, String flag) throws CommandException {
-    int number = given.number(flag);
-    if (number <= 0)
-      throw CommandException.usage(flag + " is not a positive number.");
-    return number;
-  }
-
   @Override
   public int call() throws BenchException, InterruptedException {
     say("starting a cluster");
@@ -161,28 +154,20 @@ final class NoisyCommand extends BenchVerb {
     Series alone = measured.references().getFirst();
     Series noise = measured.references().getLast();
     out().printf(Locale.ROOT, "a quiet tenant, %d requests a second, half of them writes, %d rounds%n", rate, rounds);
-    out().printf(Locale.ROOT, "alone: p50 %s ms, p99 %s ms%n", text(Figure.of(alone, P50)),
-        text(Figure.of(alone, P99)));
+    out().printf(Locale.ROOT, "alone: p50 %s ms, p99 %s ms%n", Figure.of(alone, P50).withRange(),
+        Figure.of(alone, P99).withRange());
     out().printf(Locale.ROOT, "beside a noisy one, %d in flight, %.0f/s: p50 %s ms, p99 %s ms%n", inFlight,
-        noise.median().rate(), text(Figure.of(beside, P50)), text(Figure.of(beside, P99)));
+        noise.median().rate(), Figure.of(beside, P50).withRange(), Figure.of(beside, P99).withRange());
     out().printf(Locale.ROOT, "beside against alone: p50 %s, p99 %s%n",
-        text(Figure.of(beside, P50).over(Figure.of(alone, P50))),
-        text(Figure.of(beside, P99).over(Figure.of(alone, P99))));
+        Figure.of(beside, P50).over(Figure.of(alone, P50)).withRange(),
+        Figure.of(beside, P99).over(Figure.of(alone, P99)).withRange());
     measured.errors().forEach((text, count) -> out().printf("error, %d times: %s%n", count, text));
     out().flush();
-  }
-
-  private static String text(Figure figure) {
-    return String.format(Locale.ROOT, "%.2f (%.2f - %.2f)", figure.value(), figure.lowest(), figure.highest());
   }
 
   /** What the last call measured; null before. */
   @Nullable
   Report report() {
     return report;
-  }
-
-  private void say(String text) {
-    err().println("bench: " + text);
   }
 }

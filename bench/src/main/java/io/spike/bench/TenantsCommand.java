@@ -191,8 +191,4 @@ final class TenantsCommand extends BenchVerb {
       throw new BenchException(String.valueOf(e.getCause()), e);
     }
   }
-
-  private void say(String text) {
-    err().println("bench: " + text);
-  }
 }

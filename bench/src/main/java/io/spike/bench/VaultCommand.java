@@ -131,8 +131,4 @@ final class VaultCommand extends BenchVerb {
       throw new IOException(e);
     }
   }
-
-  private void say(String text) {
-    err().println("bench: " + text);
-  }
 }

@@ -26,6 +26,19 @@ public abstract class BenchVerb {
     err = progress;
   }
 
+  /** Returns the value of a flag that must be a positive number. */
+  protected static int positive(Parsed given, String flag) throws CommandException {
+    int number = given.number(flag);
+    if (number <= 0)
+      throw CommandException.usage(flag + " is not a positive number.");
+    return number;
+  }
+
+  /** Reports progress. */
+  protected final void say(String text) {
+    err.println("bench: " + text);
+  }
+
   /** For figures. */
   protected final PrintWriter out() {
     return out;

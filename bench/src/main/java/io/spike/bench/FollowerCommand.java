@@ -1,0 +1,103 @@
+package io.spike.bench;
+
+import io.spike.bench.command.BenchVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code spike bench follower}: the latency of sequential reads on a follower and on the leader. With a single client the log is
+ * mostly idle, so delays that concurrent load would hide are visible.
+ */
+final class FollowerCommand extends BenchVerb {
+
+  private static final int VALUE_BYTES = 256;
+  private static final int WARM_UP_CLIENTS = 16;
+  private static final int MAX_WARM_UP_PERIODS = 10;
+  private static final ToDoubleFunction<Round> P50 = round -> round.millis(50);
+  private static final ToDoubleFunction<Round> P99 = round -> round.millis(99);
+
+  private int seconds;
+  private int rounds;
+  private int warmUp;
+  private int count;
+  private @Nullable Path json;
+
+  @Override
+  public Command command() {
+    return Command
+        .named("follower", "", "Compare read latency on a follower and on the leader of a new cluster.",
+            "One client reads random secrets over one connection. Reads are linearizable and audited.")
+        .with(Flag.value("N", "Duration of a round in seconds", "--seconds").withDefault(5))
+        .with(Flag.value("N", "Rounds on each node; the median is reported", "--rounds").withDefault(5))
+        .with(Flag.value("N", "Duration of a warm-up period in seconds", "--warm-up").withDefault(5))
+        .with(Flag.value("N", "Number of secrets", "--secrets").withDefault(10_000))
+        .with(Flag.value("FILE", "Also write the results to a JSON file", "--json"));
+  }
+
+  @Override
+  public void read(Parsed given) throws CommandException {
+    seconds = positive(given, "--seconds");
+    rounds = positive(given, "--rounds");
+    warmUp = given.number("--warm-up");
+    count = positive(given, "--secrets");
+    json = given.file("--json");
+  }
+
+  @Override
+  public int call() throws BenchException, InterruptedException {
+    say("starting a cluster");
+    Report report;
+    try (Cluster cluster = OwnCluster.start(Bench.launcher(), Bench.workDirectory());
+        SharedConnections leader = connect(cluster, Target.LEADER);
+        SharedConnections follower = connect(cluster, Target.FOLLOWERS)) {
+      report = measure(cluster, Access.over(leader), Access.over(follower));
+    }
+    print(report);
+    if (json != null)
+      ReportJson.write(report, Instant.now(), json);
+    return report.errors().isEmpty() ? Bench.OK : Bench.FAILED;
+  }
+
+  private static SharedConnections connect(Cluster cluster, Target target) throws BenchException {
+    return new SharedConnections(cluster.settings(), () -> Clients.nodes(cluster.settings(), target).subList(0, 1), 1);
+  }
+
+  private Report measure(Cluster cluster, Access leader, Access follower) throws BenchException, InterruptedException {
+    Secrets secrets = new Secrets(VALUE_BYTES);
+    Workload.preload(count, secrets::count, () -> secrets.write(leader), this::say);
+    secrets.settle(count);
+    WarmUp.run(WARM_UP_CLIENTS, Duration.ofSeconds(warmUp), MAX_WARM_UP_PERIODS, () -> {
+      secrets.read(leader);
+      secrets.read(follower);
+    }, cluster::processes, this::say);
+    List<Series> both = Turns.run(
+        List.of(new Subject("leader", "leader", () -> secrets.read(leader), cluster::processes, cluster.directory()),
+            new Subject("follower", "follower", () -> secrets.read(follower), cluster::processes, cluster.directory())),
+        1, Duration.ZERO, Duration.ofSeconds(seconds), rounds, 0, this::say);
+    return new Report("sequential reads on a follower", cluster.description(), VALUE_BYTES, 0, List.of(both.getLast()),
+        List.of(both.getFirst()));
+  }
+
+  private void print(Report report) {
+    Series leader = report.references().getFirst();
+    Series follower = report.series().getFirst();
+    out().printf(Locale.ROOT, "one client, sequential reads of %d secrets, %d rounds%n", count, rounds);
+    for (Series series : List.of(leader, follower)) {
+      out().printf(Locale.ROOT, "%s: %.0f/s, p50 %s ms, p99 %s ms%n", series.title(), series.median().rate(),
+          Figure.of(series, P50).withRange(), Figure.of(series, P99).withRange());
+    }
+    out().printf("follower against leader: p50 %s%n",
+        Figure.of(follower, P50).over(Figure.of(leader, P50)).withRange());
+    report.errors().forEach((text, times) -> out().printf("error, %d times: %s%n", times, text));
+    out().flush();
+  }
+}
