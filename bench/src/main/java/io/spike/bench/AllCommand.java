@@ -48,7 +48,8 @@ final class AllCommand extends BenchVerb {
             "--warm-up").withDefault(3))
         .with(Flag.value("N", "How many secrets are many", "--many").withDefault(1000000))
         .with(Flag.value("N", "How often the leader is killed", "--kills").withDefault(50))
-        .with(Flag.value("STEP", "Some of the steps alone; a name that there is not has them all listed", "--only"))
+        .with(Flag.value("STEP", "Some of the steps alone; a name that there is not has them all listed", "--only")
+            .commaSeparated())
         .with(Flag.value("FILE",
             "Write all figures to a file, too, after each step; 'spike bench compare' takes two of them", "--json"));
   }

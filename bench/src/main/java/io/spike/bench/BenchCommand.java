@@ -64,7 +64,8 @@ final class BenchCommand extends BenchVerb {
   @Override
   public Command command() {
     return BaselineOptions.addTo(Command.named(scenario.command(), "", scenario.description())
-        .with(Flag.value("N", "Operations in flight, one round each", "--concurrency").withDefault("1,8,64,256"))
+        .with(Flag.value("N", "Operations in flight, one round each", "--concurrency").commaSeparated()
+            .withDefault("1,8,64,256"))
         .with(Flag.value("N", "Measured time of a round", "--seconds").withDefault(10))
         .with(Flag
             .value("N", "Seconds at " + FIRST_WARM_UP_CALLERS
@@ -82,7 +83,7 @@ final class BenchCommand extends BenchVerb {
             "Measure a server of our HTTP stack that answers everything at once, in turn with the cluster", "--bare"))
         .with(Flag.value("NODES", "Which nodes are asked: leader, followers, all", "--to").withDefault("leader"))
         .with(Flag.value("NODES", "Ask these nodes the same, in turn with those of --to: leader, followers, all",
-            "--also"))
+            "--also").commaSeparated())
         .with(Flag.toggle("Have a connection for each request under way; otherwise those to a node share one",
             "--connection-each"))
         .with(Flag.toggle(
@@ -94,7 +95,7 @@ final class BenchCommand extends BenchVerb {
         .with(Flag.value("N",
             "Policies that are there before; callers are then a workload that one of them allows to read, 0: superusers, whom none concerns",
             "--policies").withDefault(0))
-        .with(Flag.value("URL", "A Nexus node, any of them; may be repeated", "--addr"))
+        .with(Flag.value("URL", "A Nexus node, any of them; may be repeated", "--addr").commaSeparated())
         .with(Flag.toggle("Start a cluster of its own and stop it afterwards", "--own"))
         .with(Flag.toggle("Fail when no cluster runs. Without either: a running one, or else its own", "--running"))
         .with(Flag.value("FILE", "Write all figures to a file, too", "--json")));

@@ -1,5 +1,8 @@
 package io.spike.cli;
 
+import io.spike.api.Printable;
+import java.util.List;
+
 /** Ends a command; the text is one sentence for standard error, without a stack trace and without any value. */
 public final class CommandException extends Exception {
 
@@ -9,8 +12,21 @@ public final class CommandException extends Exception {
 
   /** With one of {@link ExitCode} and the sentence. */
   public CommandException(int exitCode, String message) {
-    super(message, null, false, false);
+    this(exitCode, message, List.of());
+  }
+
+  /** With details, which are printed below the sentence, one per line. */
+  public CommandException(int exitCode, String message, List<String> details) {
+    super(render(message, details), null, false, false);
     this.exitCode = exitCode;
+  }
+
+  private static String render(String message, List<String> details) {
+    StringBuilder text = new StringBuilder(Printable.line(message));
+    for (String detail : details) {
+      text.append("\n  ").append(Printable.line(detail));
+    }
+    return text.toString();
   }
 
   /** A mistake in the command line or the environment. */

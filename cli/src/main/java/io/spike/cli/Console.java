@@ -1,5 +1,6 @@
 package io.spike.cli;
 
+import io.spike.api.Printable;
 import io.spike.api.Utf8;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -33,6 +34,12 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
   /** What Linux keeps of a line that is typed, without its end. */
   private static final int TERMINAL_LINE = 4095;
   private static final int MAX_UTF8 = 3;
+
+  /** Text printed to either stream is escaped, see {@link EscapingStream}. */
+  public Console {
+    out = EscapingStream.around(out);
+    err = EscapingStream.around(err);
+  }
 
   /** The process's own. */
   static Console ofProcess() {
@@ -107,7 +114,7 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
   }
 
   private static char @Nullable [] hidden(java.io.Console person, String prompt) throws CommandException {
-    char[] line = person.readPassword("%s", prompt);
+    char[] line = person.readPassword("%s", Printable.line(prompt));
     if (line == null || line.length < TERMINAL_LINE / MAX_UTF8)
       return line;
     byte[] bytes = Utf8.encode(line, 0, line.length);

@@ -15,13 +15,13 @@ public final class Failures {
    */
   public static CommandException of(SpikeException e, boolean write) {
     String unknown = write && e.outcomeUnknown()
-        ? "; it may have taken effect: repeat it with --request-id " + e.requestId() + " to be sure"
+        ? "; it may have taken effect: repeat it with --request-id " + ShellWord.of(e.requestId()) + " to be sure"
         : "";
     String detail = ": " + e.getMessage() + unknown + ".";
     return switch (e.kind()) {
       case INVALID -> new CommandException(ExitCode.USAGE, "Invalid request" + detail);
       case DENIED -> new CommandException(ExitCode.DENIED,
-          "Unauthorized access. Why, an administrator learns from: spike why " + e.requestId());
+          "Unauthorized access. Why, an administrator learns from: spike why " + ShellWord.of(e.requestId()));
       case NOT_FOUND -> new CommandException(ExitCode.NOT_FOUND, e.neighbour() == null
           ? "Resource not found."
           : "Resource not found; there is one at '" + e.neighbour() + "'.");

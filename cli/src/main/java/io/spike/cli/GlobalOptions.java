@@ -43,7 +43,8 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
   /** Declares {@code --addr} alone. */
   static Command addAddresses(Command command) {
     return command
-        .with(Flag.value("URL", "a Nexus node, any of them; may be repeated (SPIKE_ADDR, SPIKE_NEXUS_API_URL)", ADDR));
+        .with(Flag.value("URL", "a Nexus node, any of them; may be repeated (SPIKE_ADDR, SPIKE_NEXUS_API_URL)", ADDR)
+            .repeatable());
   }
 
   /** Declares {@code --timeout} alone; {@code otherwise} is what help says about its default. */

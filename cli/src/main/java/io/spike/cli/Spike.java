@@ -47,7 +47,7 @@ public final class Spike {
 
   private static int failed(CommandException e, Console console) {
     console.out().flush();
-    console.err().println("Error: " + e.getMessage());
+    console.err().print("Error: " + e.getMessage() + "\n");
     return e.exitCode();
   }
 

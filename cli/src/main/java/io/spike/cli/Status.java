@@ -69,7 +69,7 @@ final class Status extends ClusterVerb {
     if (rootKey != null)
       out.print("Root key  " + describe(rootKey) + "\n");
     if (cluster.backup() != null)
-      out.print("Backup    " + cluster.backup() + "\n");
+      out.println("Backup    " + cluster.backup());
     if (cluster.store() != null)
       out.print("Store     " + cluster.store() + "\n");
     out.print("\n");

@@ -1,5 +1,6 @@
 package io.spike.cli;
 
+import io.spike.api.Printable;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,11 @@ public final class Table {
 
   /** As many cells as the header has. */
   public void row(String... cells) {
-    rows.add(cells);
+    String[] escaped = new String[cells.length];
+    for (int i = 0; i < cells.length; i++) {
+      escaped[i] = Printable.line(cells[i]);
+    }
+    rows.add(escaped);
   }
 
   /** Writes all of it. */

@@ -1,5 +1,6 @@
 package io.spike.cli;
 
+import io.spike.api.Printable;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -66,8 +67,7 @@ public final class YamlText {
       return value;
     if (isBlock(value))
       return block(value, depth);
-    boolean printable = value.chars().allMatch(c -> c >= 0x20 && c < 0x7f || c >= 0xa0 && c < 0xd800 && c != 0x2028
-        && c != 0x2029);
+    boolean printable = value.codePoints().allMatch(c -> c < 0xd800 && !Printable.needsEscape(c));
     return printable && !value.isEmpty() ? "'" + value.replace("'", "''") + "'" : doubleQuoted(value);
   }
 
@@ -99,20 +99,17 @@ public final class YamlText {
 
   private static String doubleQuoted(String value) {
     StringBuilder text = new StringBuilder("\"");
-    for (int i = 0; i < value.length(); i++) {
-      char c = value.charAt(i);
+    for (int c : value.codePoints().toArray()) {
       switch (c) {
-        case '"', '\\' -> text.append('\\').append(c);
+        case '"', '\\' -> text.append('\\').append((char) c);
         case '\n' -> text.append("\\n");
         case '\r' -> text.append("\\r");
         case '\t' -> text.append("\\t");
-        // Older readers take the first three for line ends.
-        case 0x85, 0x2028, 0x2029, 0xfeff -> text.append(String.format("\\u%04x", (int) c));
         default -> {
-          if (c < 0x20 || c >= 0x7f && c < 0xa0) {
-            text.append("\\x").append(Character.forDigit(c >> 4, 16)).append(Character.forDigit(c & 15, 16));
+          if (Printable.needsEscape(c) || c == 0xfffe || c == 0xffff) {
+            text.append(String.format(c > 0xffff ? "\\U%08x" : c > 0x9f || c == 0x85 ? "\\u%04x" : "\\x%02x", c));
           } else {
-            text.append(c);
+            text.appendCodePoint(c);
           }
         }
       }

@@ -18,7 +18,7 @@ class ParserTest {
   private static Command tree() {
     return Command.named("top", "").with(Flag.toggle("", "--help"))
         .with(Command.named("get", "<a> [b]").with(Flag.value("N", "", "-v", "--version"))
-            .with(Flag.value("URL", "", "--addr")).with(Flag.toggle("", "-q", "--quiet")));
+            .with(Flag.value("URL", "", "--addr").repeatable()).with(Flag.toggle("", "-q", "--quiet")));
   }
 
   private static Parsed parse(String line) throws CommandException {
@@ -27,8 +27,8 @@ class ParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"get x -v 3", "get -v 3 x", "get -v3 x", "get --version 3 x", "get --version=3 x",
-      "get --version 1 x -v 3"})
-  void aFlagStandsAnywhereAndItsLastValueCounts(String line) throws CommandException {
+      "get --version 3 x -v 3"})
+  void aFlagStandsAnywhereAndMayRepeatItsValue(String line) throws CommandException {
     Parsed parsed = parse(line);
     assertThat(parsed.value("--version", "0")).isEqualTo("3");
     assertThat(parsed.arguments()).containsExactly("x");
@@ -78,6 +78,8 @@ class ParserTest {
       get -v           | flag '--version' of 'top get' needs a value.
       get --quiet=yes  | flag '--quiet' of 'top get' takes no value.
       get -qv          | flag '--quiet' of 'top get' takes no value.
+      get -v 1 -v 2    | flag '--version' of 'top get' is given more than once with different values
+      --help get       | flag '--help' has no effect on 'top get'
       --version        | unknown flag '--version' for 'top'
       """)
   void whatIsWrongIsNamed(String line, String sentence) {
@@ -87,7 +89,7 @@ class ParserTest {
 
   @Test
   void valuesAreHadAsNumbersAndListsAndDefaultsCountWhereNothingIsGiven() throws CommandException {
-    Command run = Command.named("run", "").with(Flag.value("N", "", "--n").withDefault("1,2"))
+    Command run = Command.named("run", "").with(Flag.value("N", "", "--n").withDefault("1,2").commaSeparated())
         .with(Flag.value("X", "", "--x").withDefault(3)).with(Flag.value("FILE", "", "--file"));
     Parsed nothing = Parser.parse(run, new String[0]);
     assertThat(nothing.numbers("--n")).containsExactly(1, 2);

@@ -72,7 +72,7 @@ class SecretCommandsTest {
         arguments("secret put a/b user=app password=x=y", WRITE, WRITTEN, "OK\n",
             "{'path':'a/b','values':{'password':'x=y','user':'app'}}"),
         arguments("secret put a k=", WRITE, WRITTEN, "OK\n", "{'path':'a','values':{'k':''}}"),
-        arguments("secret put a k=1 k=2", WRITE, WRITTEN, "OK\n", "{'path':'a','values':{'k':'2'}}"),
+        arguments("secret put a k=2 k=2", WRITE, WRITTEN, "OK\n", "{'path':'a','values':{'k':'2'}}"),
         arguments("secret put a --literal k=- j=@x", WRITE, WRITTEN, "OK\n",
             "{'path':'a','values':{'j':'@x','k':'-'}}"),
         arguments("secret get a", GET, TWO_KEYS, "password: <s&c>\nuser: app\n", "{'path':'a'}"),

@@ -157,7 +157,7 @@ class TenantCommandsTest {
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       tenant create acme --limit wishes=3   | there is no limit 'wishes', but secrets, versions, bytes, policies, value-bytes, requests.
       tenant create acme --limit secrets=-1 | limit secrets is '-1', not a whole number from 0 on.
-      tenant update acme --limit secrets    | --limit is 'secrets', not a name, '=' and what it is.
+      tenant update acme --limit secrets    | --limit takes NAME=VALUE.
       tenant update acme --part team-a      | --part takes one --limit at least, and nothing else of a tenant.
       tenant update acme --part team-a --limit bytes=1 --class x | --part takes one --limit at least, and nothing else of a tenant.
       tenant usage --parts                  | --parts takes the name of a tenant.

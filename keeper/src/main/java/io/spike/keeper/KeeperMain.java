@@ -1,6 +1,7 @@
 package io.spike.keeper;
 
 import io.spike.api.config.ConfigException;
+import io.spike.api.config.Option;
 import io.spike.api.wire.AuditStream;
 import io.spike.identity.Role;
 import io.spike.identity.SvidSource;
@@ -26,6 +27,11 @@ public final class KeeperMain extends ServerProcess<KeeperSettings> {
   @Override
   protected KeeperSettings read(List<String> arguments, Map<String, String> environment) throws ConfigException {
     return KeeperSettings.parse(arguments, environment);
+  }
+
+  @Override
+  protected List<? extends Option> options() {
+    return KeeperSettings.KNOWN.options();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.spike.nexus;
 
 import io.spike.api.config.ConfigException;
+import io.spike.api.config.Option;
 import io.spike.api.wire.AuditStream;
 import io.spike.identity.Role;
 import io.spike.identity.SvidSource;
@@ -28,6 +29,11 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
   @Override
   protected NexusConfig read(List<String> arguments, Map<String, String> environment) throws ConfigException {
     return NexusConfig.read(arguments, environment);
+  }
+
+  @Override
+  protected List<? extends Option> options() {
+    return NexusConfig.options();
   }
 
   @Override

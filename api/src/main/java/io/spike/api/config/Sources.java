@@ -200,11 +200,18 @@ public final class Sources {
         continue;
       }
       int equals = line.indexOf('=');
-      String name = equals < 0 ? line : line.substring(0, equals).strip();
-      if (equals < 0 || !known.isVariable(name)) {
+      if (equals < 0) {
+        throw new ConfigException(file + ", line " + number + ": expected VARIABLE=value");
+      }
+      String name = line.substring(0, equals).strip();
+      if (!known.isVariable(name)) {
         throw new ConfigException(file + ", line " + number + ": unknown name '" + name + "'");
       }
-      values.put(name, line.substring(equals + 1).strip());
+      String value = line.substring(equals + 1).strip();
+      String earlier = values.put(name, value);
+      if (earlier != null && !earlier.equals(value)) {
+        throw new ConfigException(file + ", line " + number + ": " + name + " is already set to a different value");
+      }
     }
     return values;
   }

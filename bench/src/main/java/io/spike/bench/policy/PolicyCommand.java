@@ -29,7 +29,7 @@ public final class PolicyCommand extends BenchVerb {
   @Override
   public Command command() {
     return Command.named("policy", "", "Measures what a decision under many policies costs.")
-        .with(Flag.value("N", "Policies in force", "--policies").withDefault("10,1000,10000"))
+        .with(Flag.value("N", "Policies in force", "--policies").commaSeparated().withDefault("10,1000,10000"))
         .with(Flag.value("N", "Decisions of each kind", "--decisions").withDefault(20000));
   }
 

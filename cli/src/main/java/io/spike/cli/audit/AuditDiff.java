@@ -105,12 +105,12 @@ public final class AuditDiff extends ClusterVerb {
             ? "~"
             : difference.after().isEmpty() ? "-" : "+";
     String name = difference.tenant().isEmpty() ? difference.name() : difference.name() + " of " + difference.tenant();
-    out.print(sign + " " + difference.subject() + (name.isEmpty() ? "" : " " + name) + "\n");
+    out.println(sign + " " + difference.subject() + (name.isEmpty() ? "" : " " + name));
     if (!difference.before().isEmpty() && !difference.before().equals(difference.after()))
-      out.print("    - " + difference.before() + "\n");
+      out.println("    - " + difference.before());
     if (!difference.after().isEmpty())
-      out.print("    + " + difference.after() + "\n");
-    out.print("    " + String.join(", ", difference.kinds()) + ", last at " + difference.position() + ", "
-        + difference.time().truncatedTo(ChronoUnit.SECONDS) + ", by " + String.join(", ", difference.actors()) + "\n");
+      out.println("    + " + difference.after());
+    out.println("    " + String.join(", ", difference.kinds()) + ", last at " + difference.position() + ", "
+        + difference.time().truncatedTo(ChronoUnit.SECONDS) + ", by " + String.join(", ", difference.actors()));
   }
 }

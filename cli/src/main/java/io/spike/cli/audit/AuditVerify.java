@@ -153,18 +153,10 @@ public final class AuditVerify implements Verb {
     line(out, "Operation", record.operation());
   }
 
-  /** Left out where there is nothing; control characters could draw another line, so they are escaped. */
+  /** Left out where there is nothing. */
   private static void line(PrintStream out, String name, @Nullable String value) {
     if (value == null || value.isEmpty())
       return;
-    StringBuilder text = new StringBuilder(name).repeat(' ', Math.max(2, 11 - name.length()));
-    value.codePoints().forEach(c -> {
-      if (Character.isISOControl(c) || Character.getType(c) == Character.FORMAT || c == 0x2028 || c == 0x2029) {
-        text.append(String.format("\\u%04x", c));
-      } else {
-        text.appendCodePoint(c);
-      }
-    });
-    out.print(text.append('\n'));
+    out.println(name + " ".repeat(Math.max(2, 11 - name.length())) + value);
   }
 }

@@ -54,7 +54,7 @@ final class Rows {
     this.table = new Table(
         this.columns.subList(0, shown).stream().map(name -> name.toUpperCase(Locale.ROOT)).toArray(String[]::new));
     if (form == Form.CSV)
-      out.print(String.join(",", columns) + "\r\n");
+      writeCsv(this.columns);
   }
 
   /** Declares {@code -f} and {@code --csv}. */
@@ -103,7 +103,7 @@ final class Rows {
         for (Object value : values) {
           cells.add(csv(text(value)));
         }
-        out.print(String.join(",", cells) + "\r\n");
+        writeCsv(cells);
       }
     }
   }
@@ -119,6 +119,11 @@ final class Rows {
     out.flush();
     if (!any)
       console.hint(none);
+  }
+
+  /** As bytes, because CSV has no escapes and must stay exact. */
+  private void writeCsv(List<String> cells) {
+    out.writeBytes((String.join(",", cells) + "\r\n").getBytes(UTF_8));
   }
 
   private static String text(@Nullable Object value) {

@@ -63,9 +63,10 @@ public final class Why extends ClusterVerb {
   }
 
   private static void print(PrintStream out, WhyAnswer answer) {
-    out.print("Denied: " + answer.operation() + " of " + answer.path() + "\n  to " + answer.actor() + "\n  at "
-        + answer.position() + ", " + answer.time().truncatedTo(ChronoUnit.SECONDS) + "\n  because "
-        + answer.rule() + "\n");
+    out.println("Denied: " + answer.operation() + " of " + answer.path());
+    out.println("  to " + answer.actor());
+    out.println("  at " + answer.position() + ", " + answer.time().truncatedTo(ChronoUnit.SECONDS));
+    out.println("  because " + answer.rule());
     if (answer.count() > 1)
       out.print("  the last of " + answer.count() + " denials that are counted together\n");
     WhyAnswer.Lost lost = answer.lost();

@@ -17,11 +17,6 @@ final class CipherArguments {
     return parsed.value("--algorithm", "");
   }
 
-  static void refuse(Parsed parsed, String flag, String with) throws CommandException {
-    if (parsed.has(flag))
-      throw CommandException.usage(flag + " does not go with " + with + ".");
-  }
-
   /** The bytes of a flag; empty where it was not given. */
   static byte[] base64(Parsed parsed, String flag) throws CommandException {
     try {

@@ -45,10 +45,7 @@ public final class CipherDecrypt extends ClusterVerb {
       Upload blob = CipherFiles.source(parsed, console);
       return client -> CipherFiles.pass(blob, parsed, console, client::decrypt);
     }
-    for (String flag : new String[]{VERSION, NONCE, CIPHERTEXT}) {
-      if (parsed.has(flag))
-        CipherArguments.refuse(parsed, CipherFiles.FILE, flag);
-    }
+    parsed.refuseTogether(CipherFiles.FILE, VERSION, NONCE, CIPHERTEXT);
     DecryptRequest request = new DecryptRequest(version(parsed), CipherArguments.base64(parsed, NONCE),
         CipherArguments.base64(parsed, CIPHERTEXT), CipherArguments.algorithm(parsed));
     return client -> finish(parsed, console, decrypted(client, request));

@@ -38,7 +38,7 @@ public final class CipherEncrypt extends ClusterVerb {
       Upload plaintext = CipherFiles.source(parsed, console);
       return client -> CipherFiles.pass(plaintext, parsed, console, client::encrypt);
     }
-    CipherArguments.refuse(parsed, CipherFiles.FILE, PLAINTEXT);
+    parsed.refuseTogether(CipherFiles.FILE, PLAINTEXT);
     if (console.environmentIsTrue("SPIKE_NO_ARGV_SECRETS")) {
       throw CommandException.usage(PLAINTEXT + " is on the command line, which SPIKE_NO_ARGV_SECRETS=true forbids; use "
           + CipherFiles.FILE + " or standard input.");

@@ -12,7 +12,6 @@ import io.spike.identity.dev.DevAuthority;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -54,7 +53,8 @@ record DevCommand(String name) implements DevVerb {
             "most Java heap of each Nexus node; the default has room for two million secrets", "--heap")
             .withDefault(512))
         .with(Flag.value("NAME=VALUE",
-            "a variable for every Nexus node, such as SPIKE_SYSTEM_LOG_LEVEL=DEBUG; may be repeated", "--set"));
+            "a variable for every Nexus node, such as SPIKE_SYSTEM_LOG_LEVEL=DEBUG; may be repeated", "--set")
+            .repeatable());
   }
 
   /** Runs until it is told to stop. */
@@ -74,7 +74,7 @@ record DevCommand(String name) implements DevVerb {
     int heap = given.number("--heap");
     if (heap < LEAST_HEAP)
       throw CommandException.usage("--heap " + heap + " is less than " + LEAST_HEAP + " MiB.");
-    Map<String, String> variables = variables(given);
+    Map<String, String> variables = given.pairs("--set");
     refuseAgents();
     DevCluster
         .run(new DevCluster.Settings(DevVerb.data(given), port, nodes, keepers, zones, given.has("--fresh"),
@@ -114,16 +114,5 @@ record DevCommand(String name) implements DevVerb {
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");
     }
-  }
-
-  private static Map<String, String> variables(Parsed given) throws CommandException {
-    Map<String, String> variables = new HashMap<>();
-    for (String variable : given.values("--set")) {
-      int equals = variable.indexOf('=');
-      if (equals < 1)
-        throw CommandException.usage("--set takes NAME=VALUE.");
-      variables.put(variable.substring(0, equals), variable.substring(equals + 1));
-    }
-    return variables;
   }
 }

@@ -1,6 +1,7 @@
 package io.spike.cli.dev;
 
 import io.spike.cli.ExitCode;
+import io.spike.cli.ShellWord;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import java.io.IOException;
@@ -22,7 +23,7 @@ final class DevEnv implements DevVerb {
     if (!cluster.vault().isEmpty()) {
       variables.putAll(VaultLogin.variables(cluster, cluster.socket(), err));
     }
-    variables.forEach((name, value) -> out.println("export " + name + "=" + quoted(value)));
+    variables.forEach((name, value) -> out.println("export " + name + "=" + ShellWord.quoted(value)));
     return ExitCode.OK;
   }
 
@@ -34,9 +35,5 @@ final class DevEnv implements DevVerb {
     variables.put("SPIKE_ADDR", String.join(",", cluster.addresses()));
     variables.put("SPIKE_DEV_CA_BUNDLE", cluster.bundle().toString());
     return variables;
-  }
-
-  private static String quoted(String value) {
-    return "'" + value.replace("'", "'\\''") + "'";
   }
 }

@@ -1,5 +1,6 @@
 package io.spike.cli.dev;
 
+import io.spike.cli.ShellWord;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 
@@ -11,7 +12,7 @@ final class DevGreeting {
   /** Prints {@code ready} and a few lines of how to go on. */
   static void print(PrintWriter out, Path data, Layout layout) {
     boolean usual = data.equals(Path.of(DevFile.DEFAULT_DIRECTORY).toAbsolutePath().normalize());
-    String option = usual ? "" : " --data " + data;
+    String option = usual ? "" : " --data " + ShellWord.of(data.toString());
     out.println("ready");
     out.println();
     out.println(

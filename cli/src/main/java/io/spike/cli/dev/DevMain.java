@@ -1,5 +1,6 @@
 package io.spike.cli.dev;
 
+import io.spike.api.Printable;
 import io.spike.cli.CommandException;
 import io.spike.cli.ExitCode;
 import io.spike.cli.line.Command;
@@ -73,9 +74,9 @@ public final class DevMain {
       err.println("Error: " + e.getMessage());
       return e.exitCode();
     } catch (DevException e) {
-      err.println("Error: " + e.getMessage() + ".");
+      err.println(Printable.lines("Error: " + e.getMessage() + "."));
     } catch (IOException e) {
-      err.println("Error: " + (e instanceof FileSystemException ? e : e.getMessage()) + ".");
+      err.println(Printable.line("Error: " + (e instanceof FileSystemException ? e : e.getMessage()) + "."));
     }
     return ExitCode.UNAVAILABLE;
   }

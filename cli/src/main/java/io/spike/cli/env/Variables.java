@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 /** Secrets as variables of the environment. Values are UTF-8 and never have a NUL. Not thread-safe. */
 public final class Variables implements AutoCloseable {
 
-  private static final String ENV_NAMES = "--env-names";
+  /** The flag that turns keys into variable names. */
+  public static final String ENV_NAMES = "--env-names";
   private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
   /** Docker reads lines of its files into a buffer of this many bytes. */
   private static final int DOCKER_LINE = 64 * 1024;

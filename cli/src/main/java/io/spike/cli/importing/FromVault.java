@@ -31,7 +31,8 @@ final class FromVault {
 
   static final Flag URL = Flag.value("URL", "a Vault or OpenBao, with VAULT_TOKEN, VAULT_NAMESPACE, VAULT_CACERT",
       "--from-vault");
-  static final Flag MOUNT = Flag.value("PATH", "a key-value mount there; may be repeated (default: all)", "--mount");
+  static final Flag MOUNT = Flag.value("PATH", "a key-value mount there; may be repeated (default: all)", "--mount")
+      .repeatable();
   static final Flag TENANT = Flag
       .value("NAME", "the tenant that it goes to, '' for none (default: as the namespace is called)",
           "--to-tenant")

@@ -36,8 +36,9 @@ public final class OperatorImport extends ClusterVerb {
         "Asks it over its own interface: a SPIKE under the identity that is used here, which must be a superuser's here, and",
         "there too or have the rights; a Vault with a token. Numbers and times stay; what is here already is left as it is, so",
         "the same command goes on where another broke off. Exit code 5 says that something could not be carried, which is listed.")
-        .with(Flag.value("URL", "a Nexus of that deployment; may be repeated", FROM))
-        .with(Flag.value("ROOT", "whose Nexus it is, if not of our trust root; may be a list", SOURCE_TRUST_ROOT))
+        .with(Flag.value("URL", "a Nexus of that deployment; may be repeated", FROM).repeatable())
+        .with(Flag.value("ROOT", "whose Nexus it is, if not of our trust root; may be a list", SOURCE_TRUST_ROOT)
+            .commaSeparated())
         .with(FromVault.URL).with(FromVault.MOUNT).with(FromVault.TENANT)
         .with(Flag.toggle("say what would be carried, and change nothing", DRY_RUN)));
   }
@@ -46,7 +47,9 @@ public final class OperatorImport extends ClusterVerb {
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     List<String> from = parsed.values(FROM);
-    if (parsed.has("--from-vault") && from.isEmpty())
+    parsed.refuseTogether("--from-vault", FROM, SOURCE_TRUST_ROOT, GlobalOptions.REQUEST_ID);
+    parsed.requireFor("--from-vault", "--mount", "--to-tenant");
+    if (parsed.has("--from-vault"))
       return FromVault.prepare(parsed, console, parsed.has(DRY_RUN));
     if (from.isEmpty())
       throw CommandException.usage("name a Nexus of the other deployment with " + FROM + ".");

@@ -12,14 +12,31 @@ import org.jspecify.annotations.Nullable;
  * @param fallback its value when it is not given; null for none
  * @param mayBeEmpty whether an empty value means something; elsewhere it is the slip of a shell's variable that is not set
  * @param description one line
+ * @param repetition what giving it more than once means
  */
 public record Flag(List<String> names, @Nullable String label, List<String> choices, @Nullable String fallback,
-    boolean mayBeEmpty, String description) {
+    boolean mayBeEmpty, String description, Repetition repetition) {
+
+  /** What giving a flag more than once means. */
+  public enum Repetition {
+    /** It has one value; two different ones are an error. */
+    SINGLE,
+    /** Each occurrence adds a value. */
+    EACH,
+    /** Each occurrence adds to one comma-separated list. */
+    LIST
+  }
 
   /** Copies the lists. */
   public Flag {
     names = List.copyOf(names);
     choices = List.copyOf(choices);
+  }
+
+  /** A flag with a single value. */
+  public Flag(List<String> names, @Nullable String label, List<String> choices, @Nullable String fallback,
+      boolean mayBeEmpty, String description) {
+    this(names, label, choices, fallback, mayBeEmpty, description, Repetition.SINGLE);
   }
 
   /** One that is there or not. */
@@ -34,17 +51,27 @@ public record Flag(List<String> names, @Nullable String label, List<String> choi
 
   /** The same with these values for completion; others are not refused here. */
   public Flag withChoices(String... values) {
-    return new Flag(names, label, List.of(values), fallback, mayBeEmpty, description);
+    return new Flag(names, label, List.of(values), fallback, mayBeEmpty, description, repetition);
   }
 
   /** The same with this value when it is not given. */
   public Flag withDefault(Object value) {
-    return new Flag(names, label, choices, value.toString(), mayBeEmpty, description);
+    return new Flag(names, label, choices, value.toString(), mayBeEmpty, description, repetition);
   }
 
   /** The same that takes an empty value, too. */
   public Flag orEmpty() {
-    return new Flag(names, label, choices, fallback, true, description);
+    return new Flag(names, label, choices, fallback, true, description, repetition);
+  }
+
+  /** The same flag, but each occurrence adds a value; read it with {@link Parsed#values}. */
+  public Flag repeatable() {
+    return new Flag(names, label, choices, fallback, mayBeEmpty, description, Repetition.EACH);
+  }
+
+  /** The same flag, but {@code -v 1 -v 2} means {@code -v 1,2}. */
+  public Flag commaSeparated() {
+    return new Flag(names, label, choices, fallback, mayBeEmpty, description, Repetition.LIST);
   }
 
   /** Its line in help. */

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +30,11 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
     return flag != null && values.containsKey(flag);
   }
 
-  /** The last value of the flag; {@code otherwise} when it was not given and has no default. */
+  /** The value of the flag; {@code otherwise} when it was not given and has no default. */
   public String value(String name, String otherwise) {
+    Flag flag = command.flag(name);
+    if (flag != null && flag.repetition() == Flag.Repetition.EACH)
+      throw new IllegalStateException(name + " is repeatable, so all its values must be read");
     List<String> all = values(name);
     return all.isEmpty() ? otherwise : all.getLast();
   }
@@ -41,6 +46,38 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
       return List.of();
     String fallback = flag.fallback();
     return values.getOrDefault(flag, fallback == null ? List.of() : List.of(fallback));
+  }
+
+  /** The {@code NAME=VALUE} pairs of a repeatable flag, sorted by name; throws if a name has two different values. */
+  public SortedMap<String, String> pairs(String name) throws CommandException {
+    SortedMap<String, String> pairs = new TreeMap<>();
+    for (String pair : values(name)) {
+      int equals = pair.indexOf('=');
+      if (equals < 1)
+        throw CommandException.usage(name + " takes NAME=VALUE.");
+      String key = pair.substring(0, equals);
+      String value = pair.substring(equals + 1);
+      String earlier = pairs.put(key, value);
+      if (earlier != null && !earlier.equals(value))
+        throw CommandException.usage(name + " sets '" + key + "' more than once with different values; set it once.");
+    }
+    return pairs;
+  }
+
+  /** Throws if {@code flag} is given together with one of {@code others}. */
+  public void refuseTogether(String flag, String... others) throws CommandException {
+    for (String other : others) {
+      if (has(flag) && has(other))
+        throw CommandException.usage(flag + " does not go with " + other + ".");
+    }
+  }
+
+  /** Throws if one of {@code dependents} is given without {@code flag}, where it would have no effect. */
+  public void requireFor(String flag, String... dependents) throws CommandException {
+    for (String dependent : dependents) {
+      if (has(dependent) && !has(flag))
+        throw CommandException.usage(dependent + " needs " + flag + ".");
+    }
   }
 
   /** The file that the flag names; null when it was not given. */
@@ -69,7 +106,7 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
     return values(name).stream().flatMap(value -> Stream.of(value.split(","))).toList();
   }
 
-  /** The last value of the flag as a whole number; the flag was given or has a default. */
+  /** The value of the flag as a whole number; the flag was given or has a default. */
   public int number(String name) throws CommandException {
     return number(name, value(name, ""), Integer::valueOf, "whole number");
   }
@@ -83,7 +120,7 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
     return numbers;
   }
 
-  /** The last value of the flag as a number; the flag was given or has a default. */
+  /** The value of the flag as a number; the flag was given or has a default. */
   public double decimal(String name) throws CommandException {
     return number(name, value(name, ""), Double::valueOf, "number");
   }

@@ -56,6 +56,10 @@ public final class Parser {
       Command next = command.command(word);
       if (next == null)
         throw unknownCommand(word, command);
+      for (Flag flag : values.keySet()) {
+        if (!next.flags().contains(flag))
+          throw CommandException.usage("flag '" + flag.name() + "' has no effect on '" + next.path() + "'; remove it.");
+      }
       command = next;
     } else if (command.synopsis().isEmpty()) {
       throw CommandException.usage("'" + command.path() + "' takes no argument '" + word + "'.");
@@ -85,8 +89,20 @@ public final class Parser {
     if (value.isEmpty() && !flag.mayBeEmpty())
       throw CommandException.usage("flag '" + flag.name() + "' of '" + command.path()
           + "' has an empty value; is a variable of your shell not set?");
-    values.computeIfAbsent(flag, _ -> new ArrayList<>()).add(value);
+    add(flag, value);
     return !attached;
+  }
+
+  private void add(Flag flag, String value) throws CommandException {
+    List<String> given = values.computeIfAbsent(flag, _ -> new ArrayList<>());
+    if (given.isEmpty() || flag.repetition() == Flag.Repetition.EACH) {
+      given.add(value);
+    } else if (flag.repetition() == Flag.Repetition.LIST) {
+      given.set(0, given.getFirst() + "," + value);
+    } else if (!given.getFirst().equals(value)) {
+      throw CommandException.usage("flag '" + flag.name() + "' of '" + command.path()
+          + "' is given more than once with different values; give it once.");
+    }
   }
 
   private static String seeHelp(Command group) {

@@ -125,10 +125,10 @@ public final class OperatorLog extends ClusterVerb {
       out.write('\n');
       return;
     }
-    out.print(entry.position().sequence() + "  " + entry.time().truncatedTo(ChronoUnit.MILLIS) + "  " + entry.kind()
+    out.println(entry.position().sequence() + "  " + entry.time().truncatedTo(ChronoUnit.MILLIS) + "  " + entry.kind()
         + "  " + subject(entry) + (entry.version() == 0 ? "" : "  v" + entry.version()) + "  " + entry.size() + " B  "
         + entry.leaf().substring(0, Math.min(LEAF_SHOWN, entry.leaf().length())) + "  " + actor(entry) + "  "
-        + entry.facts() + reason(entry) + "\n");
+        + entry.facts() + reason(entry));
   }
 
   /** A SPIKE path, or what there is of one. */

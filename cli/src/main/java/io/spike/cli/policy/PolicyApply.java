@@ -60,7 +60,8 @@ public final class PolicyApply extends ClusterVerb {
         "The policy comes from the four flags, or policies from files: YAML or JSON, one policy in each document, with the keys",
         "name, spiffeidPattern, pathPattern and permissions. What is in force already is left as it is.")
         .with(
-            Flag.value("FILE", "a file, or a directory of .yaml, .yml and .json files; may be given again", "-f", FILE))
+            Flag.value("FILE", "a file, or a directory of .yaml, .yml and .json files; may be given again", "-f", FILE)
+                .repeatable())
         .with(Flag.toggle("show what would change, and change nothing", DRY_RUN))
         .with(Flag.toggle("show who would lose or gain access, by the last 30 days, and ask first", SIMULATE))
         .with(Flag.toggle("change nothing where 'spike policy lint' would find something", STRICT))
@@ -76,8 +77,7 @@ public final class PolicyApply extends ClusterVerb {
     if (files && parsed.has(GlobalOptions.REQUEST_ID))
       throw CommandException
           .usage(GlobalOptions.REQUEST_ID + " does not go with " + FILE + ", which can be repeated as it is.");
-    if (parsed.has(PRUNE) && !files)
-      throw CommandException.usage(PRUNE + " needs " + FILE + ".");
+    parsed.requireFor(FILE, PRUNE);
     SortedMap<String, PutPolicyRequest> wanted = new TreeMap<>();
     if (files) {
       wanted.putAll(PolicyFiles.read(console.directory(), parsed.values(FILE)));
@@ -94,6 +94,8 @@ public final class PolicyApply extends ClusterVerb {
     List<Difference> differences = differences(client.policies("", ""), wanted, parsed.has(PRUNE));
     if (parsed.has(DRY_RUN)) {
       differences.forEach(difference -> print(console.out(), difference));
+      if (parsed.has(SIMULATE))
+        simulate(client, parsed, console, differences);
       return ExitCode.OK;
     }
     if (parsed.has(SIMULATE) && !isAccepted(client, parsed, console, differences))
@@ -114,13 +116,19 @@ public final class PolicyApply extends ClusterVerb {
   /** Shows what the policies would mean, and asks where they mean anything. */
   private static boolean isAccepted(SpikeClient client, Parsed parsed, Console console, List<Difference> differences)
       throws CommandException {
+    return simulate(client, parsed, console, differences).isEmpty()
+        || Confirmation.given(parsed, console, "Apply all the same?");
+  }
+
+  private static List<Effect> simulate(SpikeClient client, Parsed parsed, Console console, List<Difference> differences)
+      throws CommandException {
     List<PutPolicyRequest> written = differences.stream().map(Difference::after).filter(Objects::nonNull)
         .map(Objects::requireNonNull).toList();
     List<String> deleted = differences.stream().filter(difference -> difference.after == null).map(Difference::name)
         .toList();
     List<Effect> effects = Rehearsal.effects(client, written, deleted, Rehearsal.since(parsed));
     Rehearsal.print(console, Format.HUMAN, effects);
-    return effects.isEmpty() || Confirmation.given(parsed, console, "Apply all the same?");
+    return effects;
   }
 
   /** Written before deleted, so that nobody who keeps a right under another name loses it in between. */

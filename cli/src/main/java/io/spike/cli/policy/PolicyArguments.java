@@ -3,6 +3,7 @@ package io.spike.cli.policy;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.Validation;
 import io.spike.cli.CommandException;
+import io.spike.cli.ExitCode;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -30,7 +31,7 @@ final class PolicyArguments {
         .with(Flag.value("RE", "whom it is about: RE2, such as ^spiffe://example\\.org/shop/.*$", SPIFFE_ID_PATTERN))
         .with(Flag.value("RE", "which paths it is about: RE2, such as ^tenants/acme/.*$", PATH_PATTERN))
         .with(Flag.value("LIST", "what it permits: read, write, list, execute or super, separated by commas",
-            PERMISSIONS));
+            PERMISSIONS).commaSeparated());
   }
 
   /** Whether any of the flags was given. */
@@ -40,11 +41,9 @@ final class PolicyArguments {
 
   /** The policy that the flags describe; throws in SPIKE's words when one of them is missing. */
   static PutPolicyRequest policy(Parsed parsed) throws CommandException {
-    StringBuilder missing = new StringBuilder("All flags are required.");
-    ALL.stream().filter(flag -> parsed.value(flag, "").isEmpty())
-        .forEach(flag -> missing.append("\n  ").append(flag).append(" is missing"));
-    if (missing.indexOf("\n") >= 0)
-      throw CommandException.usage(missing.toString());
+    List<String> missing = ALL.stream().filter(flag -> !parsed.has(flag)).map(flag -> flag + " is missing").toList();
+    if (!missing.isEmpty())
+      throw new CommandException(ExitCode.USAGE, "All flags are required.", missing);
     return checked(parsed.value(NAME, ""), parsed.value(SPIFFE_ID_PATTERN, ""), parsed.value(PATH_PATTERN, ""),
         List.of(parsed.value(PERMISSIONS, "").split(",", -1)), "");
   }
@@ -92,6 +91,8 @@ final class PolicyArguments {
   static String name(Parsed parsed) throws CommandException {
     List<String> arguments = parsed.arguments(0, 1);
     String name = arguments.isEmpty() ? parsed.value(NAME, "") : arguments.getFirst();
+    if (!parsed.value(NAME, name).equals(name))
+      throw CommandException.usage("the argument and " + NAME + " name different policies; give one of them.");
     if (name.isEmpty())
       throw CommandException.usage("Invalid input provided: name the policy.");
     return name;

@@ -41,6 +41,7 @@ public final class PolicyCreate extends ClusterVerb {
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
+    parsed.requireFor(TEMPLATE, TENANT);
     PutPolicyRequest policy = parsed.has(TEMPLATE) ? fromTemplate(parsed, console) : PolicyArguments.policy(parsed);
     return client -> {
       try {

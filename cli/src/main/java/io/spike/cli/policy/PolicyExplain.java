@@ -67,8 +67,8 @@ public final class PolicyExplain extends ClusterVerb {
     switch (format) {
       case HUMAN -> {
         ExplainAnswer.PolicyVersion policy = answer.policy();
-        out.print((answer.allowed() ? "Allowed: " : "Denied: ") + answer.reason()
-            + (policy == null ? "" : ", written at " + policy.position()) + "\n");
+        out.println((answer.allowed() ? "Allowed: " : "Denied: ") + answer.reason()
+            + (policy == null ? "" : ", written at " + policy.position()));
         answer.near().forEach(near -> out.print("  policy " + near.policy().name() + " version "
             + near.policy().version() + ", written at " + near.policy().position() + ", " + near.missing() + "\n"));
       }

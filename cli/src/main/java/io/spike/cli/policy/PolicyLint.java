@@ -56,7 +56,7 @@ public final class PolicyLint extends ClusterVerb {
     switch (format) {
       case HUMAN -> {
         answer.findings()
-            .forEach(finding -> out.print(finding.policy() + ": " + finding.rule() + ": " + finding.text() + "\n"));
+            .forEach(finding -> out.println(finding.policy() + ": " + finding.rule() + ": " + finding.text()));
         if (answer.unchecked() > 0)
           console.hint("whether they are used was not looked at for " + answer.unchecked()
               + " policies: there are too many policies and secrets");
@@ -70,7 +70,7 @@ public final class PolicyLint extends ClusterVerb {
         out.print(answer.findings().isEmpty() ? "findings: []\n" : "findings:\n");
         answer.findings().forEach(finding -> out.print("- policy: " + YamlText.document(finding.policy()) + "  rule: "
             + YamlText.document(finding.rule()) + "  text: " + YamlText.document(finding.text())));
-        out.print("unchecked: " + answer.unchecked() + "\n");
+        out.println("unchecked: " + answer.unchecked());
       }
     }
   }

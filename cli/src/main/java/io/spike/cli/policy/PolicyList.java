@@ -42,10 +42,7 @@ public final class PolicyList extends ClusterVerb {
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
-    if (parsed.has(PolicyArguments.PATH_PATTERN) && parsed.has(PolicyArguments.SPIFFE_ID_PATTERN)) {
-      throw CommandException.usage(PolicyArguments.PATH_PATTERN + " does not go with "
-          + PolicyArguments.SPIFFE_ID_PATTERN + ".");
-    }
+    parsed.refuseTogether(PolicyArguments.PATH_PATTERN, PolicyArguments.SPIFFE_ID_PATTERN);
     Format format = Format.of(parsed);
     String id = parsed.value(PolicyArguments.SPIFFE_ID_PATTERN, "");
     String path = parsed.value(PolicyArguments.PATH_PATTERN, "");

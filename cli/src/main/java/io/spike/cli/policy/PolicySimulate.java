@@ -30,8 +30,10 @@ public final class PolicySimulate extends ClusterVerb {
         "Tells who would lose or gain access by changed policies, from what was asked for lately.",
         "Ends with 10 when anybody would, and with 0 when nobody would. Changes nothing.")
         .with(
-            Flag.value("FILE", "a file, or a directory of .yaml, .yml and .json files; may be given again", "-f", FILE))
-        .with(Flag.value("NAME", "as if this policy were deleted; may be given again", Rehearsal.WITHOUT))));
+            Flag.value("FILE", "a file, or a directory of .yaml, .yml and .json files; may be given again", "-f", FILE)
+                .repeatable())
+        .with(
+            Flag.value("NAME", "as if this policy were deleted; may be given again", Rehearsal.WITHOUT).repeatable())));
   }
 
   @Override

@@ -64,10 +64,9 @@ final class Rehearsal {
         console.out().write(line, 0, line.length);
         console.out().write('\n');
       } else {
-        console.out().print((effect.gains() ? "+ " : "- ") + effect.actor() + (effect.gains() ? " gains " : " loses ")
+        console.out().println((effect.gains() ? "+ " : "- ") + effect.actor() + (effect.gains() ? " gains " : " loses ")
             + effect.operation() + " of " + effect.path() + " by " + effect.rule() + "; asked for " + effect.count()
-            + (effect.count() == 1 ? " time" : " times") + ", last " + effect.last().truncatedTo(ChronoUnit.SECONDS)
-            + "\n");
+            + (effect.count() == 1 ? " time" : " times") + ", last " + effect.last().truncatedTo(ChronoUnit.SECONDS));
       }
     }
     if (effects.isEmpty())

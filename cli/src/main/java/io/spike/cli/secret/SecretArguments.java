@@ -28,7 +28,8 @@ final class SecretArguments {
 
   static Command addVersions(Command command) {
     return command.with(
-        Flag.value("N,...", "the versions, separated by commas; 0 is the current one (default: 0)", "-v", VERSIONS));
+        Flag.value("N,...", "the versions, separated by commas; 0 is the current one (default: 0)", "-v", VERSIONS)
+            .commaSeparated());
   }
 
   static boolean hasVersions(Parsed parsed) {

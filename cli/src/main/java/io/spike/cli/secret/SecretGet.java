@@ -90,6 +90,8 @@ public final class SecretGet extends ClusterVerb {
         }
       };
     }
+    if (parsed.has(Variables.ENV_NAMES))
+      throw CommandException.usage(Variables.ENV_NAMES + " needs -f env, dotenv or docker-env.");
     Format format = Format.named(name, ENV, DOCKER_ENV);
     ValuePrinter printer = new ValuePrinter(format, console.out());
     if (several) {
@@ -120,7 +122,9 @@ public final class SecretGet extends ClusterVerb {
   }
 
   private static @Nullable String key(Parsed parsed, List<String> behindPath) throws CommandException {
-    String argument = behindPath.isEmpty() || behindPath.getFirst().isEmpty() ? null : behindPath.getFirst();
+    String argument = behindPath.isEmpty() ? null : behindPath.getFirst();
+    if (argument != null && argument.isEmpty())
+      throw CommandException.usage("the key is empty; is a shell variable unset? Omit it to print the whole secret.");
     if (!parsed.has(KEY))
       return argument;
     if (argument != null)

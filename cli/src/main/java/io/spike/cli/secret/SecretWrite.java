@@ -43,14 +43,14 @@ public final class SecretWrite extends ClusterVerb {
     Command command = patch
         ? Command.named("patch", "<path> [key=value]...", "Changes some keys of a secret; the others stay as they are.",
             "Makes a new version. Values are given as 'spike secret put' takes them.")
-            .with(Flag.value("KEY", "take this key away; may be given again", REMOVE))
+            .with(Flag.value("KEY", "take this key away; may be given again", REMOVE).repeatable())
         : Command.named("put", "<path> <key=value>...", "Puts a new version of a secret.",
             "A value given as - is read from standard input (one value only), @FILE from a file, @base64:FILE from a file",
             "of any bytes. The newline behind a single line is removed; several lines stay as they are. Other values stand",
             "on the command line, where every process of this machine can read them: SPIKE_NO_ARGV_SECRETS=true refuses",
             "that. A JSON object of keys and values comes from @FILE or - without a key.");
     return SecretArguments.addCas(command
-        .with(Flag.value("FILE", "take the keys and values of a .env file; pairs beside it win", ENV_FILE))
+        .with(Flag.value("FILE", "take the keys and values of a .env file; pairs beside it win", ENV_FILE).repeatable())
         .with(Flag.toggle("take values that begin with - or @ as they are, as SPIKE does", LITERAL))
         .with(Flag.toggle("keep the newline behind a single line, too", RAW)));
   }

@@ -3,6 +3,7 @@ package io.spike.cli.secret;
 import io.spike.api.SecretValues;
 import io.spike.cli.CommandException;
 import io.spike.cli.ExitCode;
+import io.spike.cli.ShellWord;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.LinkedHashMap;
@@ -45,7 +46,7 @@ record Secrets(Map<String, SecretValues> byPath) implements AutoCloseable {
             + (e.neighbour() == null ? "." : "; there is one at '" + e.neighbour() + "'."));
       if (named && e.kind() == SpikeException.Kind.DENIED)
         throw new CommandException(ExitCode.DENIED, "Unauthorized access: " + path
-            + ". Why, an administrator learns from: spike why " + e.requestId());
+            + ". Why, an administrator learns from: spike why " + ShellWord.of(e.requestId()));
       throw e;
     }
   }

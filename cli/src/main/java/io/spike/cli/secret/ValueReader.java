@@ -44,22 +44,25 @@ final class ValueReader {
     this.raw = raw;
   }
 
-  /** All or nothing: one bad pair, and nothing is put. Of two values for one key the last wins, as in SPIKE. */
+  /** All or nothing: one bad pair, and nothing is put. Arguments override files, and later files earlier ones. */
   SecretValues read(List<String> envFiles, List<String> pairs) throws CommandException {
     Map<String, byte[]> values = new LinkedHashMap<>();
     for (String file : envFiles) {
-      values.putAll(EnvFile.read(file, console));
+      if (file.equals("-"))
+        takeInput("-");
+      merge(values, file, EnvFile.read(file, console));
     }
+    Map<String, byte[]> explicit = new LinkedHashMap<>();
     for (int i = 0; i < pairs.size(); i++) {
       String pair = pairs.get(i);
       int equals = pair.indexOf('=');
       if (equals < 0 && !literal && pair.startsWith("@")) {
-        values.putAll(JsonFile.read(pair.substring(1), console));
+        merge(values, pair.substring(1), JsonFile.read(pair.substring(1), console));
         continue;
       }
       if (equals < 0 && !literal && pair.equals("-")) {
         takeInput("-");
-        values.putAll(JsonFile.read("-", console));
+        merge(values, "-", JsonFile.read("-", console));
         continue;
       }
       // The text itself may be a value whose key was forgotten: it is not repeated.
@@ -69,14 +72,31 @@ final class ValueReader {
       String error = Validation.keyName(key);
       if (error != null)
         throw CommandException.usage("Invalid key-value pair: argument " + (i + 1) + ": " + error + ".");
-      values.put(key, value(key, pair.substring(equals + 1)));
+      byte[] value = value(key, pair.substring(equals + 1));
+      if (replacesAnother(explicit, key, value))
+        throw CommandException
+            .usage("the key '" + key + "' is given more than once with different values; give it once.");
     }
+    values.putAll(explicit);
     if (onCommandLine)
       warn();
     byte[] read = fromInput == null ? null : values.get(fromInput);
     if (read != null && read.length == 0)
       console.notice("standard input was empty, and so is '" + fromInput + "'; --literal takes the dash itself");
     return SecretValues.owning(values);
+  }
+
+  private void merge(Map<String, byte[]> values, String file, Map<String, byte[]> read) {
+    read.forEach((key, value) -> {
+      if (replacesAnother(values, key, value))
+        console.notice(file + " overrides the value of '" + key + "' from an earlier file");
+    });
+  }
+
+  /** Puts the value; true if the key had a different one. */
+  private static boolean replacesAnother(Map<String, byte[]> values, String key, byte[] value) {
+    byte[] earlier = values.put(key, value);
+    return earlier != null && !Arrays.equals(earlier, value);
   }
 
   private byte[] value(String key, String text) throws CommandException {

@@ -26,10 +26,10 @@ final class TenantArguments {
   static Command addTo(Command command) {
     return command
         .with(Flag.value("WORD", "what kind of tenant it is, such as enterprise; '' for none", CLASS).orEmpty())
-        .with(Flag.value("NAME=TEXT", "a label; may be given again, and then these are all", LABEL))
+        .with(Flag.value("NAME=TEXT", "a label; may be given again, and then these are all", LABEL).repeatable())
         .with(Flag.value("WHAT=N", "the most of: "
             + Arrays.stream(TenantLimit.values()).map(TenantLimit::wire).collect(Collectors.joining(", "))
-            + "; 0 for any number; may be given again", LIMIT))
+            + "; 0 for any number; may be given again", LIMIT).repeatable())
         .with(Flag.value("BOOL", "whether superusers get no values of it without a grant", CLOSED)
             .withChoices("true", "false"));
   }
@@ -42,11 +42,11 @@ final class TenantArguments {
   /** What the flags say of the tenant. */
   static TenantRequest request(String name, Parsed parsed) throws CommandException {
     Map<String, Long> limits = new TreeMap<>();
-    for (Map.Entry<String, String> limit : pairs(parsed, LIMIT).entrySet()) {
+    for (Map.Entry<String, String> limit : parsed.pairs(LIMIT).entrySet()) {
       limits.put(limit.getKey(), number(limit.getKey(), limit.getValue()));
     }
     return new TenantRequest(name, parsed.has(CLASS) ? parsed.value(CLASS, "") : null,
-        parsed.has(LABEL) ? pairs(parsed, LABEL) : null, limits, closed(parsed), "", List.of());
+        parsed.has(LABEL) ? parsed.pairs(LABEL) : null, limits, closed(parsed), "", List.of());
   }
 
   /** Throws for what is no limit, or no number that it takes. */
@@ -75,16 +75,5 @@ final class TenantArguments {
       case "false" -> false;
       default -> throw CommandException.usage(CLOSED + " is true or false.");
     };
-  }
-
-  private static Map<String, String> pairs(Parsed parsed, String flag) throws CommandException {
-    Map<String, String> pairs = new TreeMap<>();
-    for (String pair : parsed.values(flag)) {
-      int equals = pair.indexOf('=');
-      if (equals < 1)
-        throw CommandException.usage(flag + " is '" + pair + "', not a name, '=' and what it is.");
-      pairs.put(pair.substring(0, equals), pair.substring(equals + 1));
-    }
-    return pairs;
   }
 }

@@ -4,10 +4,13 @@ import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.HomeDomain;
+import io.spike.cli.ShellWord;
 import io.spike.cli.Verb;
+import io.spike.cli.YamlText;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.identity.SpiffeId;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -23,6 +26,7 @@ public final class TenantSpireEntries implements Verb {
   private static final String COMMANDS = "commands";
   private static final String YAML = "yaml";
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
+  private static final Pattern NAMESPACE_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
   private static final Pattern SEGMENTS = Pattern.compile("[A-Za-z0-9._-]+(/[A-Za-z0-9._-]+)*");
 
   /**
@@ -62,6 +66,18 @@ public final class TenantSpireEntries implements Verb {
     String domain = HomeDomain.of(console);
     String namespace = parsed.value(NAMESPACE, name + "-secrets");
     String parent = parsed.value(PARENT, "spiffe://" + domain + "/spire/agent/k8s/" + namespace);
+    if (parsed.has(NAMESPACE) && !NAMESPACE_NAME.matcher(namespace).matches())
+      throw CommandException
+          .usage(NAMESPACE + " '" + namespace + "' is not a Kubernetes namespace: use 1 to 63 lowercase"
+              + " letters, digits and hyphens, and start and end with a letter or digit.");
+    if (parsed.has(PARENT) && form.equals(YAML))
+      throw CommandException
+          .usage(PARENT + " has no effect with " + FORMAT + " yaml: the controller manager sets the parent.");
+    try {
+      SpiffeId.parse(parent);
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage(PARENT + ": " + e.getMessage() + ".");
+    }
     PrintStream out = console.out();
     for (Entry entry : parsed.has(SHARED) ? shared(name, part) : dedicated(name)) {
       out.print(form.equals(YAML) ? resource(entry, namespace) : commands(entry, domain, parent, namespace));
@@ -89,8 +105,9 @@ public final class TenantSpireEntries implements Verb {
   }
 
   private static String commands(Entry entry, String domain, String parent, String namespace) {
-    return "spire-server entry create \\\n  -spiffeID spiffe://" + domain + entry.path + " \\\n  -parentID " + parent
-        + " \\\n  -selector k8s:ns:" + namespace + " \\\n  -selector k8s:sa:" + entry.account + "\n\n";
+    return "spire-server entry create \\\n  -spiffeID " + ShellWord.of("spiffe://" + domain + entry.path)
+        + " \\\n  -parentID " + ShellWord.of(parent) + " \\\n  -selector " + ShellWord.of("k8s:ns:" + namespace)
+        + " \\\n  -selector k8s:sa:" + entry.account + "\n\n";
   }
 
   private static String resource(Entry entry, String namespace) {
@@ -108,7 +125,6 @@ public final class TenantSpireEntries implements Verb {
           workloadSelectorTemplates:
             - "k8s:sa:%s"
         """.formatted(entry.path.substring(1).replaceAll("[/_]", "-").toLowerCase(java.util.Locale.ROOT), entry.path,
-        namespace,
-        entry.account);
+        YamlText.document(namespace).stripTrailing(), entry.account);
   }
 }

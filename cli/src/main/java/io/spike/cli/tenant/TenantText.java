@@ -29,10 +29,10 @@ final class TenantText {
         out.print("Name:    " + tenant.name() + "\nState:   " + tenant.state() + "\nCreated: "
             + GoTime.format(tenant.createdAt().truncatedTo(ChronoUnit.SECONDS)) + "\n");
         if (!tenant.tenantClass().isEmpty())
-          out.print("Class:   " + tenant.tenantClass() + "\n");
+          out.println("Class:   " + tenant.tenantClass());
         if (!tenant.labels().isEmpty())
-          out.print("Labels:  " + tenant.labels().entrySet().stream().map(Object::toString)
-              .collect(Collectors.joining(", ")) + "\n");
+          out.println("Labels:  " + tenant.labels().entrySet().stream().map(Object::toString)
+              .collect(Collectors.joining(", ")));
         if (tenant.closedToOperator())
           out.print("Closed:  superusers get no values without a grant\n");
         if (tenant.threshold() > 0)

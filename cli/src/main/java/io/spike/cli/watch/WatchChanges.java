@@ -8,6 +8,7 @@ import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
+import io.spike.cli.ShellWord;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -74,7 +75,7 @@ public final class WatchChanges extends ClusterVerb {
           throw e;
         throw new CommandException(ExitCode.DENIED,
             "You may not read anything of this any more. Why, an administrator learns from: spike why "
-                + e.requestId());
+                + ShellWord.of(e.requestId()));
       }
     };
   }
@@ -97,9 +98,8 @@ public final class WatchChanges extends ClusterVerb {
       out.write(line, 0, line.length);
       out.write('\n');
     } else {
-      out.print(change.position() + "  " + change.time().truncatedTo(ChronoUnit.MILLIS) + "  " + change.kind() + "  "
-          + subject(change) + change.versions().stream().map(version -> "  v" + version).collect(Collectors.joining())
-          + "\n");
+      out.println(change.position() + "  " + change.time().truncatedTo(ChronoUnit.MILLIS) + "  " + change.kind() + "  "
+          + subject(change) + change.versions().stream().map(version -> "  v" + version).collect(Collectors.joining()));
     }
   }
 

@@ -1,8 +1,10 @@
 package io.spike.keeper.process;
 
+import io.spike.api.Printable;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.ForeignAgents;
 import io.spike.api.config.ForeignVariables;
+import io.spike.api.config.Option;
 import io.spike.api.wire.StandardError;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Role;
@@ -50,6 +52,11 @@ public abstract class ServerProcess<C> {
   /** Reads the settings; throws with one sentence that names the flag or variable at fault. */
   protected abstract C read(List<String> arguments, Map<String, String> environment) throws ConfigException;
 
+  /** The settings that {@code --help} lists. */
+  protected List<? extends Option> options() {
+    return ServerSetting.commonAnd();
+  }
+
   /** Those of them that all servers have. */
   protected abstract ServerSettings common(C settings);
 
@@ -64,6 +71,10 @@ public abstract class ServerProcess<C> {
    * variable is at fault, else 2.
    */
   protected final void run(String[] arguments) {
+    if (ServerHelp.isRequested(List.of(arguments))) {
+      System.out.print(ServerHelp.of(name, options()));
+      return;
+    }
     int code = exitCode(List.of(arguments), System.getenv());
     if (code != 0) {
       System.exit(code);
@@ -80,10 +91,10 @@ public abstract class ServerProcess<C> {
       serve(settings, log);
       return 0;
     } catch (ConfigException e) {
-      System.err.println("spike " + name + ": " + e.getMessage());
+      System.err.println("spike " + name + ": " + Printable.line(String.valueOf(e.getMessage())));
       return USAGE;
     } catch (IOException | UncheckedIOException | IllegalArgumentException | IllegalStateException e) {
-      System.err.println("spike " + name + ": " + e.getMessage());
+      System.err.println("spike " + name + ": " + Printable.line(String.valueOf(e.getMessage())));
       return FAILED;
     } catch (InterruptedException _) {
       return FAILED;

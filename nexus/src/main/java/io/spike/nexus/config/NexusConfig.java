@@ -3,6 +3,7 @@ package io.spike.nexus.config;
 import io.spike.api.Limits;
 import io.spike.api.Validation;
 import io.spike.api.config.ConfigException;
+import io.spike.api.config.Option;
 import io.spike.api.config.Sources;
 import io.spike.identity.Roles;
 import io.spike.keeper.process.ServerSetting;
@@ -363,5 +364,10 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     }
     throw new ConfigException(
         sources.nameOf(setting) + " is '" + text + "', not a number from " + min + " to " + max);
+  }
+
+  /** Every setting of a node. */
+  public static List<? extends Option> options() {
+    return Setting.KNOWN.options();
   }
 }

@@ -1,0 +1,96 @@
+package io.spike.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.Printable;
+import io.spike.cli.Shell.Result;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/** Untrusted text cannot control a terminal, forge a line or become shell code, and data formats stay exact. */
+class EscapedOutputTest {
+
+  private static final String HOSTILE = "y\033[2K\nFORGED" + Character.toString(0x202e) + Character.toString(0x9b);
+  private static final String ESCAPED = "y\\u001b[2K\\nFORGED\\u202e\\u009b";
+
+  private static Object parsed(String yaml) {
+    return new Load(LoadSettings.builder().build()).loadFromString(yaml);
+  }
+
+  @Test
+  void auditRecordsAreEscapedInTablesAndExactInDataFormats() throws Exception {
+    try (FakeNexus nexus = new FakeNexus()) {
+      nexus.answer("/v1/audit/query", 200, "{'records':[{'position':'1.9','time':'2026-01-02T03:04:05Z',"
+          + "'last':'2026-01-02T03:04:06Z','count':1,'tenant':'','actor':'spiffe://a/b','operation':'secret list',"
+          + "'path':'" + ESCAPED + "','version':0,'policy':'','outcome':'','node':'n','request':'r','address':''}],"
+          + "'next':''}");
+      Shell shell = Shell.connectedTo(nexus.address());
+      assertThat(shell.run("audit query").out()).hasLineCount(2).contains(ESCAPED);
+      assertThat(shell.run("audit query --csv").out()).contains("\"" + HOSTILE + "\"").endsWith("\r\n");
+      assertThat(parsed(shell.run("audit query -f json").out()).toString()).contains(HOSTILE);
+      assertThat(parsed(shell.run("audit query -f yaml").out()).toString()).contains(HOSTILE);
+    }
+  }
+
+  @Test
+  void secretValuesStayExactWhileTheirKeysAreEscaped() throws Exception {
+    try (FakeNexus nexus = new FakeNexus().keepingSecrets()) {
+      Shell shell = Shell.connectedTo(nexus.address());
+      shell.run("secret", "put", "a", "k" + Character.toString(0x202e) + "=" + HOSTILE);
+      assertThat(shell.run("secret get a").out()).isEqualTo("k\\u202e: " + HOSTILE + "\n");
+    }
+  }
+
+  @Test
+  void anErrorIsOneEscapedLine() {
+    assertThat(Shell.real().run("status", HOSTILE).err())
+        .isEqualTo("Error: 'spike status' takes no argument '" + ESCAPED + "'.\n");
+  }
+
+  @Test
+  void yamlEscapesEverythingThatTheStreamWould() {
+    int[] alphabet = {0, 9, 10, 13, 27, ' ', '"', '\'', '\\', 'a', 0x7f, 0x85, 0xad, 0xe4, 0x200d, 0x202e, 0x2028,
+        0xfeff,
+        0xffff, 0x1f511, 0xe0041};
+    Random random = new Random(34);
+    for (int i = 0; i < 2000; i++) {
+      String text = new String(random.ints(3, 0, alphabet.length).map(at -> alphabet[at]).toArray(), 0, 3);
+      assertThat(parsed(Printable.lines(YamlText.document(text)))).isEqualTo(text);
+    }
+  }
+
+  @Test
+  void scriptsThatNeedJoinersAreLeftAlone() {
+    String text = "Grüße \\d " + new String(new int[]{0x645, 0x200c, 0x1f469, 0x200d, 0x1f4bb}, 0, 5);
+    assertThat(Printable.line(text)).isEqualTo(text);
+  }
+
+  @Test
+  void aShellReadsAQuotedWordBackUnchanged() throws Exception {
+    for (String word : new String[]{"", "a; echo hi", "it's", "$(id) `id` $HOME", "*", "~", "a\nb", "#", "plain/1.2"}) {
+      Process shell = new ProcessBuilder("sh", "-c", "printf '[%s]' " + ShellWord.of(word)).start();
+      assertThat(new String(shell.getInputStream().readAllBytes(), UTF_8)).isEqualTo("[" + word + "]");
+    }
+  }
+
+  @Test
+  void spireEntriesNeverContainShellCode() {
+    for (String flag : new String[]{"--namespace", "--parent"}) {
+      Result result = Shell.real().run("tenant", "spire-entries", "acme", flag, "a; echo hi");
+      assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+      assertThat(result.out()).isEmpty();
+      assertThat(result.err()).startsWith("Error: " + flag);
+    }
+  }
+
+  @Test
+  void suggestedCommandsQuoteTheRequestId() throws Exception {
+    try (FakeNexus nexus = new FakeNexus().answer("/v1/secrets/write", 401, "{'err':'access_unauthorized'}")) {
+      assertThat(Shell.connectedTo(nexus.address()).run("secret", "put", "a", "k=v", "--request-id", "a; id").err())
+          .contains("spike why 'a; id'");
+    }
+  }
+}
