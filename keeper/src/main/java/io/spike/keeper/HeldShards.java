@@ -38,6 +38,10 @@ final class HeldShards implements AutoCloseable {
 
   private final TreeMap<Integer, SecretBytes> byEpoch = new TreeMap<>(Integer::compareUnsigned);
   private boolean fromNexus;
+  /** The newest root epoch that Nexus has requested. */
+  private int requested = UNNAMED;
+  /** Whether the shards came from disk and may be outdated: nobody has requested or contributed one since. */
+  private boolean unconfirmed;
 
   /**
    * Copies {@code offered}, 32 bytes that the caller wipes, where the rules allow it, and zeroes the shards of all epochs
@@ -70,6 +74,7 @@ final class HeldShards implements AutoCloseable {
       return !stays;
     });
     byEpoch.put(epoch, added);
+    unconfirmed = false;
     return same ? Outcome.UNCHANGED : replaces ? Outcome.REPLACED : Outcome.TAKEN;
   }
 
@@ -99,6 +104,22 @@ final class HeldShards implements AutoCloseable {
     return held == null ? null : held.copy();
   }
 
+  /** Notes that Nexus has requested the shard of this epoch, which tells the Keeper what is current. */
+  synchronized void requested(int epoch) {
+    unconfirmed = false;
+    if (Integer.compareUnsigned(epoch, requested) > 0) {
+      requested = epoch;
+    }
+  }
+
+  /** Whether this Keeper holds the current shard, as far as it can know without the commitments. */
+  synchronized boolean isCurrent() {
+    if (byEpoch.isEmpty() || unconfirmed) {
+      return false;
+    }
+    return copyOf(requested) != null || Integer.compareUnsigned(byEpoch.lastKey(), requested) > 0;
+  }
+
   /** All shards for the caller to wipe: u32 root epoch and 32 bytes each. */
   synchronized byte[] all() {
     ByteBuffer all = ByteBuffer.allocate(byEpoch.size() * (Integer.BYTES + BYTES));
@@ -125,6 +146,7 @@ final class HeldShards implements AutoCloseable {
       byEpoch.put(epoch, SecretBytes.take(shard));
       fromNexus |= epoch != UNNAMED;
     }
+    unconfirmed = true;
   }
 
   synchronized KeeperState state() {

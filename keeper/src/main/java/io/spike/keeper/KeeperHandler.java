@@ -143,6 +143,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     if (!roles.isNexus(peer)) {
       return deny(Route.SHARD, peer);
     }
+    shards.requested(epoch);
     byte[] shard = shards.copy(epoch);
     if (shard == null) {
       return refuse(Route.SHARD, ErrorCode.API_BAD_REQUEST, "this Keeper holds no such shard");

@@ -14,12 +14,14 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * {@code GET /health} for probes: 200 as long as the Keeper answers, and whether it holds a shard. {@code GET /metrics} tells when
+ * {@code GET /health} for probes: 200 as long as the Keeper answers, and whether it holds a shard. {@code GET /ready} is 503
+ * unless it holds the current shard; the mTLS port serves regardless, so that it can be given one. {@code GET /metrics} tells when
  * its identity ends and what its audit stream leaves out, as Prometheus reads it.
  */
 final class KeeperHealth extends Handler.Abstract.NonBlocking {
 
   private static final String METRICS = "/metrics";
+  private static final String READY = "/ready";
 
   private final HeldShards shards;
   private final SvidSource identity;
@@ -33,14 +35,18 @@ final class KeeperHealth extends Handler.Abstract.NonBlocking {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) {
-    boolean metrics = METRICS.equals(request.getHttpURI().getPath());
-    if (!metrics && !Routes.HEALTH.equals(request.getHttpURI().getPath())) {
+    String path = request.getHttpURI().getPath();
+    boolean metrics = METRICS.equals(path);
+    if (!metrics && !Routes.HEALTH.equals(path) && !READY.equals(path)) {
       Response.writeError(request, response, callback, HttpStatus.NOT_FOUND_404);
       return true;
     }
     if (!"GET".equals(request.getMethod()) && !"HEAD".equals(request.getMethod())) {
       Response.writeError(request, response, callback, HttpStatus.METHOD_NOT_ALLOWED_405);
       return true;
+    }
+    if (READY.equals(path) && !shards.isCurrent()) {
+      response.setStatus(HttpStatus.SERVICE_UNAVAILABLE_503);
     }
     String body = metrics ? metrics() : "{\"state\":\"" + shards.state().wire() + "\"}";
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, metrics ? "text/plain; version=0.0.4" : "application/json")

@@ -191,6 +191,34 @@ class KeeperServerTest {
   }
 
   @Test
+  void aKeeperIsReadyOnlyWithAShardAndAcceptsOneWhileItIsNotReady() throws Exception {
+    try (var plain = HttpClient.newHttpClient()) {
+      var ready = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + keeper.healthPort() + "/ready")).build();
+      assertThat(plain.send(ready, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(503);
+      Lab.post(bootstrap, base, CONTRIBUTE, shard(1));
+      assertThat(plain.send(ready, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aShardFromDiskOrOfAnOlderRootKeyIsNotCurrent() {
+    byte[] shard = new byte[32];
+    shard[0] = 1;
+    try (var before = new HeldShards(); var restarted = new HeldShards()) {
+      before.contribute(shard, HeldShards.Contributor.NEXUS, false, 1, HeldShards.UNNAMED);
+      restarted.restore(before.all());
+      assertThat(restarted.isCurrent()).isFalse();
+      restarted.requested(1);
+      assertThat(restarted.isCurrent()).isTrue();
+      restarted.requested(2);
+      restarted.requested(1);
+      assertThat(restarted.isCurrent()).isFalse();
+      restarted.contribute(shard, HeldShards.Contributor.NEXUS, false, 2, 1);
+      assertThat(restarted.isCurrent()).isTrue();
+    }
+  }
+
+  @Test
   void aPortInUseIsNamedInOneSentence() {
     assertThatThrownBy(() -> lab.keeperAt(keeper.port())).isInstanceOf(IOException.class)
         .hasMessageContaining(":" + keeper.port()).hasMessageContaining("already in use");
