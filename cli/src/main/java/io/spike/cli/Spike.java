@@ -1,5 +1,6 @@
 package io.spike.cli;
 
+import io.spike.api.config.DnsCache;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import io.spike.cli.line.Parser;
@@ -13,6 +14,7 @@ public final class Spike {
 
   /** Runs one command and ends the process with its {@link ExitCode}. */
   public static void main(String[] arguments) {
+    DnsCache.limit();
     Console console = Console.ofProcess();
     int exitCode = runLegible(arguments, console);
     console.out().flush();

@@ -2,6 +2,7 @@ package io.spike.keeper.process;
 
 import io.spike.api.Printable;
 import io.spike.api.config.ConfigException;
+import io.spike.api.config.DnsCache;
 import io.spike.api.config.ForeignAgents;
 import io.spike.api.config.ForeignVariables;
 import io.spike.api.config.Option;
@@ -75,6 +76,7 @@ public abstract class ServerProcess<C> {
       System.out.print(ServerHelp.of(name, options()));
       return;
     }
+    DnsCache.limit();
     int code = exitCode(List.of(arguments), System.getenv());
     if (code != 0) {
       System.exit(code);
