@@ -164,6 +164,11 @@ public final class NexusNode implements AutoCloseable {
     // The store, healed first where it is damaged.
     refuseTakenPorts(config);
     RaftNode.refuseForeign(settings);
+    // Recovery can take long, and a liveness probe must not kill the node meanwhile.
+    ProbeHandler probes = new ProbeHandler();
+    health = config.healthBind() == null
+        ? Optional.empty()
+        : Optional.of(parts.add(PlainServer.start("nexus-health", config.healthBind(), probes)));
     BackupSpool.clear(directory(config, "backup"));
     store = parts.add(new Recovery(settings, identity, config.roles()::isNexus)
         .open(new StoreFiles(directory(config, "store"))));
@@ -295,10 +300,7 @@ public final class NexusNode implements AutoCloseable {
             .withStrangers(), router.beside(List.of(vault)))));
     // Ends before the port does, which waits for all answers.
     parts.add(watches);
-    health = config.healthBind() == null
-        ? Optional.empty()
-        : Optional
-            .of(parts.add(PlainServer.start("nexus-health", config.healthBind(), new ProbeHandler(state, metrics))));
+    parts.add(probes.attach(state, metrics));
   }
 
   /** In lite mode roles alone decide, as in SPIKE, which has no policies there. */
@@ -311,9 +313,6 @@ public final class NexusNode implements AutoCloseable {
     ListenAddress.refuseTaken(config.bind());
     if (config.logins().vaultBind() != null) {
       ListenAddress.refuseTaken(config.logins().vaultBind());
-    }
-    if (config.healthBind() != null) {
-      ListenAddress.refuseTaken(config.healthBind());
     }
   }
 

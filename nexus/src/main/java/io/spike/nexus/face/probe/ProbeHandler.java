@@ -12,10 +12,11 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The plain connector, for probes without an identity: {@code /health} as on the other port, {@code /ready} 200 or 503,
- * {@code /metrics} as Prometheus reads it.
+ * {@code /metrics} as Prometheus reads it. All three are 503 while the node starts or stops.
  */
 public final class ProbeHandler extends Handler.Abstract.NonBlocking {
 
@@ -23,17 +24,22 @@ public final class ProbeHandler extends Handler.Abstract.NonBlocking {
   private static final String READY = "/ready";
   private static final String METRICS = "/metrics";
 
-  private final NodeState node;
-  private final Metrics metrics;
+  private record Running(NodeState node, Metrics metrics) {}
 
-  /** Tells about {@code node}. */
-  public ProbeHandler(NodeState node, Metrics metrics) {
-    this.node = node;
-    this.metrics = metrics;
+  private volatile @Nullable Running running;
+
+  /** Reports on {@code node} until the result is closed. */
+  public AutoCloseable attach(NodeState node, Metrics metrics) {
+    running = new Running(node, metrics);
+    return () -> running = null;
   }
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) {
+    if (!(running instanceof Running(NodeState node, Metrics metrics))) {
+      Response.writeError(request, response, callback, HttpStatus.SERVICE_UNAVAILABLE_503);
+      return true;
+    }
     boolean get = "GET".equals(request.getMethod()) || "HEAD".equals(request.getMethod());
     String path = String.valueOf(request.getHttpURI().getPath());
     int status = switch (path) {
