@@ -8,9 +8,11 @@ import io.spike.identity.SvidSource;
 import io.spike.keeper.process.ServerProcess;
 import io.spike.keeper.process.ServerSettings;
 import io.spike.nexus.config.NexusConfig;
+import io.spike.store.memory.MemoryBudget;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
@@ -59,6 +61,11 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
 
   @Override
   protected Running start(NexusConfig config, SvidSource identity, Logger log) throws IOException {
+    Optional<String> tooSmall = MemoryBudget.PROCESS.refusal();
+    if (tooSmall.isPresent()) {
+      throw new IOException(tooSmall.get());
+    }
+    MemoryBudget.PROCESS.warning().ifPresent(log::warn);
     // Ratis' Netty speaks through java.util.logging.
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();

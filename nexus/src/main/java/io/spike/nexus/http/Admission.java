@@ -3,38 +3,67 @@ package io.spike.nexus.http;
 import io.spike.api.Limits;
 import io.spike.api.Reason;
 import io.spike.nexus.call.Failure;
+import io.spike.store.memory.MemoryBudget;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * How much a node takes on at a time, so that callers, known or not, cannot exhaust its memory: requests in all, and
- * large bodies among them. Small bodies are not counted, so that slow large ones cannot keep them out. Thread-safe.
+ * large bodies and responses among them. Small bodies are not counted, so that slow large ones cannot keep them out. Thread-safe.
  */
 final class Admission {
 
   /** Requests under way, those that wait for a thread included. */
   static final int MAX_REQUESTS = 4096;
-  /** Bodies up to this size are not counted, bytes. */
-  private static final int SMALL_BODY = 64 * 1024;
-  /** Large bodies under way, bytes; an announced length counts, an unknown one as the largest. */
+  private static final int MAX_SMALL_BODY = 64 * 1024;
   private static final int MAX_LARGE_BODIES = 64 * 1024 * 1024;
+  private static final int MAX_LARGE_RESPONSES = 256 * 1024 * 1024;
 
   private final Semaphore requests = new Semaphore(MAX_REQUESTS);
-  private final Semaphore bytes = new Semaphore(MAX_LARGE_BODIES);
+  /** Bodies and responses up to this size are not counted, bytes. */
+  private final long smallBody;
+  /** Large bodies under way; an announced length counts, an unknown one as the largest. */
+  private final Semaphore bytes;
+  private final long maxResponseBytes;
+  private final AtomicLong responseBytes = new AtomicLong();
+
+  Admission(MemoryBudget memory) {
+    smallBody = memory.heapShare((long) MAX_SMALL_BODY * MAX_REQUESTS) / MAX_REQUESTS;
+    bytes = new Semaphore((int) memory.heapShare(MAX_LARGE_BODIES));
+    maxResponseBytes = 2 * memory.heapShare(MAX_LARGE_RESPONSES / 2);
+  }
 
   /** What was admitted; close it when the request has been answered, again where it failed behind that. */
   final class Ticket implements AutoCloseable {
     private final int counted;
     private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile long response;
 
     private Ticket(int counted) {
       this.counted = counted;
+    }
+
+    /**
+     * Accounts for a response, which stays in memory until the client has read it. One response may exceed the limit, so that none is
+     * too large to be sent.
+     */
+    void admitResponse(long length) throws Failure {
+      if (length <= smallBody) {
+        return;
+      }
+      if (responseBytes.getAndAdd(length) >= maxResponseBytes) {
+        responseBytes.addAndGet(-length);
+        throw overloaded("this node is sending too many large responses; retry, or use another node");
+      }
+      response = length;
     }
 
     @Override
     public void close() {
       if (!closed.getAndSet(true)) {
         bytes.release(counted);
+        responseBytes.addAndGet(-response);
         requests.release();
       }
     }
@@ -50,7 +79,7 @@ final class Admission {
       throw overloaded("this node has too many requests under way");
     }
     long announced = length < 0 ? Limits.MAX_BODY_BYTES : Math.min(length, Limits.MAX_BODY_BYTES);
-    int counted = announced <= SMALL_BODY ? 0 : (int) announced;
+    int counted = announced <= smallBody ? 0 : (int) announced;
     if (!bytes.tryAcquire(counted)) {
       requests.release();
       throw overloaded("this node has too many large bodies under way");

@@ -9,6 +9,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.store.log.LogPosition;
+import io.spike.store.memory.MemoryBudget;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +59,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
    */
   public Router(List<Face> faces, Authorizer authorizer, Audit audit, Consumer<AuditLine> told, NodeState node,
       Confirmation confirmation) {
-    this(faces, new Pipeline(authorizer, audit, node::state, confirmation, node::notReady), new Admission(), node,
+    this(faces, new Pipeline(authorizer, audit, node::state, confirmation, node::notReady), new Admission(MemoryBudget.PROCESS), node,
         told);
   }
 
@@ -85,7 +86,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
           .admit(match.route().streamed() || WITHOUT_BODY.contains(request.getMethod()) ? 0 : request.getLength());
       Callback answered = Callback.from(ticket::close, callback);
       try {
-        MtlsRequest.virtualThreads(request).execute(() -> exchange.run(match, deadline, answered));
+        MtlsRequest.virtualThreads(request).execute(() -> exchange.run(match, deadline, ticket, answered));
       } catch (RejectedExecutionException e) {
         answered.failed(e);
       }
@@ -122,17 +123,30 @@ public final class Router extends Handler.Abstract.NonBlocking {
       return match;
     }
 
-    private void run(Match<?> match, Instant deadline, Callback callback) {
+    private void run(Match<?> match, Instant deadline, Admission.Ticket ticket, Callback callback) {
       try (var _ = MDC.putCloseable(REQUEST, id.value())) {
         HttpResponse answer;
         try {
-          answer = pipeline.run(face, match, in, id, deadline, notes);
+          answer = admitted(match, pipeline.run(face, match, in, id, deadline, notes), ticket);
         } catch (Throwable e) {
           // Whatever it is: what was admitted counts until its callback is called.
           callback.failed(e);
           return;
         }
         send(answer, callback);
+      }
+    }
+
+    /** Only everyday reads are shed. Responses to operators may report a change that cannot be repeated. */
+    private HttpResponse admitted(Match<?> match, HttpResponse response, Admission.Ticket ticket) {
+      try {
+        if (match.route().operation().takesTurns()) {
+          ticket.admitResponse(response.body().length);
+        }
+        return response;
+      } catch (Failure overloaded) {
+        response.abandon();
+        return face.failed(overloaded).because(overloaded);
       }
     }
 

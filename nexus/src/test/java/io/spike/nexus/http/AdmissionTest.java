@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.Reason;
 import io.spike.nexus.call.Failure;
+import io.spike.store.memory.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AdmissionTest {
 
-  private final Admission admission = new Admission();
+  private Admission admission = new Admission(new MemoryBudget(16L << 30, 4L << 30));
   private final List<Admission.Ticket> held = new ArrayList<>();
 
   private int admitUntilRefused(long length) {
@@ -33,6 +34,26 @@ class AdmissionTest {
 
     held.removeFirst().close();
     admission.admit(-1).close();
+  }
+
+  @Test
+  void a_small_heap_admits_fewer_bodies() {
+    admission = new Admission(new MemoryBudget(512L << 20, 192L << 20));
+    assertThat(admitUntilRefused(2 << 20)).isEqualTo(6);
+    assertThat(admitUntilRefused(64 * 1024)).isZero();
+    assertThat(admitUntilRefused(1024)).isEqualTo(4090);
+  }
+
+  @Test
+  void large_responses_are_bounded_but_none_is_too_large() throws Exception {
+    Admission.Ticket huge = admission.admit(0);
+    huge.admitResponse(1L << 30);
+    Admission.Ticket next = admission.admit(0);
+    assertThatThrownBy(() -> next.admitResponse(1 << 20)).hasMessageContaining("large responses");
+    next.admitResponse(1024);
+
+    huge.close();
+    next.admitResponse(1 << 20);
   }
 
   @Test

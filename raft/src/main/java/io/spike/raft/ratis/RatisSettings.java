@@ -2,6 +2,7 @@ package io.spike.raft.ratis;
 
 import io.spike.raft.RaftSettings;
 import io.spike.raft.write.Batcher;
+import io.spike.store.memory.MemoryBudget;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
@@ -27,12 +28,29 @@ public final class RatisSettings {
 
   /** As Ratis takes them. */
   public static RaftProperties of(RaftSettings settings) {
+    return of(settings, MemoryBudget.PROCESS);
+  }
+
+  static RaftProperties of(RaftSettings settings, MemoryBudget memory) {
     RaftProperties p = new RaftProperties();
+    setMemory(p, settings, memory);
     setTimes(p, settings);
     setLog(p, settings);
     setSnapshots(p, settings);
     setTransport(p, settings);
     return p;
+  }
+
+  private static void setMemory(RaftProperties p, RaftSettings settings, MemoryBudget memory) {
+    long share = Math.max(MAX_ENTRY_BYTES, memory.heapShare(64 * MIB));
+    // Ratis keeps whole segments on the heap, and evicts only when it starts a new one. A smaller segment than configured is safe:
+    // LogFiller writes the configured size, which closes the open segment of every node.
+    RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(Math.min(settings.segmentBytes(), share)));
+    RaftServerConfigKeys.Log.setSegmentCacheNumMax(p, 2);
+    RaftServerConfigKeys.Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(share));
+    // Entries that wait for the disk, and entries in flight to each follower that is catching up.
+    RaftServerConfigKeys.Log.setQueueByteLimit(p, SizeInBytes.valueOf(Math.max(2 * MAX_ENTRY_BYTES, share)));
+    GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(p, Math.clamp(share / MAX_ENTRY_BYTES, 2, 8));
   }
 
   private static void setTimes(RaftProperties p, RaftSettings settings) {
@@ -62,13 +80,10 @@ public final class RatisSettings {
   private static void setLog(RaftProperties p, RaftSettings settings) {
     RaftServerConfigKeys.setStorageDir(p, List.of(new File(settings.directory().toString())));
     RaftServerConfigKeys.setStorageFreeSpaceMin(p, SizeInBytes.valueOf(settings.freeSpaceMin()));
-    RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(settings.segmentBytes()));
     // Written with zeros ahead of time, so that fdatasync has no size to change.
     RaftServerConfigKeys.Log.setPreallocatedSize(p, SizeInBytes.valueOf(Math.min(4 * MIB, settings.segmentBytes())));
     RaftServerConfigKeys.Log.setWriteBufferSize(p, SizeInBytes.valueOf(8 * MIB));
     RaftServerConfigKeys.Log.setForceSyncNum(p, 4096);
-    RaftServerConfigKeys.Log.setSegmentCacheNumMax(p, 2);
-    RaftServerConfigKeys.Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(64 * MIB));
     RaftServerConfigKeys.Log.setLogMetadataEnabled(p, false);
     // Both would count entries as durable that are not on disk.
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(p, false);

@@ -3,6 +3,7 @@ package io.spike.raft.write;
 import io.spike.raft.UnavailableException;
 import io.spike.raft.UnavailableException.Reason;
 import io.spike.store.log.BatchFrame;
+import io.spike.store.memory.MemoryBudget;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public final class Batcher {
   /** Leaves room for framing below the largest entry Ratis takes. */
   public static final int MAX_PROPOSAL_BYTES = 7 << 19;
   static final int MAX_QUEUED = 8192;
-  static final int MAX_QUEUED_BYTES = 64 << 20;
+  static final long MAX_QUEUED_BYTES = MemoryBudget.PROCESS.heapShare(64 << 20);
   private static final Duration LONGEST_WAIT = Duration.ofMillis(20);
 
   private record Item(byte[] proposal, CompletableFuture<byte[]> outcome) {}

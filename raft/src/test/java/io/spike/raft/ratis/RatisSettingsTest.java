@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.raft.Member;
 import io.spike.raft.RaftSettings;
+import io.spike.store.memory.MemoryBudget;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +20,21 @@ import org.junit.jupiter.api.Test;
 
 class RatisSettingsTest {
 
-  private static final RaftProperties P = RatisSettings.of(RaftSettings.of(UUID.randomUUID(), "nexus-1",
+  private static final RaftSettings SETTINGS = RaftSettings.of(UUID.randomUUID(), "nexus-1",
       List.of(new Member("nexus-1", "127.0.0.1:8554"), new Member("nexus-2", "127.0.0.1:8555")),
-      Path.of("/data/raft")));
+      Path.of("/data/raft"));
+  private static final RaftProperties P = RatisSettings.of(SETTINGS, new MemoryBudget(4L << 30, 1L << 30));
 
   private static long millis(TimeDuration duration) {
     return duration.toLong(TimeUnit.MILLISECONDS);
+  }
+
+  @Test
+  void aSmallHeapGetsSmallSegmentsAndQueues() {
+    RaftProperties small = RatisSettings.of(SETTINGS, new MemoryBudget(512L << 20, 192L << 20));
+    assertThat(List.of(RaftServerConfigKeys.Log.segmentSizeMax(small), RaftServerConfigKeys.Log.segmentCacheSizeMax(small),
+        RaftServerConfigKeys.Log.queueByteLimit(small))).allMatch(size -> size.getSize() == 12L << 20);
+    assertThat(GrpcConfigKeys.Server.leaderOutstandingAppendsMax(small)).isEqualTo(3);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.spike.store.files.DamagedException;
 import io.spike.store.files.FileTrees;
+import io.spike.store.memory.MemoryBudget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -52,9 +53,9 @@ import org.slf4j.LoggerFactory;
 public final class Database implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
-  private static final long MEMTABLE_BYTES = 96L << 20;
+  private static final long MEMTABLE_BYTES = MemoryBudget.PROCESS.nativeShare(96L << 20);
   /** Memtables are charged to it: with less, filters and indexes would be read anew for each lookup. */
-  private static final long CACHE_BYTES = MEMTABLE_BYTES + (96L << 20);
+  private static final long CACHE_BYTES = 2 * MEMTABLE_BYTES;
   /** Eight shards: processors seldom want the same. */
   private static final int CACHE_SHARD_BITS = 3;
   /** The part of the cache that blocks of data do not drive filters and indexes out of. */
@@ -212,7 +213,7 @@ public final class Database implements AutoCloseable {
     private static ColumnFamilyOptions family(List<AutoCloseable> resources, BlockBasedTableConfig table) {
       // Ciphertext does not compress; what is left is small.
       return own(resources, new ColumnFamilyOptions()).setTableFormatConfig(table)
-          .setCompressionType(CompressionType.NO_COMPRESSION).setWriteBufferSize(32L << 20);
+          .setCompressionType(CompressionType.NO_COMPRESSION).setWriteBufferSize(MEMTABLE_BYTES / 3);
     }
   }
 

@@ -2,6 +2,7 @@ package io.spike.store.rocks;
 
 import io.spike.store.files.DamagedException;
 import io.spike.store.files.FileTrees;
+import io.spike.store.memory.MemoryBudget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,8 +37,8 @@ import org.slf4j.LoggerFactory;
 public final class SortedRows implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(SortedRows.class);
-  private static final long CACHE_BYTES = 32L << 20;
-  private static final long MEMTABLE_BYTES = 16L << 20;
+  private static final long CACHE_BYTES = MemoryBudget.PROCESS.nativeShare(32L << 20);
+  private static final long MEMTABLE_BYTES = MemoryBudget.PROCESS.nativeShare(16L << 20);
   private static final int FILTER_BITS = 10;
 
   private final Path directory;
