@@ -170,3 +170,48 @@ tests:
             exp_annotations:
               summary: "tenant acme has used 95% of its bytes, secrets, versions or policies"
               description: "Beyond its limit its writes are refused. 'spike tenant usage' tells which, 'spike tenant update' changes the limit."
+  - name: a healthy cluster does not hide the outage of another
+    interval: 30s
+    input_series:
+      - {series: 'up{job="spike", namespace="good", instance="a"}', values: '1x40'}
+      - {series: 'spike_serving{namespace="good", instance="a"}', values: '1x40'}
+      - {series: 'spike_raft_role{namespace="good", instance="a", spike_raft_role="leader"}', values: '1x40'}
+      - {series: 'spike_raft_committed_index{namespace="good", instance="a"}', values: '900000x40'}
+      - {series: 'spike_backup_proven_time_seconds{namespace="good", instance="a"}', values: '0x40'}
+      - {series: 'up{job="spike", namespace="bad", instance="b"}', values: '1x40'}
+      - {series: 'spike_serving{namespace="bad", instance="b"}', values: '0x40'}
+      - {series: 'spike_raft_committed_index{namespace="bad", instance="b"}', values: '5x40'}
+      - {series: 'spike_raft_applied_index{namespace="bad", instance="b"}', values: '5x40'}
+      - {series: 'spike_backup_proven_time_seconds{namespace="bad", instance="b"}', values: '-200000x40'}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: SpikeFollowerBehind}
+      - eval_time: 15m
+        alertname: SpikeNoLeader
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: bad}
+            exp_annotations:
+              summary: "no node leads: nothing can be written, nor read but with --consistency local"
+              description: "A majority of nodes is down or cannot reach each other. 'spike status' on any node says which."
+      - eval_time: 15m
+        alertname: SpikeMajorityAtRisk
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: bad}
+            exp_annotations: {summary: "nodes that serve: 0; with one fewer, writes and reads end, if they have not already"}
+      - eval_time: 15m
+        alertname: SpikeBackupOld
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: bad}
+            exp_annotations:
+              summary: "no backup of the last two days was restored on trial"
+              description: "'spike status' says behind Backup what the target answers, or what is wrong with the backup."
+  - name: a clock alert names the Nexus node, not the Kubernetes node
+    interval: 30s
+    input_series:
+      - {series: 'spike_clock_offset_seconds{instance="a", node="worker-7", exported_node="nexus-2"}', values: '2x20'}
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: SpikeClockOff
+        exp_alerts:
+          - exp_labels: {severity: warning, node: nexus-2}
+            exp_annotations:
+              summary: "the clock of nexus-2 is 2s off: look at its NTP"

@@ -1,6 +1,6 @@
 # Alert rules for Prometheus; docs/monitoring.md says how to load them. They take the nodes' plain ports to be scraped as job "spike", and
 # those of Keepers as another one, since the job is counted to know how many nodes there are.
-# "or vector(0)" is there since the sum, or count, of nothing is nothing, which no rule compares with a number.
+# Rules aggregate by the target labels "cluster" and "namespace", so that a healthy cluster does not hide another's outage.
 groups:
   - name: spike
     rules:
@@ -12,7 +12,9 @@ groups:
           summary: "{{ $labels.instance }} does not answer"
           description: "The others go on while a majority is left. Look at the process and its log."
       - alert: SpikeNoLeader
-        expr: (sum(spike_raft_role{spike_raft_role="leader"}) or vector(0)) == 0
+        expr: >-
+          count by (cluster, namespace) (up{job="spike"}) unless count by (cluster, namespace) (spike_raft_role{spike_raft_role="leader"} == 1)
+          or sum(absent(up{job="spike"}))
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -26,14 +28,17 @@ groups:
           summary: "{{ $labels.instance }} runs and serves nothing"
           description: "It is sealed, was fenced, or knows no leader; 'spike status' says why."
       - alert: SpikeMajorityAtRisk
-        expr: (count(spike_serving == 1) or vector(0)) <= floor(count(up{job="spike"}) / 2) + 1 and count(up{job="spike"}) > (count(spike_serving == 1) or vector(0))
+        expr: >-
+          (count by (cluster, namespace) (spike_serving == 1) or 0 * count by (cluster, namespace) (up{job="spike"}))
+          <= floor(count by (cluster, namespace) (up{job="spike"}) / 2) + 1
+          < count by (cluster, namespace) (up{job="spike"})
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "nodes that serve: {{ $value }}; with one fewer, writes and reads end, if they have not already"
       - alert: SpikeKeeperWithoutShard
         # The leader asks the Keepers again and again; the others tell what they saw when they last unsealed.
-        expr: max by (keeper, address) (spike_keeper_state{spike_keeper_state="holds-shard"} and on (instance) spike_raft_role{spike_raft_role="leader"} == 1) == 0
+        expr: max by (cluster, namespace, keeper, address) (spike_keeper_state{spike_keeper_state="holds-shard"} and on (cluster, namespace, instance) spike_raft_role{spike_raft_role="leader"} == 1) == 0
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -53,7 +58,7 @@ groups:
           summary: "the identity of {{ $labels.instance }} ends in less than five minutes and was not renewed"
           description: "Look at the SPIRE agent of that machine. Without an identity a node can neither serve nor replicate, and a Keeper gives no shard."
       - alert: SpikeZoneIndispensable
-        expr: max(spike_zone_indispensable) == 1
+        expr: max by (cluster, namespace) (spike_zone_indispensable) == 1
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -72,13 +77,14 @@ groups:
         annotations:
           summary: "the disk of {{ $labels.instance }} is too slow for what is written"
       - alert: SpikeFollowerBehind
-        expr: scalar(max(spike_raft_committed_index)) - spike_raft_applied_index > 100000
+        expr: max by (cluster, namespace) (spike_raft_committed_index) - on (cluster, namespace) group_right () spike_raft_applied_index > 100000
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is {{ $value | humanize }} entries behind and does not catch up"
       - alert: SpikeClockOff
-        expr: max by (node) (abs(spike_clock_offset_seconds)) > 0.5
+        # Where targets have a "node" label, as in Kubernetes, Prometheus renames ours to "exported_node".
+        expr: max by (cluster, namespace, node) (label_replace(abs(spike_clock_offset_seconds), "node", "$1", "exported_node", "(.+)")) > 0.5
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -102,32 +108,32 @@ groups:
         annotations:
           summary: "whoever reads the audit stream of {{ $labels.instance }} is too slow"
       - alert: SpikeAnswersSlow
-        expr: histogram_quantile(0.99, sum by (le, instance) (rate(spike_request_duration_seconds_bucket{outcome="ok"}[5m]))) > 0.5
+        expr: histogram_quantile(0.99, sum by (cluster, namespace, le, instance) (rate(spike_request_duration_seconds_bucket{outcome="ok"}[5m]))) > 0.5
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "one of a hundred answers of {{ $labels.instance }} takes more than half a second"
       - alert: SpikeRequestsFail
-        expr: sum by (instance) (rate(spike_request_duration_seconds_count{outcome=~"failed|unavailable"}[5m])) > 0.1
+        expr: sum by (cluster, namespace, instance) (rate(spike_request_duration_seconds_count{outcome=~"failed|unavailable"}[5m])) > 0.1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} answers {{ $value | humanize }} requests a second with 500 or 503"
       - alert: SpikeHeapFull
-        expr: sum by (instance) (jvm_memory_used_bytes{area="heap"}) / sum by (instance) (jvm_memory_max_bytes{area="heap"}) > 0.9
+        expr: sum by (cluster, namespace, instance) (jvm_memory_used_bytes{area="heap"}) / sum by (cluster, namespace, instance) (jvm_memory_max_bytes{area="heap"}) > 0.9
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "the heap of {{ $labels.instance }} is nearly full: it holds the names of all secrets"
       - alert: SpikeTenantNearlyFull
-        expr: max by (tenant) (spike_tenant_limit_used_ratio) > 0.9
+        expr: max by (cluster, namespace, tenant) (spike_tenant_limit_used_ratio) > 0.9
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "tenant {{ $labels.tenant }} has used {{ $value | humanizePercentage }} of its bytes, secrets, versions or policies"
           description: "Beyond its limit its writes are refused. 'spike tenant usage' tells which, 'spike tenant update' changes the limit."
       - alert: SpikeBackupOld
-        expr: time() - max(spike_backup_proven_time_seconds) > 2 * 86400
+        expr: time() - max by (cluster, namespace) (spike_backup_proven_time_seconds) > 2 * 86400
         for: 10m
         labels: {severity: warning}
         annotations:
