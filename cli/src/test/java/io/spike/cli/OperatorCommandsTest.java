@@ -134,8 +134,9 @@ class OperatorCommandsTest {
   @Test
   void rotateRootSaysWhichEpochIsCurrentAndWhatTheRotationWaitsFor() {
     nexus.answer(ROTATE, 200, "{'epoch':2,'rotation':'waits for something'}");
-    assertThat(shell.run("operator rotate root").out())
-        .isEqualTo("The root key of epoch 2 is current: waits for something.\n");
+    Result rotated = shell.run("operator rotate root");
+    assertThat(rotated.out()).isEqualTo("The root key of epoch 2 is current: waits for something.\n");
+    assertThat(rotated.err()).contains("existing backups open only with the old recovery shards");
     nexus.answer(ROTATE, 200, "{'epoch':3}");
     assertThat(shell.run("operator rotate root --drop-old-recovery").out())
         .isEqualTo("The root key of epoch 3 is current.\n");

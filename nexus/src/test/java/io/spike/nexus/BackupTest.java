@@ -15,16 +15,19 @@ import io.spike.store.backup.SurvivingLog;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +109,27 @@ class BackupTest {
       write(cluster, "backup/refused", "goes on");
       Files.move(aside, target);
       TestCluster.await("it works again", () -> !status(cluster).contains(target.toString()));
+    }
+  }
+
+  @Test
+  void a_rotation_of_the_root_key_is_followed_by_a_backup_and_status_warns_until_then() throws Exception {
+    Path target = Files.createDirectory(data.resolve("target"));
+    try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1,
+        Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_NEXUS_BACKUP_INTERVAL", "24h"))) {
+      TestCluster.await("one is proven", () -> status(cluster).contains("\"backup\":\"proven 2"));
+      assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/rotate", "{\"key\":\"root\"}").status())
+          .isEqualTo(200);
+      assertThat(status(cluster)).contains("keep the old recovery shards");
+      shards(cluster);
+      TestCluster.await("a new one is proven", () -> status(cluster).contains("1 older backup needs"));
+      assertThat(status(cluster)).contains("\"backup\":\"proven 2").doesNotContain("WARNING");
+      try (Stream<Path> files = Files.list(target);
+          InputStream newest = Files.newInputStream(
+              files.filter(file -> file.toString().endsWith(".backup")).max(Comparator.naturalOrder()).orElseThrow())) {
+        assertThat(BackupFile.read(newest, (_, _) -> {}).position().sequence())
+            .isGreaterThan(cluster.node(0).store().state().initialized().root().since());
+      }
     }
   }
 

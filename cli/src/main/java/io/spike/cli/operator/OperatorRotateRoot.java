@@ -38,6 +38,9 @@ public final class OperatorRotateRoot extends ClusterVerb {
       RotateAnswer answer = client.rotate(RotateRequest.root(drop));
       console.out().println("The root key of epoch " + answer.epoch() + " is current"
           + (answer.rotation() == null ? "." : ": " + answer.rotation() + "."));
+      console.notice(
+          "existing backups open only with the old recovery shards: keep those until you have deleted these backups."
+              + " If no backups are scheduled, run 'spike operator backup save' when the rotation is complete.");
       return ExitCode.OK;
     };
   }

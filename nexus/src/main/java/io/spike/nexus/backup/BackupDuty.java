@@ -27,13 +27,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Has backups made by schedule: one node makes them, a follower where there is one. What it has brought to the target it reads back and
- * restores into a store that is thrown away; only then the backup counts, and a mark beside it says so to all nodes. It looks each minute,
- * but tries that fail come more and more rarely. Nothing waits for the target. Runs from construction to {@link #close()}.
+ * restores into a store that is thrown away; only then the backup counts, and a mark beside it says so to all nodes. A backup is
+ * due after the interval, and as soon as a rotation of the root key completes. Tries that fail come more and more rarely. Nothing waits for the target. Runs from construction to {@link #close()}.
  */
 public final class BackupDuty implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupDuty.class);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+  /** How soon a completed rotation, or another node's backup after it, is noticed. */
+  private static final Duration POLL = Duration.ofSeconds(5);
   /** After many failures: what was repaired is used again within this time. */
   private static final Duration LONGEST_REST = Duration.ofHours(1);
   /** The backup, what came back from the target, and the store that is made of it. */
@@ -48,7 +50,8 @@ public final class BackupDuty implements AutoCloseable {
   private final Duration pause;
   private final Tries tries;
   private final RunningDuty running;
-  private volatile Instant proven = Instant.MIN;
+  private volatile ProvenBackups backups = ProvenBackups.NONE;
+  private long nextListing = System.nanoTime();
   private volatile String trouble = "";
 
   /** Starts at once, and does nothing where no target is configured. */
@@ -60,7 +63,7 @@ public final class BackupDuty implements AutoCloseable {
     this.target = target(settings);
     this.pause = atMost(LONGEST_PAUSE, settings.interval());
     this.tries = new Tries(pause, atMost(LONGEST_REST, settings.interval()), System::nanoTime);
-    Duration first = target.isEmpty() ? Duty.FOR_EVER : pause;
+    Duration first = target.isEmpty() ? Duty.FOR_EVER : atMost(POLL, pause);
     this.running = Duty.of("backups", first, this::look).when(Turn.withKeys(store)).afterFailure(pause).asHeavy()
         .start();
   }
@@ -79,15 +82,15 @@ public final class BackupDuty implements AutoCloseable {
         : new BucketTarget(URI.create(place), settings.region(), Path.of(settings.credentials())));
   }
 
-  /** When the newest proven backup was made; empty for none, or where no target is configured. Never blocks. */
+  /** When the newest proven backup was made that valid recovery shards open; empty for none, or where no target is configured. Never blocks. */
   public Optional<Instant> proven() {
-    return Optional.of(proven).filter(time -> !time.equals(Instant.MIN));
+    return backups.newestRestorable(store.state().cluster());
   }
 
   /** How it stands with backups, one clause; empty where no target is configured. Never blocks. */
   public Optional<String> status() {
     String told = trouble;
-    return target.map(_ -> proven().map(time -> "proven " + time).orElse("none is proven")
+    return target.map(_ -> backups.describe(store.state().cluster())
         + (told.isEmpty() ? "" : "; " + told));
   }
 
@@ -96,9 +99,12 @@ public final class BackupDuty implements AutoCloseable {
       return Duty.FOR_EVER;
     }
     try {
-      look(target.get());
-      trouble = "";
-      return pause;
+      if (proven().isEmpty() || System.nanoTime() - nextListing >= 0) {
+        nextListing = System.nanoTime() + pause.toNanos();
+        look(target.get());
+        trouble = "";
+      }
+      return atMost(POLL, pause);
     } catch (IOException | IllegalStateException | Failure e) {
       trouble = String.valueOf(e.getMessage());
       throw e;
@@ -108,13 +114,13 @@ public final class BackupDuty implements AutoCloseable {
   private void look(BackupTarget place) throws Exception {
     String prefix = HexFormat.of().formatHex(store.state().initialized().clusterId()).substring(0, 8) + "-";
     KeptBackups kept = new KeptBackups(place, prefix, settings.keep());
-    proven = kept.newest(Instant.now()).orElse(Instant.MIN);
+    backups = kept.list(Instant.now());
     Instant due = proven().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
     if (Instant.now().isBefore(due) || !store.backups().possible() || !isMine()) {
       return;
     }
     tries.run(() -> make(kept));
-    proven = kept.newest(Instant.now()).orElse(Instant.MIN);
+    backups = kept.list(Instant.now());
   }
 
   private void make(KeptBackups kept) throws Exception {

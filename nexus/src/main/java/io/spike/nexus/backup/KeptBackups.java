@@ -39,10 +39,11 @@ record KeptBackups(BackupTarget target, String prefix, int keep) {
     void prove(InputStream kept) throws IOException;
   }
 
-  /** When the newest proven one was made, of those that a clock dates before {@code now}. */
-  Optional<Instant> newest(Instant now) throws IOException, InterruptedException {
-    return proven(target.list(prefix)).stream().flatMap(name -> time(name).stream())
-        .filter(time -> !time.isAfter(now)).findFirst();
+  /** The proven backups that are not dated after {@code now}. */
+  ProvenBackups list(Instant now) throws IOException, InterruptedException {
+    return new ProvenBackups(proven(target.list(prefix)).stream()
+        .flatMap(name -> time(name).map(time -> new ProvenBackups.Entry(time, position(name))).stream())
+        .filter(backup -> !backup.time().isAfter(now)).toList());
   }
 
   /**

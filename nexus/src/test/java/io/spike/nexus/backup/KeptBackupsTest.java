@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +43,7 @@ class KeptBackupsTest {
     }
     assertThat(names()).containsExactly("ab-20260101T000001Z-1.1.backup", "ab-20260101T000001Z-1.1.backup.proven",
         "ab-20260101T000002Z-1.2.backup", "ab-20260101T000002Z-1.2.backup.proven", "ab-20260101T000005Z-1.5.backup");
-    assertThat(kept.newest(START.plusSeconds(60))).contains(START.plusSeconds(2));
+    assertThat(newest()).contains(START.plusSeconds(2));
     add(6, InputStream::close);
     assertThat(names()).containsExactly("ab-20260101T000002Z-1.2.backup", "ab-20260101T000002Z-1.2.backup.proven",
         "ab-20260101T000006Z-1.6.backup", "ab-20260101T000006Z-1.6.backup.proven");
@@ -58,14 +59,14 @@ class KeptBackupsTest {
     assertThat(names()).containsExactly("ab-20260101T000001Z-1.1.backup");
     fail(3);
     assertThat(names()).containsExactly("ab-20260101T000003Z-1.3.backup");
-    assertThat(kept.newest(START.plusSeconds(60))).isEmpty();
+    assertThat(newest()).isEmpty();
   }
 
   /** As it is where two nodes made one at a time. */
   @Test
   void aMarkWithoutItsBackupProvesNothing() throws Exception {
     Files.createFile(target.resolve("ab-20260101T000009Z-1.9.backup.proven"));
-    assertThat(kept.newest(START.plusSeconds(60))).isEmpty();
+    assertThat(newest()).isEmpty();
     add(10, InputStream::close);
     assertThat(names()).hasSize(2);
   }
@@ -76,9 +77,9 @@ class KeptBackupsTest {
     add(1, 5, InputStream::close);
     add(100, 5, InputStream::close);
     assertThat(names()).containsExactly("ab-20260101T000140Z-1.5.backup", "ab-20260101T000140Z-1.5.backup.proven");
-    assertThat(kept.newest(START.plusSeconds(60))).isEmpty();
+    assertThat(newest()).isEmpty();
     add(60, 5, InputStream::close);
-    assertThat(kept.newest(START.plusSeconds(60))).contains(START.plusSeconds(60));
+    assertThat(newest()).contains(START.plusSeconds(60));
     add(100, 9, InputStream::close);
     add(61, 10, InputStream::close);
     assertThat(names()).containsExactly("ab-20260101T000101Z-1.10.backup", "ab-20260101T000101Z-1.10.backup.proven");
@@ -111,5 +112,9 @@ class KeptBackupsTest {
 
   private List<String> names() {
     return Arrays.stream(Objects.requireNonNull(target.toFile().list())).sorted().toList();
+  }
+
+  private Optional<Instant> newest() throws Exception {
+    return kept.list(START.plusSeconds(60)).entries().stream().map(ProvenBackups.Entry::time).findFirst();
   }
 }

@@ -1,0 +1,58 @@
+package io.spike.nexus.backup;
+
+import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.RootEpoch;
+import io.spike.store.cluster.Rotation;
+import io.spike.store.log.LogPosition;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The proven backups at the target, and which of them today's recovery shards open. A backup holds keys wrapped by the root key of
+ * its time, so a rotation leaves older backups readable only with the old shards.
+ *
+ * @param entries newest first
+ */
+record ProvenBackups(List<Entry> entries) {
+
+  static final ProvenBackups NONE = new ProvenBackups(List.of());
+
+  record Entry(Instant time, LogPosition position) {}
+
+  /** The time of the newest backup that valid recovery shards open. The old shards stay valid until a rotation completes. */
+  Optional<Instant> newestRestorable(@Nullable Cluster cluster) {
+    if (cluster == null) {
+      return Optional.empty();
+    }
+    Rotation rotation = cluster.rotation();
+    return since(cluster, rotation == null ? cluster.root() : rotation.from()).stream().map(Entry::time).findFirst();
+  }
+
+  /** The summary that {@code spike status} shows. */
+  String describe(@Nullable Cluster cluster) {
+    if (cluster == null || entries.isEmpty()) {
+      return "none is proven";
+    }
+    long older = entries.stream().filter(backup -> backup.position.sequence() < cluster.root().since()).count();
+    List<Entry> current = since(cluster, cluster.root());
+    if (current.isEmpty()) {
+      return older == 0
+          ? "none is proven since the restore"
+          : "WARNING: no backup opens with the new root key yet; keep the old recovery shards for the backup of "
+              + entries.getFirst().time;
+    }
+    String proven = "proven " + current.getFirst().time;
+    return older == 0
+        ? proven
+        : proven + "; " + older + (older == 1 ? " older backup needs" : " older backups need")
+            + " the recovery shards of an earlier root key";
+  }
+
+  /** After a restore, positions beyond the restored one belong to another history and say nothing about this root key. */
+  private List<Entry> since(Cluster cluster, RootEpoch key) {
+    return entries.stream().filter(backup -> backup.position.sequence() >= key.since()
+        && cluster.keeps(backup.position.clusterEpoch(), backup.position.sequence())).toList();
+  }
+}
