@@ -27,6 +27,8 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -118,6 +120,8 @@ final class Attempts implements AutoCloseable {
     private final CallOptions options;
     private final long end;
     private final Set<URI> tried = new HashSet<>();
+    /** The last failure of each address, oldest first. */
+    private final SequencedMap<URI, Failure> failures = new LinkedHashMap<>();
     private boolean outcomeUnknown;
     private long pause = FIRST_PAUSE_NANOS;
     /** Whether all addresses of this round had this verdict; null before the first. */
@@ -153,12 +157,22 @@ final class Attempts implements AutoCloseable {
           checkOpen();
         if (isOver())
           throw failed(failure);
-        // An attempt that the deadline cut short tells less than the answer before it.
-        if (last == null || failure.status() != 0 || remaining() > 0)
-          last = failure;
         if (failure.verdict() == Verdict.FINAL)
           throw failed(failure);
+        // An attempt that the deadline cut short tells less than the answer before it.
+        if (last == null || failure.status() != 0 || remaining() > 0)
+          failures.putLast(address, failure);
+        last = mostInformative();
       }
+    }
+
+    /** A node that responds knows why the cluster does not serve; a refused connection says only that one node is down. */
+    private Failure mostInformative() {
+      for (Failure failure : failures.sequencedValues().reversed()) {
+        if (failure.status() != 0)
+          return failure;
+      }
+      return failures.sequencedValues().getLast();
     }
 
     HttpResponse<byte[]> once(URI address) {
@@ -294,7 +308,7 @@ final class Attempts implements AutoCloseable {
       boolean unknown = outcomeUnknown || last.verdict() == Verdict.UNKNOWN;
       String text = last.address().getAuthority() + " " + last.text();
       if (settings.addresses().size() > 1 && last.verdict() != Verdict.FINAL) {
-        text = "none of " + settings.addresses().size() + " addresses served the request, the last, " + text;
+        text = "none of " + settings.addresses().size() + " addresses served the request; " + text;
       }
       return new SpikeException(text, kind(last.status(), last.reason()), last, requestId, unknown);
     }

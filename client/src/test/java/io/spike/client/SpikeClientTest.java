@@ -474,6 +474,17 @@ class SpikeClientTest {
     assertThat(failure).hasMessage(nobody.getAuthority() + " refused the connection");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void theResponseOfTheLastLiveNodeIsReportedRatherThanARefusedConnection(int place) throws IOException {
+    List<URI> addresses = new ArrayList<>(List.of(closedPort(), closedPort()));
+    FakeNode survivor = node(Reply.notReady(Reason.NO_LEADER).with(Headers.MESSAGE, "no leader is known"));
+    addresses.add(place, survivor.address());
+    SpikeException failure = failureOf(() -> client(Duration.ofSeconds(2), addresses.toArray(URI[]::new)).list());
+    assertThat(failure.kind()).isEqualTo(SpikeException.Kind.NOT_READY);
+    assertThat(failure).hasMessageEndingWith("no leader is known");
+  }
+
   @Test
   void aClusterThatWasNeverBootstrappedIsNotWaitedFor() throws IOException {
     FakeNode first = node(Reply.notReady(Reason.UNINITIALIZED));

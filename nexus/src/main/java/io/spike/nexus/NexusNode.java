@@ -189,8 +189,9 @@ public final class NexusNode implements AutoCloseable {
     state.locate(parts.add(new Neighbours(raft)));
     // What is derived from the log beside it. It is told of nothing any more before Raft, and so the log, closes.
     parts.add(store.projections()).add(index);
-    Reader reader = new Reader(store, raft::confirmRead, clock);
-    Writer writer = new Writer(store, raft::submit, clock);
+    Reader reader = new Reader(store, deadline -> raft.confirmRead(raft.shortenWithoutQuorum(deadline)), clock);
+    Writer writer = new Writer(store,
+        (proposal, deadline) -> raft.submit(proposal, raft.shortenWithoutQuorum(deadline)), clock);
 
     // Records of what was denied and answered.
     Denials denials = parts.add(new Denials(store, writer, clock, self.name(), id, directory(config, "journal")));

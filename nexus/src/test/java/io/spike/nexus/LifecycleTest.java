@@ -3,13 +3,22 @@ package io.spike.nexus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.identity.dev.HeldPorts;
 import io.spike.nexus.RawHttps.Answer;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +130,13 @@ class LifecycleTest {
       assertThat(read.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
       assertThat(write.status()).isEqualTo(503);
       assertThat(write.header("X-Spike-Reason")).isIn("no-leader", "timeout");
+
+      Instant far = Instant.now().plusSeconds(600);
+      TestCluster.await("requests stop waiting for an election",
+          () -> cluster.node(left).raft().shortenWithoutQuorum(far).isBefore(far));
+      Answer refused = cluster.client(left, TestCluster.SUPERUSER).post(PUT, "{\"path\":\"there\",\"values\":{}}");
+      assertThat(refused.header("X-Spike-Reason")).isEqualTo("no-leader");
+      assertThat(refused.header("X-Spike-Message")).contains("lost quorum", "spike status");
     }
   }
 
@@ -136,6 +152,31 @@ class LifecycleTest {
         put(cluster, node, "rotating", "v" + done);
         assertThat(get(cluster, (node + 1) % 3, "rotating").body()).isEqualTo("{\"data\":{\"v\":\"v" + done + "\"}}");
         done++;
+      }
+    }
+  }
+
+  @Test
+  void a_node_that_waits_for_its_repair_responds_to_probes() throws Exception {
+    try (HeldPorts ports = new HeldPorts(); HttpClient plain = HttpClient.newHttpClient()) {
+      String health = "127.0.0.1:" + ports.next();
+      try (TestCluster cluster = TestCluster.uninitialized(data, 1, Map.of("SPIKE_NEXUS_HEALTH_PORT", health))) {
+        cluster.stop(0);
+        Files.writeString(data.resolve("nexus-1/raft/fence"), "its state differs");
+        FutureTask<Void> start = new FutureTask<>(() -> {
+          cluster.startAgain(0);
+          return null;
+        });
+        Thread starting = Thread.ofPlatform().start(start);
+        HttpRequest ready = HttpRequest.newBuilder(URI.create("http://" + health + "/ready")).build();
+        try {
+          Awaitility.await().atMost(TestCluster.PATIENCE).ignoreExceptions()
+              .until(() -> plain.send(ready, HttpResponse.BodyHandlers.discarding()).statusCode() == 503);
+          assertThat(start).isNotDone();
+        } finally {
+          starting.interrupt();
+          starting.join();
+        }
       }
     }
   }

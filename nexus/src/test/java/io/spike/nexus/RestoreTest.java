@@ -48,6 +48,9 @@ class RestoreTest {
 
       loseAllKeys(cluster);
       int through = cluster.follower();
+      TestCluster.await("the node names the remedy", () -> cluster.node(through).state().reason()
+          .equals("0 of 3 Keepers hold a shard and 2 are needed; unless another node is still unsealed,"
+              + " run 'spike operator restore' with the recovery shards"));
       assertWrongShardsAreNamed(cluster, through, shards);
       int old = cluster.leader();
       assertThat(restore(cluster, old, 1, shards.get(0)).body())

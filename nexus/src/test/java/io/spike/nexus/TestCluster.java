@@ -320,7 +320,8 @@ final class TestCluster implements AutoCloseable {
     }
     try {
       Map<String, String> variables = new HashMap<>(Map.of("SPIKE_NEXUS_VAULT_PORT", "127.0.0.1:0",
-          "SPIKE_NEXUS_JWT_AUDIENCE", JWT_AUDIENCE, "SPIKE_NEXUS_JWT_TENANT", JWT_TENANT));
+          "SPIKE_NEXUS_JWT_AUDIENCE", JWT_AUDIENCE, "SPIKE_NEXUS_JWT_TENANT", JWT_TENANT, "SPIKE_NEXUS_HEALTH_PORT",
+          "0"));
       variables.putAll(more);
       variables.putAll(Map.of(
           "SPIKE_NEXUS_TLS_PORT", "127.0.0.1:" + httpPorts.get(index),
@@ -331,8 +332,7 @@ final class TestCluster implements AutoCloseable {
           "SPIKE_NEXUS_CLUSTER", group.toString(),
           "SPIKE_NEXUS_KEEPER_PEERS", index == cutOff
               ? urls(nobodys)
-              : urls(keeperPorts),
-          "SPIKE_NEXUS_HEALTH_PORT", "0"));
+              : urls(keeperPorts)));
       return NexusConfig.read(List.of(), variables);
     } catch (ConfigException e) {
       throw new IllegalStateException(e);

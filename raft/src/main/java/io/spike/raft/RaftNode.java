@@ -95,6 +95,7 @@ public final class RaftNode implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
   private static final Duration TRANSFER_ON_CLOSE = Duration.ofSeconds(3);
+  private static final Duration WAIT_WITHOUT_QUORUM = Duration.ofSeconds(1);
 
   private final RaftSettings settings;
   private final Replica replica;
@@ -109,6 +110,7 @@ public final class RaftNode implements AutoCloseable {
   private final ClockGuard clocks;
   private final ClockRounds clockRounds;
   private final Batcher batcher;
+  private final ReplicaStateMachine machine;
   private final Reads reads;
   private final Submitter submitter;
   private final Proposals proposals;
@@ -202,7 +204,7 @@ public final class RaftNode implements AutoCloseable {
     proposals = new Proposals(settings.self(), members.clients(), batcher, submitter, () -> group().leader(),
         () -> closing);
     PartInGroup part = new PartInGroup(this::group, members, clockRounds, batcher, install, () -> closing);
-    ReplicaStateMachine machine = new ReplicaStateMachine(replica, taken, settings,
+    machine = new ReplicaStateMachine(replica, taken, settings,
         new MachineEvents(settings.directory(), this::group, members, waiters, batcher, install, lone, this::watch,
             () -> closing, executor));
     reads = new Reads(self, part, machine::answered, members.clients(), waiters, submitter, executor, timer);
@@ -327,6 +329,18 @@ public final class RaftNode implements AutoCloseable {
   /** Waits until the local replica stands at {@code raftIndex} or later; fails with LAGGING at the deadline. */
   public CompletableFuture<@Nullable Void> awaitApplied(long raftIndex, Instant deadline) {
     return reads.awaitApplied(raftIndex, deadline);
+  }
+
+  /**
+   * Shortens the deadline of a request while elections keep failing. Waiting out an election is useful; without a quorum the client
+   * would time out before it learns the cause.
+   */
+  public Instant shortenWithoutQuorum(Instant deadline) {
+    if (!machine.isLeaderless() || group.leader() != null) {
+      return deadline;
+    }
+    Instant soon = Instant.now().plus(WAIT_WITHOUT_QUORUM);
+    return soon.isBefore(deadline) ? soon : deadline;
   }
 
   /** What this node knows; no network. */

@@ -90,7 +90,8 @@ final class Failures {
       return Failure.notReady(Reason.TIMEOUT, "whether the write took effect is not known");
     }
     return switch (e.reason()) {
-      case NO_LEADER, NOT_LEADER, NO_MAJORITY -> Failure.notReady(Reason.NO_LEADER, e.getMessage());
+      case NO_LEADER, NOT_LEADER, NO_MAJORITY -> Failure.notReady(Reason.NO_LEADER, e.getMessage()
+          + "; the cluster may have lost quorum: run 'spike status' and start the unreachable nodes");
       case OVERLOADED -> Failure.notReady(Reason.OVERLOADED, e.getMessage());
       case LAGGING, CLOSED -> Failure.notReady(Reason.LAGGING, e.getMessage());
       case UNKNOWN_OUTCOME -> Failure.notReady(Reason.TIMEOUT, e.getMessage());

@@ -59,7 +59,8 @@ public final class Router extends Handler.Abstract.NonBlocking {
    */
   public Router(List<Face> faces, Authorizer authorizer, Audit audit, Consumer<AuditLine> told, NodeState node,
       Confirmation confirmation) {
-    this(faces, new Pipeline(authorizer, audit, node::state, confirmation, node::notReady), new Admission(MemoryBudget.PROCESS), node,
+    this(faces, new Pipeline(authorizer, audit, node::state, confirmation, node::notReady),
+        new Admission(MemoryBudget.PROCESS), node,
         told);
   }
 

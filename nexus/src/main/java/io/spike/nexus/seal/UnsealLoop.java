@@ -11,6 +11,7 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.SecretBytes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -119,13 +120,21 @@ public final class UnsealLoop implements AutoCloseable {
   }
 
   private String shardsFound() {
-    long right = collector.status().keepers().stream().map(KeeperReport::state)
-        .filter(state -> state == KeeperState.HOLDS_SHARD).count();
-    String wrong = collector.status().keepers().stream()
-        .filter(report -> report.state() == KeeperState.WRONG_SHARD).map(report -> "; " + report.detail())
-        .collect(Collectors.joining());
-    return right + " of " + collector.status().keepers().size()
-        + " Keepers gave a shard, which do not give the root key" + wrong;
+    List<KeeperReport> keepers = collector.status().keepers();
+    long held = count(keepers, KeeperState.HOLDS_SHARD);
+    long lost = count(keepers, KeeperState.EMPTY) + count(keepers, KeeperState.WRONG_SHARD);
+    int needed = store.state().initialized().threshold();
+    String wrong = keepers.stream().filter(report -> report.state() == KeeperState.WRONG_SHARD)
+        .map(report -> "; " + report.detail()).collect(Collectors.joining());
+    String remedy = keepers.size() - lost >= needed
+        ? "start the unreachable Keepers, or run 'spike operator restore' with the recovery shards"
+        : "unless another node is still unsealed, run 'spike operator restore' with the recovery shards";
+    return held + " of " + keepers.size() + " Keepers hold a shard and " + needed + " are needed" + wrong + "; "
+        + remedy;
+  }
+
+  private static long count(List<KeeperReport> keepers, KeeperState state) {
+    return keepers.stream().filter(report -> report.state() == state).count();
   }
 
   private void blocked(String now) {

@@ -105,6 +105,11 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     return Math.max(told, replica.applied().index());
   }
 
+  /** Whether elections have failed for several seconds. */
+  public boolean isLeaderless() {
+    return leaderless;
+  }
+
   /** The listener runs after each applied entry and must not block. */
   void addApplyListener(Runnable listener) {
     applyListeners.add(listener);

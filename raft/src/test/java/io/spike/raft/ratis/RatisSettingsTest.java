@@ -32,8 +32,10 @@ class RatisSettingsTest {
   @Test
   void aSmallHeapGetsSmallSegmentsAndQueues() {
     RaftProperties small = RatisSettings.of(SETTINGS, new MemoryBudget(512L << 20, 192L << 20));
-    assertThat(List.of(RaftServerConfigKeys.Log.segmentSizeMax(small), RaftServerConfigKeys.Log.segmentCacheSizeMax(small),
-        RaftServerConfigKeys.Log.queueByteLimit(small))).allMatch(size -> size.getSize() == 12L << 20);
+    assertThat(
+        List.of(RaftServerConfigKeys.Log.segmentSizeMax(small), RaftServerConfigKeys.Log.segmentCacheSizeMax(small),
+            RaftServerConfigKeys.Log.queueByteLimit(small)))
+        .allMatch(size -> size.getSize() == 12L << 20);
     assertThat(GrpcConfigKeys.Server.leaderOutstandingAppendsMax(small)).isEqualTo(3);
   }
 

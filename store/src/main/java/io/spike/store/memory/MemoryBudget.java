@@ -50,7 +50,8 @@ public record MemoryBudget(long limit, long heap) {
   public Optional<String> warning() {
     return heap + JVM_OVERHEAD <= limit
         ? Optional.empty()
-        : Optional.of("a heap of " + heap / MIB + " MiB leaves less than " + JVM_OVERHEAD / MIB + " MiB of the memory limit of "
-            + limit / MIB + " MiB, so the kernel may kill this node; lower -Xmx or raise the limit");
+        : Optional.of(
+            "a heap of " + heap / MIB + " MiB leaves less than " + JVM_OVERHEAD / MIB + " MiB of the memory limit of "
+                + limit / MIB + " MiB, so the kernel may kill this node; lower -Xmx or raise the limit");
   }
 }
