@@ -2,15 +2,18 @@ package io.spike.nexus.audit;
 
 import io.spike.store.crypto.Crypto;
 import io.spike.store.proposal.Caller;
+import io.spike.store.tenant.TenantPath;
 import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * One denial, or several of one caller folded into one.
+ * One denial, several identical ones, or an {@linkplain #overflow overflow record} that only counts.
  *
  * @param request an id of its own, so that it is recorded once however often that is tried; behind it, that of the
  *     request that was denied
- * @param caller who, with the reason of the last one
- * @param operation word of what was asked last
+ * @param caller who, with the reason
+ * @param operation what was requested; {@link #OVERFLOW} where that is not recorded
  * @param resource what it was about, as sent
  * @param count how many
  * @param first when the first was, nanoseconds since 1970
@@ -18,7 +21,11 @@ import java.util.HexFormat;
  */
 record Denial(String request, Caller caller, String operation, String resource, int count, long first, long last) {
 
+  /** The operation of a record that counts denials without naming them. No request has it. */
+  static final String OVERFLOW = "denial overflow";
+
   private static final int REQUEST_BYTES = 16;
+  private static final Pattern TENANT_ROOT = Pattern.compile("tenants/" + TenantPath.NAME.pattern() + "/");
 
   /** One denial. */
   static Denial of(Caller caller, String operation, String resource, String denied, long at) {
@@ -34,15 +41,32 @@ record Denial(String request, Caller caller, String operation, String resource, 
     return HexFormat.of().formatHex(Crypto.random(REQUEST_BYTES));
   }
 
-  /** The same as if it were of another caller. */
-  Denial withCaller(Caller other) {
-    return new Denial(request, other, operation, resource, count, first, last);
+  /** What denials must have in common to be aggregated: everything but time and request ID. */
+  record Key(Caller caller, String operation, String resource) {}
+
+  Key key() {
+    return new Key(caller, operation, resource);
   }
 
-  /** Both as one under an id of its own, with the words of the one that came last. */
+  boolean isOverflow() {
+    return operation.equals(OVERFLOW);
+  }
+
+  /** {@code tenants/NAME/} if the resource is in a tenant; otherwise empty. */
+  String tenantRoot() {
+    Matcher root = TENANT_ROOT.matcher(resource);
+    return root.lookingAt() ? root.group() : "";
+  }
+
+  /** The same count and times without operation, path and request ID; {@code root} is a {@link #tenantRoot}. */
+  Denial overflow(Caller actor, String root) {
+    return new Denial(isOverflow() ? request : newRequest() + " ", actor, OVERFLOW, root, count, first, last);
+  }
+
+  /** Both, which have the same {@link #key}, as one under a new ID. */
   Denial and(Denial other) {
     Denial newest = other.last >= last ? other : this;
-    return new Denial(newRequest() + " " + newest.denied(), newest.caller, newest.operation, newest.resource,
+    return new Denial(newRequest() + " " + newest.denied(), caller, operation, resource,
         (int) Math.min(Integer.MAX_VALUE, (long) count + other.count),
         Math.min(first, other.first), Math.max(last, other.last));
   }

@@ -2,82 +2,126 @@ package io.spike.nexus.audit;
 
 import io.spike.store.proposal.Caller;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the denials of each caller in the current second and folds those above the limit. Thread-safe, bounded. */
+/**
+ * Counts each caller's denials in the current second and aggregates those above the limit. Only identical denials are aggregated under
+ * their names; past the limits below, denials go into overflow records, which name nothing that does not hold for all that they count.
+ * Thread-safe, bounded.
+ */
 final class DenialWindows {
 
   /** How many of a caller's denials in a second are recorded one by one. */
   static final int SINGLE = 10;
   /** How many callers are kept apart. */
   static final int MAX_CALLERS = 1000;
+  /** Distinct aggregates of one caller between two flushes. */
+  static final int MAX_AGGREGATES = 20;
+  /** Tenants that get their own overflow record of one caller between two flushes. */
+  static final int MAX_TENANTS = 10;
+  /** With this many records pending, a caller gets only one more: the overflow record without a tenant. */
+  static final int MAX_PENDING = 4000;
 
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
+  private static final String IN_TENANT = "too many different denials: operations and paths are not recorded";
+  private static final String ANYWHERE = "too many different denials: operations, paths and tenants are not recorded";
 
   private final Caller others;
   private final Map<String, Window> windows = new HashMap<>();
+  private int pending;
 
   private static final class Window {
     private long begin;
     private int recorded;
-    private @Nullable Denial folded;
+    private final Map<Denial.Key, Denial> aggregates = new LinkedHashMap<>();
+    private final Map<Denial.Key, Denial> overflows = new LinkedHashMap<>();
+
+    Stream<Denial> folds() {
+      return Stream.concat(aggregates.values().stream(), overflows.values().stream());
+    }
   }
 
   /** {@code self} stands for callers beyond {@link #MAX_CALLERS}. */
   DenialWindows(String self) {
-    this.others = new Caller(self, "more than " + MAX_CALLERS + " callers were denied at a time", "");
+    this.others = new Caller(self,
+        "more than " + MAX_CALLERS + " callers were denied at a time: callers, operations and paths are not recorded",
+        "");
   }
 
   /** Whether this denial is to be recorded by itself; counted otherwise. */
   synchronized boolean admit(Denial denial) {
-    String key = denial.caller().spiffeId();
-    Window window = windows.get(key);
-    if (window == null) {
-      if (windows.size() >= MAX_CALLERS && !key.equals(others.spiffeId())) {
-        fold(windows.computeIfAbsent(others.spiffeId(), _ -> new Window()), denial.withCaller(others));
-        return false;
+    Window window = window(denial);
+    if (window != null) {
+      if (denial.last() - window.begin >= SECOND) {
+        window.begin = denial.last();
+        window.recorded = 0;
       }
-      window = new Window();
-      windows.put(key, window);
+      if (window.recorded < SINGLE) {
+        window.recorded++;
+        return true;
+      }
     }
-    if (denial.last() - window.begin >= SECOND) {
-      window.begin = denial.last();
-      window.recorded = 0;
-    }
-    if (window.recorded < SINGLE) {
-      window.recorded++;
-      return true;
-    }
-    fold(window, denial);
+    fold(denial);
     return false;
   }
 
-  private static void fold(Window window, Denial denial) {
-    window.folded = window.folded == null ? denial : window.folded.and(denial);
+  /** Null if there is no room for another caller. */
+  private @Nullable Window window(Denial denial) {
+    String caller = denial.caller().spiffeId();
+    return windows.size() < MAX_CALLERS ? windows.computeIfAbsent(caller, _ -> new Window()) : windows.get(caller);
+  }
+
+  private void fold(Denial denial) {
+    Window window = denial.caller().equals(others) ? null : window(denial);
+    if (window == null) {
+      overflow(windows.computeIfAbsent(others.spiffeId(), _ -> new Window()), denial, others, others);
+    } else if (denial.isOverflow() || !tryAdd(window.aggregates, denial, MAX_AGGREGATES)) {
+      String caller = denial.caller().spiffeId();
+      overflow(window, denial, new Caller(caller, IN_TENANT, ""), new Caller(caller, ANYWHERE, ""));
+    }
+  }
+
+  /** Per tenant while there is room, so that the tenant's auditor sees the count. */
+  private void overflow(Window window, Denial denial, Caller inTenant, Caller anywhere) {
+    String root = denial.tenantRoot();
+    if (root.isEmpty() || !tryAdd(window.overflows, denial.overflow(inTenant, root), MAX_TENANTS)) {
+      add(window.overflows, denial.overflow(anywhere, ""));
+    }
+  }
+
+  private boolean tryAdd(Map<Denial.Key, Denial> folds, Denial denial, int max) {
+    boolean fits = folds.containsKey(denial.key()) || (folds.size() < max && pending < MAX_PENDING);
+    if (fits) {
+      add(folds, denial);
+    }
+    return fits;
+  }
+
+  private void add(Map<Denial.Key, Denial> folds, Denial denial) {
+    pending += folds.containsKey(denial.key()) ? 0 : 1;
+    folds.merge(denial.key(), denial, Denial::and);
   }
 
   /** All folds so far, which go on. */
   synchronized List<Denial> folds() {
-    return windows.values().stream().map(window -> window.folded).filter(Objects::nonNull).toList();
+    return windows.values().stream().flatMap(Window::folds).toList();
   }
 
   /** All folds so far, which start anew; forgets callers without any in the last second. */
   synchronized List<Denial> takeFolds(long now) {
-    List<Denial> folds = new ArrayList<>();
-    windows.values().removeIf(window -> {
-      if (window.folded != null) {
-        folds.add(window.folded);
-        window.folded = null;
-        return false;
-      }
-      return now - window.begin >= SECOND;
-    });
+    List<Denial> folds = folds();
+    windows.values().removeIf(window -> window.folds().findAny().isEmpty() && now - window.begin >= SECOND);
+    for (Window window : windows.values()) {
+      window.aggregates.clear();
+      window.overflows.clear();
+    }
+    pending = 0;
     return folds;
   }
 
@@ -94,6 +138,6 @@ final class DenialWindows {
 
   /** Keeps what could not be written, a fold or a single one, for the next folds. */
   synchronized void putBack(Denial unwritten) {
-    fold(windows.computeIfAbsent(unwritten.caller().spiffeId(), _ -> new Window()), unwritten);
+    fold(unwritten);
   }
 }

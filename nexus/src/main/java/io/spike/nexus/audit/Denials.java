@@ -13,7 +13,6 @@ import io.spike.store.audit.DenialWish;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Wish;
-import io.spike.store.tenant.TenantPath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,9 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes denials into the log: each of the first ten of a caller in a second before that caller is answered, the others
- * folded into one entry per caller and second, so that no identity can fill the log. Thread-safe.
+ * aggregated by {@link DenialWindows} into a bounded number of entries per caller and second, so that no identity can fill the log. Thread-safe.
  *
- * <p>While there is no key to encrypt them with, all are folded, into one entry per caller, which is written once there is.
+ * <p>While there is no key to encrypt them with, all are aggregated, within the same bounds, and written once there is.
  * Until then they are on this node's disk, a second after they were counted.
  */
 public final class Denials implements Audit.Ledger, AutoCloseable {
@@ -100,7 +99,7 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
 
   /** Where the keys of the resource's tenant are not open, the system tenant's trail has it: it must not wait, nor those behind it. */
   private void commit(Denial denial, Instant deadline) throws Exception {
-    Place place = place(denial.resource());
+    Place place = place(denial);
     try {
       commit(denial, place, deadline);
     } catch (SealedException e) {
@@ -123,17 +122,11 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
   private record Place(int tenant, String path) {}
 
   /** The tenant whose trail it belongs in; the system tenant where the resource names none that exists. */
-  private Place place(String resource) {
-    try {
-      TenantPath path = TenantPath.parse(resource);
-      Optional<Integer> tenant = store.tenant(path.tenant());
-      if (tenant.isPresent()) {
-        return new Place(tenant.get(), path.path());
-      }
-    } catch (IllegalArgumentException _) {
-      return new Place(SYSTEM, resource);
-    }
-    return new Place(SYSTEM, resource);
+  private Place place(Denial denial) {
+    String root = denial.tenantRoot();
+    Optional<Integer> tenant = root.isEmpty() ? Optional.empty() : store.tenant(root.split("/", -1)[1]);
+    return tenant.map(number -> new Place(number, denial.resource().substring(root.length())))
+        .orElseGet(() -> new Place(SYSTEM, denial.resource()));
   }
 
   private void fold() {
@@ -148,7 +141,7 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     bringLeft();
     forgetRecorded();
     if (!closed) {
-      flush(FOLD_DEADLINE);
+      windows.flush(Clocks.nanos(clock), folded -> !closed && written(folded, FOLD_DEADLINE));
       forgetRecorded();
     }
   }
@@ -180,10 +173,6 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     }
   }
 
-  private void flush(Duration limit) {
-    windows.flush(Clocks.nanos(clock), folded -> written(folded, limit));
-  }
-
   private boolean written(Denial folded, Duration limit) {
     try {
       commit(folded, clock.instant().plus(limit));
@@ -211,7 +200,8 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
       return;
     }
     if (store.isUnsealed()) {
-      flush(CLOSE_DEADLINE);
+      Instant end = clock.instant().plus(CLOSE_DEADLINE);
+      windows.flush(Clocks.nanos(clock), folded -> clock.instant().isBefore(end) && written(folded, CLOSE_DEADLINE));
     }
     keep();
   }

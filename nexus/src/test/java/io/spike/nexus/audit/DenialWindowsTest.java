@@ -1,6 +1,7 @@
 package io.spike.nexus.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.spike.store.proposal.Caller;
 import java.util.ArrayList;
@@ -14,7 +15,11 @@ class DenialWindowsTest {
   private final DenialWindows windows = new DenialWindows("spiffe://spike.ist/spike/nexus");
 
   private static Denial denial(String actor, long at) {
-    return Denial.of(new Caller(actor, "rule", ""), "secret get", "path" + at, "", at);
+    return Denial.of(new Caller(actor, "rule", ""), "secret get", "path", "request" + at, at);
+  }
+
+  private static Denial denial(String actor, String operation, String path) {
+    return Denial.of(new Caller(actor, "rule", "10.0.0.7"), operation, path, "request", SECOND);
   }
 
   @Test
@@ -31,7 +36,7 @@ class DenialWindowsTest {
       assertThat(fold.count()).isEqualTo(15);
       assertThat(fold.first()).isEqualTo(5 * SECOND + 10);
       assertThat(fold.last()).isEqualTo(5 * SECOND + 24);
-      assertThat(fold.resource()).isEqualTo("path" + (5 * SECOND + 24));
+      assertThat(fold.denied()).isEqualTo("request" + (5 * SECOND + 24));
     });
     assertThat(windows.takeFolds(5 * SECOND + 30)).isEmpty();
   }
@@ -76,7 +81,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void single_ones_that_could_not_be_written_become_one_fold_with_the_words_of_the_last() {
+  void single_ones_that_could_not_be_written_become_one_fold_with_the_request_id_of_the_last() {
     for (int i = 0; i < 3; i++) {
       Denial each = denial("a", SECOND + i);
       assertThat(windows.admit(each)).isTrue();
@@ -86,7 +91,7 @@ class DenialWindowsTest {
     assertThat(windows.takeFolds(9 * SECOND)).singleElement().satisfies(fold -> {
       assertThat(fold.count()).isEqualTo(3);
       assertThat(fold.first()).isEqualTo(SECOND);
-      assertThat(fold.resource()).isEqualTo("path" + (SECOND + 2));
+      assertThat(fold.denied()).isEqualTo("request" + (SECOND + 2));
     });
   }
 
@@ -101,8 +106,55 @@ class DenialWindowsTest {
     assertThat(windows.takeFolds(SECOND)).singleElement().satisfies(fold -> {
       assertThat(fold.count()).isEqualTo(50);
       assertThat(fold.caller().spiffeId()).isEqualTo("spiffe://spike.ist/spike/nexus");
+      assertThat(List.of(fold.operation(), fold.resource(), fold.denied())).containsExactly(Denial.OVERFLOW, "", "");
     });
     windows.takeFolds(3 * SECOND);
     assertThat(windows.admit(denial("late", 3 * SECOND))).isTrue();
+  }
+
+  @Test
+  void only_identical_denials_are_aggregated() {
+    for (int i = 0; i < 3; i++) {
+      windows.putBack(denial("a", "secret get", "tenants/acme/db"));
+    }
+    windows.putBack(denial("a", "secret put", "tenants/acme/db"));
+    windows.putBack(denial("a", "secret get", "tenants/globex/db"));
+
+    assertThat(windows.takeFolds(SECOND)).extracting(Denial::operation, Denial::resource, Denial::count)
+        .containsExactly(tuple("secret get", "tenants/acme/db", 3), tuple("secret put", "tenants/acme/db", 1),
+            tuple("secret get", "tenants/globex/db", 1));
+  }
+
+  @Test
+  void denials_past_the_limit_are_counted_per_tenant_without_a_path_and_survive_a_failed_flush() {
+    for (int i = 0; i < DenialWindows.MAX_AGGREGATES + 5; i++) {
+      windows.putBack(denial("a", "secret get", "tenants/acme/" + i));
+    }
+    windows.putBack(denial("a", "secret get", "tenants/acme/0"));
+    windows.putBack(denial("a", "secret put", "tenants/globex/db"));
+    windows.putBack(denial("a", "secret put", "db"));
+    List<Denial> folds = windows.folds();
+
+    assertThat(folds.getFirst().count()).isEqualTo(2);
+    assertThat(folds).filteredOn(Denial::isOverflow).extracting(Denial::resource, Denial::count, Denial::denied)
+        .containsExactly(tuple("tenants/acme/", 5, ""), tuple("tenants/globex/", 1, ""), tuple("", 1, ""));
+    windows.flush(SECOND, _ -> false);
+    assertThat(windows.folds()).as("the same IDs, so that a retry is recorded once").isEqualTo(folds);
+  }
+
+  @Test
+  void a_scan_by_many_callers_stays_bounded_and_no_denial_is_lost() {
+    int callers = DenialWindows.MAX_CALLERS + 10;
+    for (int caller = 0; caller < callers; caller++) {
+      for (int i = 0; i < 50; i++) {
+        windows.putBack(denial("caller" + caller, "secret get", "tenants/t" + i + "/db"));
+      }
+    }
+    List<Denial> folds = windows.takeFolds(SECOND);
+
+    assertThat(folds).hasSizeLessThanOrEqualTo(DenialWindows.MAX_PENDING + DenialWindows.MAX_CALLERS + 1);
+    assertThat(folds).filteredOn(fold -> fold.caller().spiffeId().equals("caller0"))
+        .hasSize(DenialWindows.MAX_AGGREGATES + DenialWindows.MAX_TENANTS + 1);
+    assertThat(folds.stream().mapToInt(Denial::count).sum()).isEqualTo(callers * 50);
   }
 }
