@@ -27,6 +27,8 @@ public enum Operation {
   SECRET_PUT("secret put", policy(Permission.WRITE), PILOT, ONE_SECRET),
   /** Read the values of a version. */
   SECRET_GET("secret get", policy(Permission.READ), PILOT, ONE_SECRET, AS_OF),
+  /** Read the key names of a version, without their values. */
+  SECRET_SUBKEYS("secret subkeys", policy(Permission.READ), PILOT, ONE_SECRET),
   /** Hide versions. */
   SECRET_DELETE("secret delete", policy(Permission.WRITE), PILOT, ONE_SECRET),
   /** Bring hidden versions back. */

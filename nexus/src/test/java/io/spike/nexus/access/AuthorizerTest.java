@@ -41,7 +41,7 @@ class AuthorizerTest {
       case SECRET_PUT, SECRET_DELETE, SECRET_UNDELETE, SECRET_DESTROY, SECRET_TERMS, TENANT_TERMS, POLICY_PUT,
           POLICY_DELETE ->
         Permission.WRITE;
-      case SECRET_GET, SECRET_METADATA, POLICY_GET, POLICY_HISTORY, POLICY_EXPLAIN -> Permission.READ;
+      case SECRET_GET, SECRET_SUBKEYS, SECRET_METADATA, POLICY_GET, POLICY_HISTORY, POLICY_EXPLAIN -> Permission.READ;
       case SECRET_LIST, POLICY_LIST -> Permission.LIST;
       case CIPHER_ENCRYPT, CIPHER_DECRYPT -> Permission.EXECUTE;
       case SECRET_IMPORT, POLICY_LINT, CIPHER_KEY_IMPORT, BOOTSTRAP_VERIFY, OPERATOR_SEAL, OPERATOR_UNSEAL,
@@ -63,7 +63,8 @@ class AuthorizerTest {
 
   private static boolean isOfOneSecret(Operation operation) {
     return EnumSet.of(Operation.SECRET_PUT, Operation.SECRET_GET, Operation.SECRET_DELETE, Operation.SECRET_UNDELETE,
-        Operation.SECRET_DESTROY, Operation.SECRET_METADATA, Operation.SECRET_TERMS).contains(operation);
+        Operation.SECRET_DESTROY, Operation.SECRET_METADATA, Operation.SECRET_TERMS, Operation.SECRET_SUBKEYS)
+        .contains(operation);
   }
 
   private static String resource(Operation operation, String tenant) {

@@ -47,7 +47,7 @@ final class SecretRoutes {
             "PATCH", Asked.secret(Operation.SECRET_PUT, routes::patch),
             "DELETE", Asked.secret(Operation.SECRET_DELETE,
                 (call, asked) -> Envelope.nothing(secrets.delete(call, asked.place(), List.of())))),
-        "subkeys/{path...}", Map.of("GET", Asked.secret(Operation.SECRET_GET, index.reached(routes::subkeys))),
+        "subkeys/{path...}", Map.of("GET", Asked.secret(Operation.SECRET_SUBKEYS, index.reached(routes::subkeys))),
         "delete/{path...}", Map.of("POST", numbered(Operation.SECRET_DELETE, secrets::delete)),
         "undelete/{path...}", Map.of("POST", numbered(Operation.SECRET_UNDELETE, secrets::undelete)),
         "destroy/{path...}", Map.of("POST", numbered(Operation.SECRET_DESTROY, secrets::destroy)));
