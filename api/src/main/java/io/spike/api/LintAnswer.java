@@ -15,7 +15,8 @@ public record LintAnswer(List<Finding> findings, long unchecked, @Nullable Error
    * One remark.
    *
    * @param policy its name
-   * @param rule {@code unanchored}, {@code unescaped-dot}, {@code crosses-tenants}, {@code shadowed} or {@code unused}
+   * @param rule {@code unanchored}, {@code unescaped-dot}, {@code crosses-tenants}, {@code shadowed}, {@code unused} or
+   *     {@code operator-written}
    * @param text one sentence without a full stop
    */
   public record Finding(String policy, String rule, String text) {}

@@ -208,6 +208,8 @@ class TenantCommandsTest {
             "{'findings':[{'policy':'wide','rule':'crosses-tenants','text':'x'}],'unchecked':0}")
         .answer("/v1/acl/lint {'tenant':'acme','policies':[]}", 200,
             "{'findings':[{'policy':'own','rule':'unanchored','text':'x'}],'unchecked':0}")
+        .answer("/v1/acl/lint {'tenant':'closed','policies':[]}", 200,
+            "{'findings':[{'policy':'planted','rule':'operator-written','text':'x'}],'unchecked':0}")
         .answer("/v1/secrets/names", 200, "{'names':[],'next':''}")
         .answer("/v1/secrets/names {'prefix':'tenants/acme/','deep':true}", 200,
             "{'names':[{'path':'tenants/acme/api/a'},{'path':'tenants/acme/db/creds'}],'next':''}")
@@ -216,14 +218,15 @@ class TenantCommandsTest {
             + "'action':'read'}", 200, DENIED.replace("false", "true"));
     Result broken = shell.run("tenancy check --level 3");
     assertThat(broken.exitCode()).as(broken.err()).isEqualTo(ExitCode.CHANGES);
-    assertThat(broken.out().lines().skip(1).limit(7).map(line -> line.replaceAll(" +", " "))).containsExactly(
+    assertThat(broken.out().lines().skip(1).limit(8).map(line -> line.replaceAll(" +", " "))).containsExactly(
         "policy-crosses-tenants isolation 1 fail wide",
         "policy-loose-pattern isolation 1 fail own of acme",
         "foreign-identity-allowed isolation 1 fail /tenancy-check may read tenants/acme/db/creds",
         "tenant-without-storage-limit fairness 1 fail acme, closed",
         "tenant-without-request-limit fairness 2 fail acme, closed",
         "tenant-open-to-operators operators 3 fail acme",
-        "grant-in-force operators 3 fail closed");
+        "grant-in-force operators 3 fail closed",
+        "operator-policy-in-closed-tenant operators 3 fail planted of closed");
   }
 
   @Test

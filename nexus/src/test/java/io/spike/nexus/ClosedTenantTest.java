@@ -3,6 +3,7 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.Routes;
 import io.spike.api.TenantGrantsAnswer.Grant;
 import io.spike.api.WhoCanAnswer;
 import io.spike.api.wire.AuditUseCodecs;
@@ -157,5 +158,45 @@ class ClosedTenantTest {
         throw new java.io.UncheckedIOException(e);
       }
     });
+  }
+
+  private static String withPolicy(String tenant, String more) {
+    return "{\"name\":\"" + tenant + "\"" + more + ",\"policies\":[{\"name\":\"planted\",\"spiffeidPattern\":\"^"
+        + WORKLOAD + "$\",\"pathPattern\":\"^.*$\",\"permissions\":[\"read\"]}]}";
+  }
+
+  @Test
+  void anOperatorCannotCreateAClosedTenantWithPolicies() throws Exception {
+    Answer refused = superuser.post(TENANTS, withPolicy("born-closed", ",\"closedToOperator\":true"));
+
+    assertThat(refused.status()).isEqualTo(400);
+    assertThat(refused.header("X-Spike-Message")).contains("cannot add policies");
+    assertThat(superuser.post(TENANTS + "?action=get", "{\"name\":\"born-closed\"}").status()).isEqualTo(404);
+    assertThat(superuser.post(TENANTS + "?action=update", withPolicy("vaulted", "")).status()).isEqualTo(400);
+  }
+
+  @Test
+  void replayingTheCreationWithPoliciesAddsNoneToAClosedTenant(TestCluster cluster) throws Exception {
+    String id = "X-Spike-Request-Id: create-replayed";
+    ok(superuser.post(TENANTS, "{\"name\":\"replayed\"}", id));
+    ok(superuser.post(TENANTS + "?action=close", "{\"name\":\"replayed\"}"));
+
+    assertThat(superuser.post(TENANTS, withPolicy("replayed", ""), id).status()).isEqualTo(400);
+    assertThat(cluster.client(0, WORKLOAD).post(GET, "{\"path\":\"tenants/replayed/db\"}").status()).isEqualTo(401);
+  }
+
+  @Test
+  void onlyItsPilotClosesATenantThatHasAnOperatorsPoliciesAndLintNamesThem(TestCluster cluster) throws Exception {
+    String name = "{\"name\":\"templated\"}";
+    ok(superuser.post(TENANTS, withPolicy("templated", "")));
+
+    assertThat(superuser.post(TENANTS + "?action=close", name).header("X-Spike-Message"))
+        .contains("policies that an operator wrote");
+    assertThat(superuser.post(TENANTS + "?action=update", "{\"name\":\"templated\",\"closedToOperator\":true}")
+        .status()).isEqualTo(400);
+
+    RawHttps owner = cluster.client(1, SCOPE.replace("vaulted", "templated"));
+    ok(owner.post(TENANTS + "?action=close", name));
+    assertThat(ok(owner.post(Routes.POLICY_LINT, "{}")).body()).contains("operator-written");
   }
 }

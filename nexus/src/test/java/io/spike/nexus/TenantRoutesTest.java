@@ -163,6 +163,8 @@ class TenantRoutesTest {
     for (RawHttps who : entitled.subList(0, 3)) {
       assertThat(who.post(NAMES, list).body()).contains("tenant_sealed");
     }
+    // While it is sealed its records stay in the journal, which other tests wait to see empty.
+    act("?action=unseal", "{\"name\":\"hushed\"}");
   }
 
   @Test

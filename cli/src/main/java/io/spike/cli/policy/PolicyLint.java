@@ -32,7 +32,8 @@ public final class PolicyLint extends ClusterVerb {
     return Format.addTo(Command.named("lint", "[file]...", "Tells what about policies is probably not meant.",
         "Looks at the policies in force, or at those in files and directories as if they were. Exit code 1 says that",
         "there is something: unanchored (a pattern is found in a part of a text), unescaped-dot (in an ID),",
-        "crosses-tenants, shadowed (another policy allows as much) or unused (no secret's path matches).")
+        "crosses-tenants, shadowed (another policy allows as much), unused (no secret's path matches) or operator-written",
+        "(an operator's policy in a tenant that is closed to operators).")
         .with(Flag.value("NAME", "the policies of this tenant (default: those that 'policy list' has)", TENANT)));
   }
 

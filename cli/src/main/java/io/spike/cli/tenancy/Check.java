@@ -89,6 +89,14 @@ enum Check {
               .anyMatch(until -> until.isAfter(Instant.now())))
           .toList();
     }
+  },
+  /** No operator has left a way into a closed tenant. */
+  OPERATOR_POLICY_IN_CLOSED_TENANT("operator-policy-in-closed-tenant", "operators", 3,
+      "as the tenant's pilot: spike policy delete NAME, and create it again if it is wanted") {
+    @Override
+    List<String> faults(Seen seen) {
+      return seen.findings("operator-written");
+    }
   };
 
   /** How many secrets of a tenant are asked about: each takes up to four calls. */

@@ -9,6 +9,7 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.log.ReadView;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
+import io.spike.nexus.tenant.OperatorClosure;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogPosition;
@@ -67,7 +68,7 @@ public final class Policies {
 
   /**
    * Gives a tenant a policy of its own, as part of what {@code call} may do with the whole tenant. Takes effect once for the call and the
-   * policy's name.
+   * policy's name. Refused if the tenant is closed to operators.
    *
    * @param tenant by name; it exists
    * @param draft without a {@linkplain PolicyDraft#fault fault}
@@ -77,7 +78,13 @@ public final class Policies {
     int number = tenants.existing(call, tenant);
     Outcome.Accepted written = writer.write(call, call.requestId() + "/" + draft.name(), List.of(Wish.of(draft.name(),
         new PolicyCommand.WritePolicy(cas), draft.text(tenant).encode())),
-        view -> new Writer.Judged(number, call.rights().on(view)));
+        view -> {
+          Caller caller = call.rights().on(view);
+          if (OperatorClosure.isClosed(view, number)) {
+            throw Failure.badRequest(OperatorClosure.NO_POLICIES);
+          }
+          return new Writer.Judged(number, caller);
+        });
     return new LogPosition(written.clusterEpoch(), written.sequence());
   }
 

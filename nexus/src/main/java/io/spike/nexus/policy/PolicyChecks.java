@@ -8,6 +8,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Reader;
+import io.spike.nexus.tenant.OperatorClosure;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
@@ -17,6 +18,7 @@ import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyLint;
 import io.spike.store.policy.PolicySet;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +106,14 @@ public final class PolicyChecks {
     }
     Collection<ActivePolicy> these = asked.isEmpty() ? inForce.all() : asked.values();
     Use use = new Use(tenant.isEmpty() ? "" : "tenants/" + tenant + "/");
-    return new Findings(PolicyLint.of(these, inForce.with(asked.values()), use), use.unchecked);
+    List<PolicyLint.Finding> findings = new ArrayList<>(PolicyLint.of(these, inForce.with(asked.values()), use));
+    if (asked.isEmpty() && OperatorClosure.isClosed(view, tenants.known(tenant))) {
+      these.stream().filter(policy -> OperatorClosure.isByOperator(store, policy))
+          .forEach(policy -> findings.add(new PolicyLint.Finding(policy.name(), PolicyLint.Rule.OPERATOR_WRITTEN,
+              "an operator wrote it, and it grants access although the tenant is closed to operators:"
+                  + " the tenant's pilot should delete it, and create it again if it is wanted")));
+    }
+    return new Findings(findings, use.unchecked);
   }
 
   /** Whether a policy is about any secret that it can reach, or about an operation. */

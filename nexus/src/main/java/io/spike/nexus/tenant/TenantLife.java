@@ -23,7 +23,6 @@ import io.spike.store.tenant.TenantWish;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -87,14 +86,15 @@ public final class TenantLife {
 
   /** Changes what is set for a tenant and said of it. */
   public Result<TenantView> change(Call call, String name, TenantChange change) throws Exception {
-    int number = tenants.existing(call, name);
-    Map<TenantSetting, Long> changed = change.settings().values();
-    if (changed.containsKey(TenantSetting.CLOSED_TO_OPERATOR) && !change.settings().is(TenantSetting.CLOSED_TO_OPERATOR)
-        && record(store.state(), number).settings().is(TenantSetting.CLOSED_TO_OPERATOR)) {
-      OperatorGrants.requireOwn(call);
+    reader.confirm(call.deadline());
+    int number = tenants.known(name);
+    LogState state = store.state();
+    TenantChange allowed = new TenantChange(OperatorClosure.allowed(call, store, state, number, change.settings()),
+        change.tenantClass(), change.labels());
+    if (!allowed.equals(change) && allowed.settings().values().isEmpty() && !allowed.describes()) {
+      return new Result<>(view(state, name), state.position());
     }
-    TenantDescription old = store.describe(record(store.state(), number));
-    return written(call, name, List.of(wish(number, name, old, change)));
+    return written(call, name, List.of(wish(number, name, store.describe(record(state, number)), allowed)));
   }
 
   /** Closes the tenant's values to operators, or opens them, which its own pilot alone does. */

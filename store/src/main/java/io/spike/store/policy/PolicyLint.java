@@ -24,7 +24,9 @@ public final class PolicyLint {
     /** Another policy allows all that this one does. */
     SHADOWED("shadowed"),
     /** No secret's path matches. */
-    UNUSED("unused");
+    UNUSED("unused"),
+    /** An operator wrote a policy of a tenant that is closed to operators. Found from the log, not by this class. */
+    OPERATOR_WRITTEN("operator-written");
 
     private final String word;
 

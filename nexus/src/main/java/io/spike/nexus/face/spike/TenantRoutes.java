@@ -15,10 +15,12 @@ import io.spike.api.TenantRequest;
 import io.spike.api.wire.TenantCodecs;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.tenant.OperatorClosure;
 import io.spike.nexus.tenant.TenantChange;
 import io.spike.nexus.tenant.TenantLife;
 import io.spike.nexus.tenant.TenantView;
@@ -61,8 +63,7 @@ final class TenantRoutes {
     return List.of(
         routes.one(Routes.ACTION_NONE, Operation.TENANT_CREATE, routes::create),
         routes.one(Routes.ACTION_GET, Operation.TENANT_GET, (call, request) -> life.get(call, request.name())),
-        routes.one(Routes.ACTION_UPDATE, Operation.TENANT_UPDATE,
-            (call, request) -> life.change(call, request.name(), change(request))),
+        routes.one(Routes.ACTION_UPDATE, Operation.TENANT_UPDATE, routes::update),
         routes.one(Routes.ACTION_SUSPEND, Operation.TENANT_SUSPEND,
             (call, request) -> life.set(call, request.name(), TenantSetting.SUSPENDED, true)),
         routes.one(Routes.ACTION_RESUME, Operation.TENANT_RESUME,
@@ -91,11 +92,23 @@ final class TenantRoutes {
   }
 
   private Result<TenantView> create(Call call, TenantRequest request) throws Exception {
+    if (Boolean.TRUE.equals(request.closedToOperator()) && !request.policies().isEmpty()) {
+      throw Failure.badRequest(OperatorClosure.NO_POLICIES + ". Create the tenant without policies,"
+          + " or create it open and let its pilot review them and close it");
+    }
     Result<TenantView> tenant = life.create(call, request.name(), change(request));
     for (PutPolicyRequest policy : request.policies()) {
       policies.give(call, request.name(), PolicyRoutes.draft(policy), OptionalLong.empty());
     }
     return request.policies().isEmpty() ? tenant : life.get(call, request.name());
+  }
+
+  private Result<TenantView> update(Call call, TenantRequest request) throws Exception {
+    if (!request.policies().isEmpty()) {
+      throw Failure.badRequest("policies can be given only when a tenant is created; its pilot changes them with"
+          + " 'spike policy apply'");
+    }
+    return life.change(call, request.name(), change(request));
   }
 
   private HttpResponse list(Call call) throws Exception {

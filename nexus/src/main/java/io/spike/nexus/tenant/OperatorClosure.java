@@ -1,0 +1,75 @@
+package io.spike.nexus.tenant;
+
+import io.spike.identity.Role;
+import io.spike.nexus.access.TenantClosedException;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.store.EventStore;
+import io.spike.store.log.LogState;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.tenant.Tenant;
+import io.spike.store.tenant.TenantSetting;
+import io.spike.store.tenant.TenantSettings;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Keeps operators from leaving themselves a way into a tenant that is closed to them. A tenant's own policies apply there, and an
+ * operator can write those through a template or an import.
+ */
+public final class OperatorClosure {
+
+  /** Why an operator cannot write a policy of a closed tenant. A break-glass grant does not help: the policy would outlast it. */
+  public static final String NO_POLICIES = "an operator cannot add policies to a tenant that is closed to operators;"
+      + " the tenant's pilot can, with 'spike policy apply'";
+
+  private static final String SUPERUSER_RULE = "role " + Role.SUPERUSER.path();
+
+  private OperatorClosure() {}
+
+  /** Whether the tenant is closed to operators, with or without a grant. */
+  public static boolean isClosed(LogState view, int tenant) {
+    Tenant record = view.tenants().get(tenant);
+    return record != null && record.settings().is(TenantSetting.CLOSED_TO_OPERATOR);
+  }
+
+  /** Whether an operator, not the tenant, wrote this version of one of a tenant's policies. */
+  public static boolean isByOperator(EventStore store, ActivePolicy policy) {
+    return store.descriptor(policy.sequence()).filter(written -> written.policy().equals(SUPERUSER_RULE)).isPresent();
+  }
+
+  /** The changes to write; throws if an operator would open the tenant, or close it with an operator's policies inside. */
+  static TenantSettings allowed(Call call, EventStore store, LogState view, int tenant, TenantSettings changes)
+      throws Exception {
+    if (call.principal().scope().isPresent() || !changes.values().containsKey(TenantSetting.CLOSED_TO_OPERATOR)) {
+      return changes;
+    }
+    if (changes.is(TenantSetting.CLOSED_TO_OPERATOR)) {
+      if (!isClosed(view, tenant)) {
+        requireNoOperatorPolicies(store, view, tenant);
+      }
+      return changes;
+    }
+    if (isClosed(view, tenant)) {
+      OperatorGrants.requireOwn(call);
+    }
+    // It is open already. Written anyway, the setting would undo a close that commits just before this change.
+    Map<TenantSetting, Long> others = new HashMap<>(changes.values());
+    others.remove(TenantSetting.CLOSED_TO_OPERATOR);
+    return new TenantSettings(others);
+  }
+
+  private static void requireNoOperatorPolicies(EventStore store, LogState view, int tenant) throws Exception {
+    Tenant record = view.tenants().get(tenant);
+    if (record != null) {
+      // The policies of a sealed tenant cannot be inspected.
+      TenantClosedException.requireKeys(record.state());
+    }
+    long planted = store.policies(tenant).all().stream().filter(policy -> isByOperator(store, policy)).count();
+    if (planted > 0) {
+      throw Failure.badRequest("the tenant has policies that an operator wrote (" + planted
+          + "), and they would still grant access; the tenant's pilot must review them with 'spike policy list'"
+          + " and run 'spike tenant close'");
+    }
+  }
+}
