@@ -139,6 +139,8 @@ class ExternalSecretsTest {
     hook(403, "ca", "", "X-Vault-Token", svid, "X-Tenant", "other");
     hook(403, "ca", "", "X-Cluster", "prod");
     hook(404, "none", "", web);
-    call(405, "POST", "/secrets/ca", "{}", global);
+    assertThat(call(405, "POST", "/secrets/ca", "{}", global)).contains("Vault provider");
+    assertThat(call(200, "GET", "/secrets/ca?property=&unwrap=false", "", global)).as("for dataFrom.extract")
+        .isEqualTo("{\"value\":{\"value\":\"PEM\"}}");
   }
 }

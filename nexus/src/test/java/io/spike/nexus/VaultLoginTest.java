@@ -74,7 +74,8 @@ class VaultLoginTest {
         .isEqualTo(204);
     HttpResponse<String> gone = call(other, "GET", "secret/data/vl/a", "", "X-Vault-Token", token);
     assertThat(gone.statusCode()).isEqualTo(403);
-    assertThat(gone.body()).isEqualTo("{\"errors\":[\"permission denied\"]}");
+    assertThat(gone.body())
+        .isEqualTo("{\"errors\":[\"2 errors occurred:\\n\\t* permission denied\\n\\t* invalid token\\n\\n\"]}");
     assertThat(call(other, "PUT", "auth/token/renew-self", "", "X-Vault-Token", token).statusCode()).isEqualTo(403);
     assertThat(cluster.shown().notes().find(0, "token/" + token)).as("only its hash is kept").isEmpty();
     char last = token.charAt(token.length() - 1);

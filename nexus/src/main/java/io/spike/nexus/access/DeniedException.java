@@ -10,13 +10,20 @@ public final class DeniedException extends Exception {
   private final transient Access access;
   private final transient Caller caller;
   private final boolean always;
+  private final boolean invalidToken;
 
-  DeniedException(Access access, Caller caller, boolean always) {
+  DeniedException(Access access, Caller caller, boolean always, boolean invalidToken) {
     super(access.operation().word() + " is not allowed to " + access.principal() + ": " + caller.policy(), null, false,
         false);
     this.access = access;
     this.caller = caller;
     this.always = always;
+    this.invalidToken = invalidToken;
+  }
+
+  /** Whether the reason is the token, not the permissions: a new login may help. */
+  public boolean isInvalidToken() {
+    return invalidToken;
   }
 
   /** Whether no later view of the log can allow it. */

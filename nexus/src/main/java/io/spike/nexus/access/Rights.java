@@ -74,16 +74,29 @@ public final class Rights {
 
   /** Throws, because of {@code rule}: what is asked for is not the caller's after all. */
   public void deny(String rule) throws DeniedException, TenantClosedException {
-    caller(new Ruling.Denied(rule, true));
+    throw denial(rule);
+  }
+
+  /** The denial that {@link #deny} throws. */
+  public DeniedException denial(String rule) {
+    return new DeniedException(access, caller(rule), true, false);
+  }
+
+  /** A denial because the caller's token is revoked, expired or unknown. */
+  public DeniedException invalidToken(String reason) {
+    return new DeniedException(access, caller(reason), true, true);
+  }
+
+  private Caller caller(String rule) {
+    return new Caller(access.principal().toString(), rule, address);
   }
 
   private Caller caller(Ruling ruling) throws DeniedException, TenantClosedException {
-    String principal = access.principal().toString();
     return switch (ruling) {
-      case Ruling.Allowed(String rule) -> new Caller(principal, rule, address);
+      case Ruling.Allowed(String rule) -> caller(rule);
       case Ruling.Closed(Tenant.State state) -> throw new TenantClosedException(state);
       case Ruling.Denied(String rule, boolean always) ->
-        throw new DeniedException(access, new Caller(principal, rule, address), always);
+        throw new DeniedException(access, caller(rule), always, false);
     };
   }
 }

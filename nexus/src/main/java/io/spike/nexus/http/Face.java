@@ -28,10 +28,15 @@ public interface Face {
 
   /**
    * Who calls: the verified peer of the connection, unless this face has another way to find out, such as a token. Any exception
-   * ends the request.
+   * ends the request; a {@link RejectedCredentialException} is recorded as a denial.
    */
   default SpiffeId caller(HttpRequest request) throws Exception {
     return request.peer();
+  }
+
+  /** An ID for a request that came without one, in the form that this API's clients print, so that an audit query finds it. */
+  default String newRequestId() {
+    return RequestId.random();
   }
 
   /** How a read wants to be answered, by our own headers unless this face has others. Asked once the caller is known to have the right. */

@@ -43,6 +43,7 @@ final class Failures {
       case IOException e -> outOfReach(e);
       case UncheckedIOException e -> outOfReach(e);
       case PeerRefusedException e -> refusedPeer(e);
+      case DeniedException e when e.isInvalidToken() -> Failure.INVALID_TOKEN;
       case DeniedException _ -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "this identity may not do that");
       case TenantClosedException e -> closed(e.state());
       case RefusedException e -> of(e.refusal(), e.part());

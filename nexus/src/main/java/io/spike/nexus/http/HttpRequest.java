@@ -2,6 +2,8 @@ package io.spike.nexus.http;
 
 import io.spike.identity.PeerRefusedException;
 import io.spike.identity.SpiffeId;
+import io.spike.nexus.call.Failure;
+import java.util.Map;
 import java.util.Optional;
 
 /** A request as faces and the {@link Pipeline} see it. */
@@ -15,6 +17,15 @@ public interface HttpRequest {
 
   /** The first value of a query parameter; empty also where the query cannot be decoded. */
   Optional<String> query(String name);
+
+  /**
+   * All query parameters, for an API that must ignore none.
+   *
+   * @throws Failure if the query cannot be decoded, or repeats a parameter
+   */
+  default Map<String, String> queryParameters() throws Failure {
+    throw new UnsupportedOperationException("this request cannot list its query parameters");
+  }
 
   /** The first value of a header, not validated. */
   Optional<String> header(String name);

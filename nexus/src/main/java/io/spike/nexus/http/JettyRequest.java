@@ -4,10 +4,14 @@ import io.spike.identity.PeerRefusedException;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.http.BodyTooLargeException;
 import io.spike.identity.http.MtlsRequest;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Await;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
@@ -53,6 +57,24 @@ final class JettyRequest implements HttpRequest {
       query = decodedQuery();
     }
     return Optional.ofNullable(query.getValue(name));
+  }
+
+  @Override
+  public Map<String, String> queryParameters() throws Failure {
+    Fields fields;
+    try {
+      fields = Request.extractQueryParameters(request);
+    } catch (RuntimeException _) {
+      throw Failure.badRequest("the query string is not valid percent-encoded UTF-8");
+    }
+    Map<String, String> parameters = new HashMap<>();
+    for (Fields.Field field : fields) {
+      if (Set.copyOf(field.getValues()).size() > 1) {
+        throw Failure.badRequest("a query parameter is repeated with different values: send it once");
+      }
+      parameters.put(field.getName(), field.getValue());
+    }
+    return parameters;
   }
 
   /** What cannot be decoded is dropped, as in Go. */

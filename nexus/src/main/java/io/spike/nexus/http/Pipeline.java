@@ -1,10 +1,10 @@
 package io.spike.nexus.http;
 
 import io.spike.api.ErrorCode;
+import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.DeniedException;
-import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Rights;
 import io.spike.nexus.audit.Answer;
 import io.spike.nexus.audit.Audit;
@@ -119,8 +119,16 @@ final class Pipeline {
 
   private Rights rights(Face face, Route<?> route, String resource, HttpRequest in, RequestNotes notes)
       throws Exception {
-    Principal principal = authorizer.principal(face.caller(in));
-    Access access = new Access(principal, route.operation(), resource);
+    try {
+      return rights(face.caller(in), route, resource, in, notes);
+    } catch (RejectedCredentialException e) {
+      Rights rights = rights(e.identity(), route, resource, in, notes);
+      throw e.isInvalid() ? rights.invalidToken(e.reason()) : rights.denial(e.reason());
+    }
+  }
+
+  private Rights rights(SpiffeId caller, Route<?> route, String resource, HttpRequest in, RequestNotes notes) {
+    Access access = new Access(authorizer.principal(caller), route.operation(), resource);
     notes.judges(access);
     return new Rights(authorizer, access, in.address());
   }
@@ -143,8 +151,8 @@ final class Pipeline {
 
   private <Q> HttpResponse authorized(Face face, Route<Q> route, Q request, HttpRequest in, RequestId id,
       Instant deadline, RequestNotes notes) throws Exception {
-    Rights rights = rights(face, route, route.resource().apply(request), in, notes);
     notes.about(route.subject().apply(request));
+    Rights rights = rights(face, route, route.resource().apply(request), in, notes);
     notes.allowed(rights, judge(rights, deadline));
     Optional<Tenant> tenant = authorizer.tenant(rights.access(), view.get());
     if (tenant.isPresent()) {

@@ -4,6 +4,7 @@ import io.spike.api.Validation;
 import io.spike.store.crypto.Crypto;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,14 +19,18 @@ record RequestId(String value, @Nullable String fault) {
 
   /** Takes the client's id where it is acceptable. */
   static RequestId of(Optional<String> sent) {
-    if (sent.isEmpty()) {
-      return new RequestId(random(), null);
-    }
-    String fault = Validation.requestId(sent.get());
-    return fault == null ? new RequestId(sent.get(), null) : new RequestId(random(), fault);
+    return of(sent, RequestId::random);
   }
 
-  private static String random() {
+  static RequestId of(Optional<String> sent, Supplier<String> random) {
+    if (sent.isEmpty()) {
+      return new RequestId(random.get(), null);
+    }
+    String fault = Validation.requestId(sent.get());
+    return fault == null ? new RequestId(sent.get(), null) : new RequestId(random.get(), fault);
+  }
+
+  static String random() {
     return HexFormat.of().formatHex(Crypto.random(RANDOM_BYTES));
   }
 }

@@ -111,7 +111,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
       this.response = response;
       this.in = new JettyRequest(request, deadline);
       this.face = faceOf(in.path());
-      this.id = RequestId.of(in.header(Headers.REQUEST_ID));
+      this.id = RequestId.of(in.header(Headers.REQUEST_ID), face::newRequestId);
       this.notes = new RequestNotes(id);
     }
 

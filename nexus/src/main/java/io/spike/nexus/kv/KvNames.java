@@ -13,6 +13,7 @@ import io.spike.store.policy.ReservedPaths;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,25 +60,49 @@ public final class KvNames {
   }
 
   /**
-   * The names, relative to the folder, in order; folders end with a slash.
+   * What is below a folder.
+   *
+   * @param names relative to the folder, in order; folders end with a slash
+   * @param omitted whether the caller may see secrets there that are left out, because Vault's clients cannot address them
+   */
+  public record Listing(List<String> names, boolean omitted) {}
+
+  /** The names of {@link #list}. */
+  public Result<List<String>> find(Call call, Wanted wanted) throws Exception {
+    Result<Listing> listing = list(call, wanted);
+    return new Result<>(listing.value().names(), listing.position());
+  }
+
+  /**
+   * Lists a folder.
    *
    * @throws io.spike.nexus.access.DeniedException where there is nothing that the caller may see, and he may not know that
    */
-  public Result<List<String>> find(Call call, Wanted wanted) throws Exception {
+  public Result<Listing> list(Call call, Wanted wanted) throws Exception {
     return reader.read(call, view -> names(call, view, wanted));
   }
 
-  private List<String> names(Call call, ReadView view, Wanted wanted) throws Exception {
+  /**
+   * Clients clean the paths that they join. A folder named {@code /} or {@code ./} would lead them back to its parent, and a recursive
+   * listing would never end.
+   */
+  private static boolean isAddressable(String relative) {
+    return Arrays.stream(relative.split("/", -1))
+        .noneMatch(segment -> segment.isEmpty() || segment.equals(".") || segment.equals(".."));
+  }
+
+  private Listing names(Call call, ReadView view, Wanted wanted) throws Exception {
     String root = wanted.root();
     VisibleNames visible = VisibleNames.below(root, call, store, view.state());
     boolean all = call.rights().allow(Operation.SECRET_LIST, ReservedPaths.SECRETS, view.state())
         && call.principal().scope().isEmpty();
     List<String> names = new ArrayList<>();
+    boolean omitted = false;
     String from = root + wanted.after;
     for (int looked = 0; looked < mostLookedAt; looked++) {
       Optional<String> next = view.firstPath(root, from);
       if (next.isEmpty()) {
-        return allowed(call, view, root, all, names);
+        return new Listing(omitted ? names : allowed(call, view, root, all, names), omitted);
       }
       String path = next.get();
       if (root.isEmpty() && path.startsWith(TENANTS)) {
@@ -96,10 +121,14 @@ public final class KvNames {
       from = path + "\0";
       if (isWanted && (all || visible.has(path)) && isThere(view, path)) {
         visible.tells(path);
+        if (!isAddressable(path.substring(root.length()))) {
+          omitted = true;
+          continue;
+        }
         names.add(name);
         from = slash < 0 ? from : root + name + LAST;
         if (names.size() == wanted.limit) {
-          return names;
+          return new Listing(names, omitted);
         }
       }
     }

@@ -6,6 +6,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.store.crypto.Crypto;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * What a token says. Times are nanoseconds since 1970.
@@ -16,26 +17,52 @@ import java.nio.ByteBuffer;
  * @param until when it ends, unless it was renewed
  * @param latest beyond which it cannot be renewed
  * @param renewable whether a renewal could ever have it end later than it was given out for
+ * @param type how it is renewed and revoked
  */
-public record Token(SpiffeId id, String tenant, long issued, long until, long latest, boolean renewable) {
+public record Token(SpiffeId id, String tenant, long issued, long until, long latest, boolean renewable, Type type) {
 
-  private static final byte FORMAT = 1;
   private static final int RANDOM = 8;
 
+  /** The kinds of Vault's tokens. Each has its own format number, so a node that does not know a kind rejects the token. */
+  public enum Type {
+    /** Can be renewed and revoked. */
+    SERVICE(1),
+    /** The same, but every renewal is for the TTL that it was created with. */
+    PERIODIC(2),
+    /** Can be neither renewed nor revoked, so the log never holds anything about it. */
+    BATCH(3);
+
+    private final byte format;
+
+    Type(int format) {
+      this.format = (byte) format;
+    }
+
+    private static Type of(byte format) {
+      return Arrays.stream(values()).filter(type -> type.format == format).findFirst()
+          .orElseThrow(() -> new IllegalArgumentException("a token of a format that this version does not know"));
+    }
+  }
+
+  /** A service token. */
+  public Token(SpiffeId id, String tenant, long issued, long until, long latest, boolean renewable) {
+    this(id, tenant, issued, until, latest, renewable, Type.SERVICE);
+  }
+
   /** One that was not renewed yet. */
-  Token(SpiffeId id, String tenant, long issued, long until, long latest) {
-    this(id, tenant, issued, until, latest, until < latest);
+  Token(SpiffeId id, String tenant, long issued, long until, long latest, Type type) {
+    this(id, tenant, issued, until, latest, until < latest, type);
   }
 
   /** The same that ends at another time. */
   Token withUntil(long time) {
-    return new Token(id, tenant, issued, time, latest, renewable);
+    return new Token(id, tenant, issued, time, latest, renewable, type);
   }
 
   byte[] encode() {
     byte[] name = tenant.getBytes(UTF_8);
     byte[] identity = id.toString().getBytes(UTF_8);
-    return ByteBuffer.allocate(1 + 3 * 8 + RANDOM + 1 + name.length + identity.length).put(FORMAT).putLong(issued)
+    return ByteBuffer.allocate(1 + 3 * 8 + RANDOM + 1 + name.length + identity.length).put(type.format).putLong(issued)
         .putLong(until).putLong(latest).put(Crypto.random(RANDOM)).put((byte) name.length).put(name).put(identity)
         .array();
   }
@@ -44,9 +71,7 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
   static Token decode(byte[] claims) {
     try {
       ByteBuffer in = ByteBuffer.wrap(claims);
-      if (in.get() != FORMAT) {
-        throw new IllegalArgumentException("a token of a format that this version does not know");
-      }
+      Type type = Type.of(in.get());
       long issued = in.getLong();
       long until = in.getLong();
       long latest = in.getLong();
@@ -55,7 +80,8 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
       in.get(name);
       byte[] identity = new byte[in.remaining()];
       in.get(identity);
-      return new Token(SpiffeId.parse(new String(identity, UTF_8)), new String(name, UTF_8), issued, until, latest);
+      return new Token(SpiffeId.parse(new String(identity, UTF_8)), new String(name, UTF_8), issued, until, latest,
+          type);
     } catch (BufferUnderflowException e) {
       throw new IllegalArgumentException("a token that is cut short", e);
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.Reader;
@@ -78,10 +79,24 @@ public final class Tokens {
    * @param latest when it ends however often it is renewed, nanoseconds since 1970; {@link #LATEST} from now on at most
    */
   public Issued issue(SpiffeId id, String tenant, long wanted, long latest) {
+    return issue(id, tenant, new Lifetime(Token.Type.SERVICE, wanted, 0), latest);
+  }
+
+  /**
+   * The lifetime that is requested for a token. Durations are nanoseconds.
+   *
+   * @param ttl until it expires unless renewed; 0 for the default, which is also the maximum
+   * @param maxTtl until it expires however often it is renewed; 0 for {@link #LATEST}, which is also the maximum
+   */
+  public record Lifetime(Token.Type type, long ttl, long maxTtl) {}
+
+  /** As the other {@code issue}, for any type of token. */
+  public Issued issue(SpiffeId id, String tenant, Lifetime wanted, long latest) {
     long now = Clocks.nanos(clock);
-    long length = length(wanted);
-    long end = Math.min(latest, now + LATEST.toNanos());
-    Token token = new Token(id, tenant, now, Math.min(now + length, end), end);
+    long maxTtl = wanted.maxTtl() > 0 ? Math.min(wanted.maxTtl(), LATEST.toNanos()) : LATEST.toNanos();
+    long end = Math.min(latest, now + maxTtl);
+    long until = Math.min(now + length(wanted.ttl()), end);
+    Token token = new Token(id, tenant, now, until, wanted.type() == Token.Type.BATCH ? until : end, wanted.type());
     byte[] claims = token.encode();
     byte[] whole = Arrays.copyOf(claims, claims.length + MAC);
     System.arraycopy(store.notes().tokenMac(claims), 0, whole, claims.length, MAC);
@@ -137,6 +152,18 @@ public final class Tokens {
     }
   }
 
+  /** Why a token that this cluster issued is no longer valid, for the audit log. */
+  public String whyInvalid(String text) {
+    return until(hash(text)).filter(until -> until == 0).isPresent()
+        ? "the token was revoked"
+        : "the token has expired";
+  }
+
+  /** The TTL that a token was created with, nanoseconds; 0 for any other text. */
+  public long creationTtl(String text) {
+    return read(text).map(token -> token.until() - token.issued()).orElse(0L);
+  }
+
   private Optional<Long> until(String hash) {
     return store.notes().find(SYSTEM, TokenTerm.name(hash)).map(Tokens::until);
   }
@@ -153,19 +180,31 @@ public final class Tokens {
     return HexFormat.of().formatHex(Crypto.sha256(text.getBytes(US_ASCII)));
   }
 
-  /** Has a token count longer, as far as that goes; empty where it counts no more. */
+  /**
+   * Renews a token, up to its maximum TTL; empty if it is no longer valid.
+   *
+   * @param wanted the new TTL, nanoseconds; 0 for the one that it was created with, which a periodic token always gets
+   */
   public Optional<Token> renew(Call call, String text, long wanted) throws Exception {
     Optional<Token> token = find(text);
     if (token.isEmpty()) {
       return token;
     }
-    long until = Math.min(Clocks.nanos(clock) + length(wanted), token.get().latest());
+    if (token.get().type() == Token.Type.BATCH) {
+      throw Failure.badRequest("batch tokens cannot be renewed");
+    }
+    long ttl = wanted == 0 || token.get().type() == Token.Type.PERIODIC ? creationTtl(text) : wanted;
+    long until = Math.min(Clocks.nanos(clock) + length(ttl), token.get().latest());
     return write(call, text, until) ? Optional.of(token.get().withUntil(until)) : Optional.empty();
   }
 
   /** Ends a token on all nodes; one that counts no more stays so. */
   public void revoke(Call call, String text) throws Exception {
-    if (find(text).isPresent()) {
+    Optional<Token> token = find(text);
+    if (token.isPresent()) {
+      if (token.get().type() == Token.Type.BATCH) {
+        throw Failure.badRequest("batch tokens cannot be revoked");
+      }
       write(call, text, 0);
     }
   }

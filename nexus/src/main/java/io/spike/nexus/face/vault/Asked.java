@@ -11,6 +11,7 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,12 +23,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request in Vault's form. Fields have no strict types: a number may be a string, and a list a single value.
+ * A request in Vault's form. Fields have no strict types: a number may be a string, and a list a single value. It tracks which
+ * parameters its handler has read, so that the response warns about every other one. For one thread.
  *
  * @param namespace the tenant's name, empty for the system tenant
  * @param path of a secret, or what else the route's path ends with; as sent, decoded once
+ * @param unreadFields names in the body that the handler has not read
+ * @param unreadQuery the same for the query
+ * @param notices warnings that the handler has added
  */
-record Asked(HttpRequest in, String namespace, String path, RawJson body) implements AutoCloseable {
+record Asked(HttpRequest in, String namespace, String path, RawJson body, Set<String> unreadFields,
+    Set<String> unreadQuery, List<String> notices) implements AutoCloseable {
 
   /** The variable of the namespace in what a face found. */
   static final String NAMESPACE = "namespace";
@@ -38,8 +44,20 @@ record Asked(HttpRequest in, String namespace, String path, RawJson body) implem
 
   /** Reads the body, where the method has one. */
   static Asked read(HttpRequest in, Map<String, String> variables) throws Exception {
-    return new Asked(in, variables.getOrDefault(NAMESPACE, ""), variables.getOrDefault(PATH, ""),
-        WRITES.contains(in.method()) ? parsed(in.body()) : RawJson.NULL);
+    RawJson body = WRITES.contains(in.method()) ? parsed(in.body()) : RawJson.NULL;
+    try {
+      if (!body.isObject() && !body.isNull()) {
+        throw Failure.badRequest("failed to decode JSON input: the body must be an object");
+      }
+      Set<String> query = new HashSet<>(in.queryParameters().keySet());
+      // They choose the route.
+      query.removeAll(Set.of("list", "scan"));
+      return new Asked(in, variables.getOrDefault(NAMESPACE, ""), variables.getOrDefault(PATH, ""), body,
+          new HashSet<>(body.isObject() ? body.members().keySet() : Set.of()), query, new ArrayList<>());
+    } catch (Failure e) {
+      body.close();
+      throw e;
+    }
   }
 
   private static RawJson parsed(byte[] body) throws Failure {
@@ -89,18 +107,35 @@ record Asked(HttpRequest in, String namespace, String path, RawJson body) implem
 
   /** A field of the body; empty where it is not there or null. */
   Optional<RawJson> field(String name) {
-    return Optional.ofNullable(fields().get(name)).filter(value -> !value.isNull());
+    return fieldOrNull(name).filter(value -> !value.isNull());
   }
 
-  /** All fields of the body. */
+  /** A field of the body, which may be JSON null; empty where it is not there. */
+  Optional<RawJson> fieldOrNull(String name) {
+    unreadFields.remove(name);
+    return Optional.ofNullable(fields().get(name));
+  }
+
+  /** A field as text; empty where it is not there, null or the empty string. */
+  Optional<String> text(String name) {
+    return field(name).map(RawJson::text).filter(text -> !text.isEmpty());
+  }
+
+  /** A query parameter; the empty string where it is not there. */
+  String queryText(String name) {
+    unreadQuery.remove(name);
+    return in.query(name).orElse("");
+  }
+
+  /** All fields of the body; none counts as read. */
   SequencedMap<String, RawJson> fields() {
     return body.isObject() ? body.members() : new java.util.LinkedHashMap<>();
   }
 
   /** A number in the query; empty where it is not there, or has no value. */
   long query(String name) throws Failure {
-    Optional<String> sent = in.query(name).filter(text -> !text.isEmpty());
-    return sent.isEmpty() ? 0 : number(name, sent.get());
+    String sent = queryText(name);
+    return sent.isEmpty() ? 0 : number(name, sent);
   }
 
   /** A number in a field. */
@@ -155,13 +190,21 @@ record Asked(HttpRequest in, String namespace, String path, RawJson body) implem
     return versions;
   }
 
-  /** What the framework of Vault says of fields that a route does not know. */
-  List<String> warnings(String... known) {
-    TreeSet<String> unknown = new TreeSet<>(fields().keySet());
-    unknown.removeAll(Set.of(known));
-    return unknown.isEmpty()
-        ? List.of()
-        : List.of("Endpoint ignored these unrecognized parameters: [" + String.join(" ", unknown) + "]");
+  /** Adds a warning to the response. */
+  void warn(String warning) {
+    notices.add(warning);
+  }
+
+  /** The handler's warnings, then Vault's about the parameters that it has not read. */
+  List<String> warnings() {
+    if (unreadFields.isEmpty() && unreadQuery.isEmpty()) {
+      return notices;
+    }
+    TreeSet<String> unread = new TreeSet<>(unreadFields);
+    unread.addAll(unreadQuery);
+    List<String> all = new ArrayList<>(notices);
+    all.add("Endpoint ignored these unrecognized parameters: [" + String.join(" ", unread) + "]");
+    return all;
   }
 
   static Failure invalid(String name, String why) {

@@ -4,6 +4,7 @@ import io.spike.identity.PeerRefusedException;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.HttpRequest;
+import io.spike.nexus.http.RejectedCredentialException;
 import io.spike.nexus.token.JwtDoor;
 import io.spike.nexus.token.Token;
 import io.spike.nexus.token.Tokens;
@@ -11,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** How a request says who sends it: a token, a JWT-SVID, or the certificate of its connection; the first that is there counts. */
-record Credentials(Tokens tokens, JwtDoor door) {
+record Credentials(Tokens tokens, JwtDoor door, VerifiedJwts verified) {
 
   /** Who sends what needs no identity, over a connection without a certificate. */
   private static final SpiffeId NOBODY = new SpiffeId("nobody.invalid", "/without/certificate");
@@ -38,18 +39,45 @@ record Credentials(Tokens tokens, JwtDoor door) {
   SpiffeId caller(HttpRequest request) throws Exception {
     Optional<String> sent = sent(request);
     if (sent.isEmpty()) {
-      return certified(request).orElseThrow(() -> VaultFailures.BAD_TOKEN);
+      return certified(request).orElseThrow(() -> VaultFailures.NO_CREDENTIALS);
     }
-    if (Tokens.isOne(sent.get())) {
-      // A read makes this node current by itself, and Index asks again behind it.
-      boolean isRead = READS.contains(request.method());
-      return (isRead ? tokens.findHere(sent.get()) : tokens.find(sent.get()))
-          .orElseThrow(() -> VaultFailures.BAD_TOKEN).id();
+    Optional<SpiffeId> id = Tokens.isOne(sent.get()) ? byToken(request, sent.get()) : byJwt(sent.get());
+    if (id.isPresent()) {
+      return id.get();
+    }
+    // Without any identity there is no record: unauthenticated clients must not be able to grow the log.
+    throw RejectedCredentialException.invalid(certified(request).orElseThrow(() -> Failure.INVALID_TOKEN),
+        "the token is not valid");
+  }
+
+  /** Empty if this cluster did not issue the token. */
+  private Optional<SpiffeId> byToken(HttpRequest request, String text) throws Exception {
+    // A read makes this node current by itself, and Index checks again after it. Before a rejection, find() catches up on renewals.
+    Optional<Token> here = READS.contains(request.method()) ? tokens.findHere(text) : Optional.empty();
+    Optional<Token> valid = here.isPresent() ? here : tokens.find(text);
+    if (valid.isEmpty()) {
+      Optional<Token> issued = tokens.read(text);
+      if (issued.isPresent()) {
+        throw RejectedCredentialException.invalid(issued.get().id(), tokens.whyInvalid(text));
+      }
+    }
+    return valid.map(Token::id);
+  }
+
+  private Optional<SpiffeId> byJwt(String svid) throws Failure {
+    Optional<SpiffeId> known = verified.find(svid);
+    if (known.isPresent()) {
+      return known;
     }
     try {
-      return door.verify(sent.get());
+      SpiffeId id = door.verify(svid);
+      verified.add(svid, id);
+      return Optional.of(id);
     } catch (Failure e) {
-      throw e.reason() == null ? VaultFailures.BAD_TOKEN : e;
+      if (e.reason() != null) {
+        throw e;
+      }
+      return Optional.empty();
     }
   }
 

@@ -12,43 +12,46 @@ import org.jspecify.annotations.Nullable;
 final class Envelope {
 
   private static final String JSON = "application/json";
-  /** Of a request id that a node made, as the clients expect one. */
-  private static final int[] UUID_PARTS = {8, 12, 16, 20, 32};
 
   private Envelope() {}
 
   /** Adds the members of an object that was begun. */
   interface Members extends Consumer<JsonOutput> {}
 
-  static HttpResponse data(Call call, @Nullable LogPosition position, Members data) {
-    return data(200, call, position, List.of(), data);
+  static HttpResponse data(Call call, Asked asked, @Nullable LogPosition position, Members data) {
+    return data(200, call, asked, position, data);
   }
 
-  static HttpResponse data(int status, Call call, @Nullable LogPosition position, List<String> warnings, Members data) {
+  static HttpResponse data(int status, Call call, Asked asked, @Nullable LogPosition position, Members data) {
     JsonOutput out = begun(call).name("data").beginObject();
     data.accept(out);
-    return finished(status, position, warnings, out.endObject().name("auth").nullValue());
+    return finished(status, position, asked.warnings(), out.endObject().name("auth").nullValue());
   }
 
   /** Of routes whose clients look for the data in either place. */
-  static HttpResponse twice(Call call, Members data) {
+  static HttpResponse twice(Call call, Asked asked, Members data) {
     JsonOutput out = begun(call).name("data").beginObject();
     data.accept(out);
     data.accept(out.endObject());
-    return finished(200, null, List.of(), out.name("auth").nullValue());
+    return finished(200, null, asked.warnings(), out.name("auth").nullValue());
   }
 
   /** Of a login or a renewal. */
-  static HttpResponse auth(Call call, Members auth) {
+  static HttpResponse auth(Call call, Asked asked, Members auth) {
     JsonOutput out = begun(call).name("data").nullValue().name("auth").beginObject();
     auth.accept(out);
-    return finished(200, null, List.of(), out.endObject());
+    return finished(200, null, asked.warnings(), out.endObject());
   }
 
-  /** Only a warning. */
-  static HttpResponse warning(int status, Call call, @Nullable LogPosition position, String sentence) {
-    return finished(status, position, List.of(sentence),
-        begun(call).name("data").nullValue().name("auth").nullValue());
+  /** Only warnings. */
+  static HttpResponse warnings(int status, Call call, @Nullable LogPosition position, List<String> warnings) {
+    return finished(status, position, warnings, begun(call).name("data").nullValue().name("auth").nullValue());
+  }
+
+  /** It is done: 204, or 200 if there are warnings. */
+  static HttpResponse done(Call call, Asked asked, @Nullable LogPosition position) {
+    List<String> warnings = asked.warnings();
+    return warnings.isEmpty() ? nothing(position) : warnings(200, call, position, warnings);
   }
 
   /** An object without anything around it. */
@@ -58,13 +61,13 @@ final class Envelope {
     return new HttpResponse(status, JSON, out.endObject().finish(), null);
   }
 
-  /** It is done. */
+  /** It is done, and no parameter can have been ignored. */
   static HttpResponse nothing(@Nullable LogPosition position) {
     return new HttpResponse(204, "", new byte[0], position);
   }
 
   private static JsonOutput begun(Call call) {
-    return new JsonOutput().beginObject().name("request_id").string(uuid(call.requestId())).name("lease_id").string("")
+    return new JsonOutput().beginObject().name("request_id").string(call.requestId()).name("lease_id").string("")
         .name("renewable").bool(false).name("lease_duration").number(0);
   }
 
@@ -79,18 +82,5 @@ final class Envelope {
       out.endArray();
     }
     return new HttpResponse(status, JSON, out.name("mount_type").string("kv").endObject().finish(), position);
-  }
-
-  private static String uuid(String id) {
-    if (id.length() != UUID_PARTS[UUID_PARTS.length - 1]) {
-      return id;
-    }
-    StringBuilder parts = new StringBuilder();
-    int from = 0;
-    for (int end : UUID_PARTS) {
-      parts.append(from == 0 ? "" : "-").append(id, from, end);
-      from = end;
-    }
-    return parts.toString();
   }
 }

@@ -2,6 +2,7 @@ package io.spike.nexus.face.vault;
 
 import io.spike.api.ErrorCode;
 import io.spike.api.Position;
+import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.cluster.NodeState;
@@ -30,26 +31,32 @@ record Index(NodeState node, Tokens tokens) {
   /** The same for those alone who have seen no more than this node. */
   Route.Handler<Asked> reached(Read read) {
     return (call, asked) -> {
+      HttpResponse answer;
       try {
-        HttpResponse answer = read.of(call, asked);
-        if (isBeyond(asked) || isRevoked(asked)) {
-          Crypto.wipe(answer.body());
-          throw isRevoked(asked) ? VaultFailures.BAD_TOKEN : VaultFailures.NO_INDEX;
+        answer = read.of(call, asked);
+      } catch (Failure e) {
+        requireValidToken(call, asked);
+        throw e.code() == ErrorCode.API_NOT_FOUND && isBeyond(asked) ? VaultFailures.NO_INDEX : e;
+      }
+      try {
+        requireValidToken(call, asked);
+        if (isBeyond(asked)) {
+          throw VaultFailures.NO_INDEX;
         }
         return answer;
-      } catch (Failure e) {
-        if (isRevoked(asked)) {
-          throw VaultFailures.BAD_TOKEN;
-        }
-        throw e.code() == ErrorCode.API_NOT_FOUND && isBeyond(asked) ? VaultFailures.NO_INDEX : e;
+      } catch (DeniedException | Failure e) {
+        Crypto.wipe(answer.body());
+        throw e;
       }
     };
   }
 
   /** The read has made this node current, so it knows now of every revocation that was answered before. */
-  private boolean isRevoked(Asked asked) {
-    return Credentials.sent(asked.in()).filter(Tokens::isOne).filter(text -> tokens.findHere(text).isEmpty())
-        .isPresent();
+  private void requireValidToken(Call call, Asked asked) throws DeniedException {
+    Optional<String> token = Credentials.sent(asked.in()).filter(Tokens::isOne);
+    if (token.isPresent() && tokens.findHere(token.get()).isEmpty()) {
+      throw call.rights().invalidToken(tokens.whyInvalid(token.get()));
+    }
   }
 
   private boolean isBeyond(Asked asked) {

@@ -3,6 +3,7 @@ package io.spike.nexus.face.vault;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.Route;
+import java.util.List;
 import java.util.Set;
 
 /** Paths below the mount that version 2 does not have: its clients print the warning that comes with the 404. */
@@ -30,6 +31,6 @@ final class InvalidPaths {
         ? "Non-listing operations on the root of a K/V v2 mount are not supported."
         : "Invalid path for a versioned K/V secrets engine. See the API docs for the appropriate API endpoints to use. "
             + "If using the Vault CLI, use 'vault kv " + word + "' for this operation.";
-    return Asked.anybody(Operation.OFFER_READ, (call, _) -> Envelope.warning(404, call, null, warning));
+    return Asked.anybody(Operation.OFFER_READ, (call, _) -> Envelope.warnings(404, call, null, List.of(warning)));
   }
 }

@@ -1,12 +1,14 @@
 package io.spike.nexus.face.vault;
 
+import static io.spike.nexus.face.vault.TokenParameters.seconds;
+
 import io.spike.api.wire.JsonOutput;
 import io.spike.api.wire.RawJson;
 import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.token.Token;
@@ -15,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Logins by certificate and by JWT-SVID, and what becomes of the tokens that they give. */
 final class LoginRoutes {
@@ -43,19 +44,26 @@ final class LoginRoutes {
   static Map<String, Map<String, Route<?>>> of(Credentials credentials) {
     LoginRoutes routes = new LoginRoutes(credentials);
     Route<?> byCertificate = routes.login(routes::byCertificate);
-    Route<?> lookup = Asked.anybody(Operation.OFFER_READ, routes::lookup);
-    Route<?> renew = Asked.anybody(Operation.TOKEN_CHANGE, routes::renew);
-    Route<?> revoke = Asked.anybody(Operation.TOKEN_CHANGE, routes::revoke);
+    Route<?> lookup = Asked.anybody(Operation.OFFER_READ,
+        (call, asked) -> routes.lookup(call, asked, named(asked).or(() -> own(asked))));
+    Route<?> lookupSelf = Asked.anybody(Operation.OFFER_READ, (call, asked) -> routes.lookup(call, asked, own(asked)));
+    Route<?> renew = Asked.anybody(Operation.TOKEN_CHANGE, (call, asked) -> routes.renew(call, asked, required(asked)));
+    Route<?> renewSelf = Asked.anybody(Operation.TOKEN_CHANGE, (call, asked) -> routes.renew(call, asked,
+        own(asked).orElseThrow(() -> Failure.badRequest("lease is not renewable"))));
+    Route<?> revoke = Asked.anybody(Operation.TOKEN_CHANGE,
+        (call, asked) -> routes.revoke(call, asked, Optional.of(required(asked))));
+    Route<?> revokeSelf = Asked.anybody(Operation.TOKEN_CHANGE,
+        (call, asked) -> routes.revoke(call, asked, own(asked)));
     Route<?> create = Asked.anybody(Operation.LOGIN, routes::create);
     return Map.ofEntries(
         Map.entry("auth/cert/login", Map.of("POST", byCertificate)),
         Map.entry("auth/spiffe/login", Map.of("POST", byCertificate)),
         Map.entry("auth/jwt/login", Map.of("POST", routes.login(routes::byJwt))),
-        Map.entry("auth/token/lookup-self", Map.of("GET", lookup, "POST", lookup)),
+        Map.entry("auth/token/lookup-self", Map.of("GET", lookupSelf, "POST", lookupSelf)),
         Map.entry("auth/token/lookup", Map.of("GET", lookup, "POST", lookup)),
-        Map.entry("auth/token/renew-self", Map.of("POST", renew)),
+        Map.entry("auth/token/renew-self", Map.of("POST", renewSelf)),
         Map.entry("auth/token/renew", Map.of("POST", renew)),
-        Map.entry("auth/token/revoke-self", Map.of("POST", revoke)),
+        Map.entry("auth/token/revoke-self", Map.of("POST", revokeSelf)),
         Map.entry("auth/token/revoke", Map.of("POST", revoke)),
         // No token is revoked with the one that it comes from: all are orphans.
         Map.entry("auth/token/revoke-orphan", Map.of("POST", revoke)),
@@ -83,7 +91,8 @@ final class LoginRoutes {
         throw e;
       }
     }, login -> login.id().toString(),
-        (call, login) -> auth(call, tokens.issue(login.id(), login.tenant(), 0, Long.MAX_VALUE)));
+        (call, login) -> auth(call, login.asked(),
+            tokens.issue(login.id(), login.tenant(), TokenParameters.ofLogin(login.asked()), Long.MAX_VALUE)));
   }
 
   private Login byCertificate(Asked asked) throws Failure {
@@ -100,15 +109,15 @@ final class LoginRoutes {
     return new Login(asked, credentials.door().verify(svid.text()), credentials.door().tenant());
   }
 
-  private static HttpResponse auth(Call call, Tokens.Issued issued) {
+  private static HttpResponse auth(Call call, Asked asked, Tokens.Issued issued) {
     Token token = issued.token();
-    return Envelope.auth(call, out -> {
+    return Envelope.auth(call, asked, out -> {
       out.name("client_token").string(issued.text()).name("accessor").string("");
       policies(out, "policies");
       policies(out, "token_policies");
       out.name("identity_policies").nullValue().name("metadata").beginObject().name("spiffe_id")
           .string(token.id().toString()).endObject().name("lease_duration").number(seconds(token.until() - now()))
-          .name("renewable").bool(token.renewable()).name("entity_id").string("").name("token_type").string("service")
+          .name("renewable").bool(token.renewable()).name("entity_id").string("").name("token_type").string(type(token))
           .name("orphan").bool(true).name("mfa_requirement").nullValue().name("num_uses").number(0);
     });
   }
@@ -121,89 +130,105 @@ final class LoginRoutes {
     return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
   }
 
-  /** Rounded, since a moment has passed. */
-  private static long seconds(long nanos) {
-    return Math.max(0, (nanos + TimeUnit.MILLISECONDS.toNanos(500)) / TimeUnit.SECONDS.toNanos(1));
+  private static String type(Token token) {
+    return token.type() == Token.Type.BATCH ? "batch" : "service";
   }
 
   /** The token that a request names in its body. */
   private static Optional<String> named(Asked asked) {
-    return asked.field("token").map(RawJson::text).filter(text -> !text.isEmpty());
+    return asked.text("token");
   }
 
-  /** The token that a request is about: the named one, or its own; empty for who needs none. */
-  private static Optional<String> subject(Asked asked) {
-    return named(asked).or(() -> Credentials.sent(asked.in()).filter(Tokens::isOne));
+  private static String required(Asked asked) throws Failure {
+    return named(asked).orElseThrow(() -> Failure.badRequest("missing token ID"));
   }
 
-  private HttpResponse lookup(Call call, Asked asked) throws Exception {
-    Optional<String> text = subject(asked);
+  /** The token that a request is sent with; empty for a caller who needs none. */
+  private static Optional<String> own(Asked asked) {
+    return Credentials.sent(asked.in()).filter(Tokens::isOne);
+  }
+
+  /** A token that turned out not to be valid may be the caller's own, revoked through another node a moment ago. */
+  private void denyIfOwn(Call call, Asked asked, String text) throws DeniedException {
+    if (own(asked).filter(text::equals).isPresent()) {
+      throw call.rights().invalidToken(tokens.whyInvalid(text));
+    }
+  }
+
+  private HttpResponse lookup(Call call, Asked asked, Optional<String> text) throws Exception {
     if (text.isEmpty()) {
       // A certificate with each request is a login that never needs to be renewed.
-      return Envelope.data(call, null,
-          out -> lookedUp(out, "", call.principal().toString(), "batch", 3600, 3600, "", false));
+      return Envelope.data(call, asked, null,
+          out -> lookedUp(out, "", call.principal().toString(), "batch", 3600, 3600, "", false)
+              .name("explicit_max_ttl").number(0));
     }
     Optional<Token> found = tokens.find(text.get());
     if (found.isEmpty()) {
+      denyIfOwn(call, asked, text.get());
       return VaultFailures.told(403, "access_unauthorized", "bad token");
     }
     Token token = found.get();
-    return Envelope.data(call, null, out -> {
-      lookedUp(out, text.get(), token.id().toString(), "service", seconds(token.until() - now()),
-          seconds(token.until() - token.issued()), SecretRoutes.time(token.until()), token.renewable());
+    long creationTtl = seconds(tokens.creationTtl(text.get()));
+    return Envelope.data(call, asked, null, out -> {
+      lookedUp(out, text.get(), token.id().toString(), type(token), seconds(token.until() - now()), creationTtl,
+          SecretRoutes.time(token.until()), token.renewable());
+      out.name("explicit_max_ttl").number(seconds(token.latest() - token.issued()));
       out.name("creation_time").number(token.issued() / TimeUnit.SECONDS.toNanos(1)).name("issue_time")
           .string(SecretRoutes.time(token.issued()));
+      if (token.type() == Token.Type.PERIODIC) {
+        out.name("period").number(creationTtl);
+      }
     });
   }
 
-  private static void lookedUp(JsonOutput out, String id, String who, String type, long left, long life,
+  private static JsonOutput lookedUp(JsonOutput out, String id, String who, String type, long left, long life,
       String until, boolean renewable) {
     out.name("id").string(id).name("accessor").string("");
     policies(out, "policies");
-    out.name("ttl").number(left).name("creation_ttl").number(life).name("explicit_max_ttl").number(0)
-        .name("expire_time");
+    out.name("ttl").number(left).name("creation_ttl").number(life).name("expire_time");
     if (until.isEmpty()) {
       out.nullValue();
     } else {
       out.string(until);
     }
-    out.name("type").string(type).name("renewable").bool(renewable).name("num_uses").number(0)
+    return out.name("type").string(type).name("renewable").bool(renewable).name("num_uses").number(0)
         .name("orphan").bool(true).name("path").string("auth/cert/login").name("meta").beginObject().name("spiffe_id")
         .string(who).endObject().name("display_name").string(who).name("entity_id").string("");
   }
 
-  private HttpResponse renew(Call call, Asked asked) throws Exception {
-    String text = subject(asked).orElseThrow(() -> Failure.badRequest("lease is not renewable"));
-    Token token = tokens.renew(call, text, asked.duration("increment").orElse(0))
-        .orElseThrow(() -> named(asked).isPresent() ? Failure.badRequest("token not found") : VaultFailures.BAD_TOKEN);
-    return auth(call, new Tokens.Issued(text, token));
+  private HttpResponse renew(Call call, Asked asked, String text) throws Exception {
+    long increment = TokenParameters.duration(asked, "increment");
+    long before = now();
+    Optional<Token> renewed = tokens.renew(call, text, increment);
+    if (renewed.isEmpty()) {
+      denyIfOwn(call, asked, text);
+      throw Failure.badRequest("token not found");
+    }
+    Token token = renewed.get();
+    boolean periodic = token.type() == Token.Type.PERIODIC;
+    long creationTtl = tokens.creationTtl(text);
+    if (periodic && increment != 0 && increment != creationTtl) {
+      asked.warn("increment is ignored: a periodic token is renewed for its period");
+    }
+    TokenParameters.warnIfCapped(asked, "TTL", periodic || increment == 0 ? creationTtl : increment,
+        Math.min(token.until() - before, tokens.length(0)));
+    return auth(call, asked, new Tokens.Issued(text, token));
   }
 
-  private HttpResponse revoke(Call call, Asked asked) throws Exception {
-    Optional<String> text = subject(asked);
+  private HttpResponse revoke(Call call, Asked asked, Optional<String> text) throws Exception {
     if (text.isPresent()) {
       tokens.revoke(call, text.get());
     }
-    return Envelope.nothing(null);
+    return Envelope.done(call, asked, null);
   }
 
-  /** Another one for the same identity, within the same bounds. Fewer rights are refused: it would have them all. */
+  /** Another one for the same identity, within the same bounds. */
   private HttpResponse create(Call call, Asked asked) throws Exception {
-    if (asked.field("policies").filter(sent -> !sent.isArray() || !sent.elements().isEmpty()).isPresent()) {
-      throw Failure.badRequest("a token may do what its SPIFFE ID may: leave policies out");
-    }
-    if (asked.number("num_uses").orElse(0) != 0) {
-      throw Failure.badRequest("a token counts for a time, not for a number of uses: leave num_uses out");
-    }
-    HttpRequest in = asked.in();
-    long latest = Credentials.sent(in).flatMap(tokens::read).map(Token::latest).orElse(Long.MAX_VALUE);
-    long wanted = asked.duration("ttl").orElse(0);
-    boolean renewable = asked.truth("renewable").orElse(true);
-    // One that is not to be renewed ends for good when it does the first time.
-    long longest = Stream.of(asked.duration("explicit_max_ttl").orElse(0), renewable ? 0 : tokens.length(wanted))
-        .filter(bound -> bound > 0).min(Long::compare).orElse(Long.MAX_VALUE);
-    long now = now();
-    return auth(call, tokens.issue(SpiffeId.parse(call.principal().toString()), credentials.confinedTo(in), wanted,
-        longest < latest - now ? now + longest : latest));
+    Tokens.Lifetime wanted = TokenParameters.ofCreate(asked, tokens);
+    long latest = own(asked).flatMap(tokens::read).map(Token::latest).orElse(Long.MAX_VALUE);
+    Tokens.Issued issued = tokens.issue(SpiffeId.parse(call.principal().toString()),
+        credentials.confinedTo(asked.in()), wanted, latest);
+    TokenParameters.warnIfShorter(asked, wanted, issued.token());
+    return auth(call, asked, issued);
   }
 }

@@ -11,7 +11,6 @@ import io.spike.nexus.http.Route;
 import io.spike.nexus.kv.KvNames;
 import io.spike.nexus.kv.KvSecret;
 import io.spike.nexus.kv.KvSecrets;
-import io.spike.store.log.LogPosition;
 import io.spike.store.note.SecretTerms;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
@@ -26,6 +25,8 @@ final class MetadataRoutes {
   private static final long NEVER = -1;
   private static final String MANDATED = "\"cas_required\" set to false, but is mandated by backend config. "
       + "This value will be ignored.";
+  private static final String OMITTED = "Secrets whose path has an empty, '.' or '..' segment are not listed, because Vault's "
+      + "clients cannot address them. See them with 'spike secret list'.";
 
   private final KvSecrets secrets;
   private final KvNames names;
@@ -48,7 +49,7 @@ final class MetadataRoutes {
             "POST", Asked.secret(Operation.SECRET_TERMS, routes::write),
             "PATCH", Asked.secret(Operation.SECRET_TERMS, routes::patch),
             "DELETE", Asked.secret(Operation.SECRET_DESTROY,
-                (call, asked) -> Envelope.nothing(secrets.remove(call, asked.place()))),
+                (call, asked) -> Envelope.done(call, asked, secrets.remove(call, asked.place()))),
             "LIST", list,
             "SCAN", scan),
         "metadata", Map.of("LIST", list, "SCAN", scan),
@@ -65,7 +66,7 @@ final class MetadataRoutes {
     List<KvSecret.Version> versions = secret.versions();
     Optional<Secret> written = Optional.ofNullable(secret.secret()).filter(_ -> secret.newest() != 0);
     long first = versions.isEmpty() ? 0 : versions.getFirst().number();
-    return Envelope.data(call, found.position(), out -> {
+    return Envelope.data(call, asked, found.position(), out -> {
       out.name("cas_required").bool(own.casRequired()).name("created_time")
           .string(SecretRoutes.time(written.map(Secret::created).orElse(own.created())))
           .name("current_version").number(secret.newest()).name("custom_metadata");
@@ -87,8 +88,8 @@ final class MetadataRoutes {
 
   private HttpResponse write(Call call, Asked asked) throws Exception {
     KvSecrets.Change change = change(asked, false);
-    if (asked.fields().isEmpty()) {
-      return Envelope.nothing(null);
+    if (asked.unreadFields().size() == asked.fields().size()) {
+      return Envelope.done(call, asked, null);
     }
     return changed(call, asked, change);
   }
@@ -104,23 +105,24 @@ final class MetadataRoutes {
   private HttpResponse changed(Call call, Asked asked, KvSecrets.Change change) throws Exception {
     boolean mandated = !asked.truth("cas_required").orElse(true)
         && secrets.termsOfAll(call, asked.namespace()).value().casRequired();
-    LogPosition position = secrets.change(call, asked.place(), change);
-    return mandated ? Envelope.warning(200, call, position, MANDATED) : Envelope.nothing(position);
+    if (mandated) {
+      asked.warn(MANDATED);
+    }
+    return Envelope.done(call, asked, secrets.change(call, asked.place(), change));
   }
 
   /** What the fields that were sent make of a secret's terms; a patch takes null for the usual. */
   private static KvSecrets.Change change(Asked asked, boolean patch) throws Failure {
     requireNoVersions(asked);
-    Map<String, RawJson> sent = asked.fields();
     OptionalLong most = versions(asked, patch);
-    Optional<Boolean> cas = patch && isNull(sent, "cas_required") ? Optional.of(false) : asked.truth("cas_required");
-    OptionalLong length = patch && isNull(sent, "delete_version_after")
+    Optional<Boolean> cas = patch && isNull(asked, "cas_required") ? Optional.of(false) : asked.truth("cas_required");
+    OptionalLong length = patch && isNull(asked, "delete_version_after")
         ? OptionalLong.of(0)
         : asked.duration("delete_version_after");
     if (length.orElse(0) < 0) {
       throw Asked.invalid("delete_version_after", "it must not be negative");
     }
-    RawJson labels = sent.get("custom_metadata");
+    RawJson labels = asked.fieldOrNull("custom_metadata").orElse(null);
     if (labels != null && !labels.isNull() && !labels.isObject()) {
       throw Asked.invalid("custom_metadata", "it is no object of strings");
     }
@@ -140,12 +142,12 @@ final class MetadataRoutes {
     }
   }
 
-  private static boolean isNull(Map<String, RawJson> fields, String name) {
-    return fields.containsKey(name) && fields.get(name).isNull();
+  private static boolean isNull(Asked asked, String name) {
+    return asked.fieldOrNull(name).filter(RawJson::isNull).isPresent();
   }
 
   private static OptionalLong versions(Asked asked, boolean patch) throws Failure {
-    OptionalLong most = patch && isNull(asked.fields(), "max_versions")
+    OptionalLong most = patch && isNull(asked, "max_versions")
         ? OptionalLong.of(0)
         : asked.number("max_versions");
     if (most.orElse(0) < 0 || most.orElse(0) > SecretCommand.MAX_VERSIONS_KEPT) {
@@ -157,7 +159,7 @@ final class MetadataRoutes {
   private HttpResponse readConfig(Call call, Asked asked) throws Exception {
     Result<SecretTerms> found = secrets.termsOfAll(call, asked.namespace());
     SecretTerms all = found.value();
-    return Envelope.data(call, found.position(),
+    return Envelope.data(call, asked, found.position(),
         out -> out.name("cas_required").bool(all.casRequired()).name("delete_version_after")
             .string(all.lifetime(Long.MAX_VALUE) < 0 ? "-1s" : Durations.format(all.lifetime(Long.MAX_VALUE)))
             .name("max_versions").number(all.maxVersions()));
@@ -169,10 +171,10 @@ final class MetadataRoutes {
     Optional<Boolean> cas = asked.truth("cas_required");
     OptionalLong length = asked.duration("delete_version_after");
     if (most.isEmpty() && cas.isEmpty() && length.isEmpty()) {
-      return Envelope.nothing(null);
+      return Envelope.done(call, asked, null);
     }
     long now = System.currentTimeMillis() * 1_000_000;
-    return Envelope.nothing(secrets.changeAll(call, asked.namespace(), old -> {
+    return Envelope.done(call, asked, secrets.changeAll(call, asked.namespace(), old -> {
       SecretTerms next = most.isPresent() ? old.withMaxVersions((int) most.getAsLong()) : old;
       next = cas.isPresent() ? next.withCasRequired(cas.get()) : next;
       return length.isPresent() ? next.withLifetime(now, Math.max(length.getAsLong(), NEVER)) : next;
@@ -181,12 +183,19 @@ final class MetadataRoutes {
 
   private HttpResponse list(Call call, Asked asked, boolean deep) throws Exception {
     String below = asked.path().isEmpty() || asked.path().endsWith("/") ? asked.path() : asked.path() + "/";
-    Result<List<String>> found = names.find(call, new KvNames.Wanted(asked.namespace(), below, deep,
-        asked.in().query("after").orElse(""), (int) Math.clamp(asked.query("limit"), 0, Integer.MAX_VALUE)));
-    if (found.value().isEmpty()) {
+    Result<KvNames.Listing> found = names.list(call, new KvNames.Wanted(asked.namespace(), below, deep,
+        asked.queryText("after"), (int) Math.clamp(asked.query("limit"), 0, Integer.MAX_VALUE)));
+    KvNames.Listing listing = found.value();
+    if (listing.omitted()) {
+      asked.warn(OMITTED);
+    }
+    if (listing.names().isEmpty()) {
+      if (listing.omitted()) {
+        return Envelope.warnings(404, call, found.position(), asked.warnings());
+      }
       throw Failure.notFound("there are no secrets below this path");
     }
-    return Envelope.data(call, found.position(), out -> keys(out, found.value()));
+    return Envelope.data(call, asked, found.position(), out -> keys(out, listing.names()));
   }
 
   static void keys(JsonOutput out, List<String> keys) {

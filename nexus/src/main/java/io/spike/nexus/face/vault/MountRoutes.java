@@ -24,19 +24,20 @@ final class MountRoutes {
   /** The routes, by path and method. */
   static Map<String, Map<String, Route<?>>> of() {
     Route<?> mounts = Asked.anybody(Operation.OFFER_READ,
-        (Call call, Asked _) -> Envelope.twice(call, out -> mount(out.name(MOUNT))));
-    Route<?> methods = Asked.anybody(Operation.OFFER_READ, (Call call, Asked _) -> Envelope.twice(call, out -> {
-      for (String method : new String[]{"cert", "jwt", "token"}) {
-        out.name(method + "/").beginObject().name("type").string(method).name("accessor")
-            .string("auth_" + method + "_spike").name("description").string("").name("local").bool(false)
-            .name("options").nullValue().name("config").beginObject().name("default_lease_ttl").number(0)
-            .name("max_lease_ttl").number(0).endObject().endObject();
-      }
-    }));
+        (Call call, Asked asked) -> Envelope.twice(call, asked, out -> mount(out.name(MOUNT))));
+    Route<?> methods = Asked.anybody(Operation.OFFER_READ,
+        (Call call, Asked asked) -> Envelope.twice(call, asked, out -> {
+          for (String method : new String[]{"cert", "jwt", "token"}) {
+            out.name(method + "/").beginObject().name("type").string(method).name("accessor")
+                .string("auth_" + method + "_spike").name("description").string("").name("local").bool(false)
+                .name("options").nullValue().name("config").beginObject().name("default_lease_ttl").number(0)
+                .name("max_lease_ttl").number(0).endObject().endObject();
+          }
+        }));
     return Map.of(
         "sys/internal/ui/mounts/{path...}", Map.of("GET", Asked.anybody(Operation.OFFER_READ, MountRoutes::preflight)),
         "sys/internal/ui/mounts", Map.of("GET", Asked.anybody(Operation.OFFER_READ,
-            (call, _) -> Envelope.data(call, null, out -> mount(out.name("secret").beginObject().name(MOUNT))
+            (call, asked) -> Envelope.data(call, asked, null, out -> mount(out.name("secret").beginObject().name(MOUNT))
                 .endObject().name("auth").beginObject().endObject()))),
         "sys/mounts", Map.of("GET", mounts),
         "sys/auth", Map.of("GET", methods),
@@ -51,7 +52,7 @@ final class MountRoutes {
   /** Clients take KV version 1 for granted where this is 404. */
   private static HttpResponse preflight(Call call, Asked asked) {
     return asked.path().equals("secret") || asked.path().startsWith(MOUNT)
-        ? Envelope.data(call, null, out -> members(out.name("path").string(MOUNT)))
+        ? Envelope.data(call, asked, null, out -> members(out.name("path").string(MOUNT)))
         : VaultFailures.told(403, "access_unauthorized",
             "preflight capability check returned 403, please ensure client's policies grant access to path \""
                 + asked.path() + "/\"");
@@ -59,12 +60,13 @@ final class MountRoutes {
 
   private static HttpResponse read(Call call, Asked asked) {
     if (isMount(asked.path())) {
-      return Envelope.twice(call, MountRoutes::members);
+      return Envelope.twice(call, asked, MountRoutes::members);
     }
     return asked.path().equals("secret/tune")
-        ? Envelope.twice(call, out -> out.name("default_lease_ttl").number(LEASE).name("max_lease_ttl").number(LEASE)
-            .name("force_no_cache").bool(false).name("description").string("").name("options").beginObject()
-            .name("version").string("2").endObject())
+        ? Envelope.twice(call, asked,
+            out -> out.name("default_lease_ttl").number(LEASE).name("max_lease_ttl").number(LEASE)
+                .name("force_no_cache").bool(false).name("description").string("").name("options").beginObject()
+                .name("version").string("2").endObject())
         : VaultFailures.told(400, "api_bad_request",
             "No secret engine mount at " + asked.path().replaceFirst("/tune$", "") + "/");
   }
@@ -85,7 +87,8 @@ final class MountRoutes {
   /** Whether this asks for nothing but the version that there is, as commands do that enable it. Those send empty fields, too. */
   private static boolean isVersionTwo(Asked asked) {
     RawJson options = asked.field("options").orElse(RawJson.NULL);
-    return options.isObject() && options.members().getOrDefault("version", RawJson.NULL).text().equals("2")
+    return options.isObject() && options.members().size() == 1
+        && options.members().getOrDefault("version", RawJson.NULL).text().equals("2")
         && asked.fields().entrySet().stream()
             .allMatch(field -> field.getKey().equals("options") || EMPTY.contains(field.getValue().text()));
   }

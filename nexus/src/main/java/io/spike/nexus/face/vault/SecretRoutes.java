@@ -46,7 +46,7 @@ final class SecretRoutes {
             "POST", write,
             "PATCH", Asked.secret(Operation.SECRET_PUT, routes::patch),
             "DELETE", Asked.secret(Operation.SECRET_DELETE,
-                (call, asked) -> Envelope.nothing(secrets.delete(call, asked.place(), List.of())))),
+                (call, asked) -> Envelope.done(call, asked, secrets.delete(call, asked.place(), List.of())))),
         "subkeys/{path...}", Map.of("GET", Asked.secret(Operation.SECRET_SUBKEYS, index.reached(routes::subkeys))),
         "delete/{path...}", Map.of("POST", numbered(Operation.SECRET_DELETE, secrets::delete)),
         "undelete/{path...}", Map.of("POST", numbered(Operation.SECRET_UNDELETE, secrets::undelete)),
@@ -67,22 +67,22 @@ final class SecretRoutes {
                 ? "no version number provided"
                 : "No version number provided");
       }
-      return Envelope.nothing(work.on(call, asked.place(), versions));
+      return Envelope.done(call, asked, work.on(call, asked.place(), versions));
     });
   }
 
   private HttpResponse read(Call call, Asked asked) throws Exception {
     Result<KvSecrets.Found> found = secrets.read(call, asked.place(), asked.query("version"));
     try (KvSecrets.Found there = found.value()) {
-      return answer(call, found.position(), there, "data",
+      return answer(call, asked, found.position(), there, "data",
           there.value() == null ? null : RawJson.of(there.value().json()));
     }
   }
 
   /** A version that readers do not get is 404, and says why. */
-  private static HttpResponse answer(Call call, LogPosition position, KvSecrets.Found found, String name,
+  private static HttpResponse answer(Call call, Asked asked, LogPosition position, KvSecrets.Found found, String name,
       @Nullable RawJson data) {
-    return Envelope.data(found.value() == null ? 404 : 200, call, position, List.of(), out -> {
+    return Envelope.data(found.value() == null ? 404 : 200, call, asked, position, out -> {
       out.name(name).raw(data == null ? RawJson.NULL : data).name("metadata").beginObject();
       metadata(out, found.secret().own().labels(), found.version());
       out.endObject();
@@ -116,7 +116,7 @@ final class SecretRoutes {
     long depth = asked.query("depth");
     Result<KvSecrets.Found> found = secrets.read(call, asked.place(), asked.query("version"));
     try (KvSecrets.Found there = found.value()) {
-      return answer(call, found.position(), there, "subkeys",
+      return answer(call, asked, found.position(), there, "subkeys",
           there.value() == null ? null : structure(RawJson.of(there.value().json()), depth == 0 ? -1 : depth));
     }
   }
@@ -153,7 +153,17 @@ final class SecretRoutes {
 
   private static OptionalLong cas(Asked asked) throws Failure {
     RawJson options = asked.field("options").orElse(RawJson.NULL);
-    RawJson cas = options.isObject() ? options.members().get("cas") : null;
+    if (options.isNull()) {
+      return OptionalLong.empty();
+    }
+    if (!options.isObject()) {
+      throw Asked.invalid("options", "expected an object such as {\"cas\": 1}");
+    }
+    List<String> unknown = options.members().keySet().stream().filter(name -> !name.equals("cas")).sorted().toList();
+    if (!unknown.isEmpty()) {
+      asked.warn("Endpoint ignored these unrecognized options: [" + String.join(" ", unknown) + "]");
+    }
+    RawJson cas = options.members().get("cas");
     if (cas == null || cas.isNull()) {
       return OptionalLong.empty();
     }
@@ -166,7 +176,7 @@ final class SecretRoutes {
 
   private static HttpResponse written(Call call, Asked asked, Result<KvSecrets.Found> made) {
     KvSecrets.Found now = made.value();
-    return Envelope.data(200, call, made.position(), asked.warnings("data", "options", "version"),
+    return Envelope.data(200, call, asked, made.position(),
         out -> metadata(out, now.secret().own().labels(), now.version()));
   }
 
@@ -183,7 +193,7 @@ final class SecretRoutes {
     }, cas(asked));
     KvSecrets.Found now = made.value();
     return now.version().gone()
-        ? Envelope.data(404, call, made.position(), List.of(),
+        ? Envelope.data(404, call, asked, made.position(),
             out -> metadata(out, now.secret().own().labels(), now.version()))
         : written(call, asked, made);
   }

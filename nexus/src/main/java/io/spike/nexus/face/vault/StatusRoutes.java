@@ -60,11 +60,12 @@ final class StatusRoutes {
 
   /** Whoever asks can have another code for each state. */
   private static int wanted(Asked asked, int status) throws Failure {
+    // Sent without a value, it is true.
+    boolean standbyOk = asked.in().query("standbyok").filter(String::isEmpty).isPresent()
+        || VaultFace.truth(asked.in(), "standbyok");
     String name = switch (status) {
       case 200 -> "activecode";
-      case 429 -> asked.in().query("standbyok").filter(sent -> !sent.equals("false")).isPresent()
-          ? "activecode"
-          : "standbycode";
+      case 429 -> standbyOk ? "activecode" : "standbycode";
       case 501 -> "uninitcode";
       default -> "sealedcode";
     };

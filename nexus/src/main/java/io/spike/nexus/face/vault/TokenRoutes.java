@@ -37,13 +37,13 @@ final class TokenRoutes {
     RawJson sent = asked.field("paths").or(() -> asked.field("path")).orElse(RawJson.NULL);
     List<String> paths = sent.isArray()
         ? sent.elements().stream().map(RawJson::text).toList()
-        : sent.isNull() ? List.of() : List.of(sent.text());
+        : sent.isNull() ? List.of() : Stream.of(sent.text().split(",")).map(String::strip).toList();
     if (paths.isEmpty()) {
       throw Failure.badRequest("paths must be supplied");
     }
     SequencedMap<String, List<String>> found = new LinkedHashMap<>();
     paths.forEach(path -> found.put(path, capabilities(call, asked.namespace(), path)));
-    return Envelope.twice(call, out -> {
+    return Envelope.twice(call, asked, out -> {
       found.forEach((path, can) -> {
         out.name(path).beginArray();
         can.forEach(out::string);

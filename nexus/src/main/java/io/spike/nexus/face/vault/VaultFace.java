@@ -1,5 +1,6 @@
 package io.spike.nexus.face.vault;
 
+import io.spike.api.Headers;
 import io.spike.api.Position;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Operation;
@@ -12,14 +13,17 @@ import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Match;
 import io.spike.nexus.http.Origin;
 import io.spike.nexus.http.PathTable;
+import io.spike.nexus.http.RejectedCredentialException;
 import io.spike.nexus.http.Route;
 import io.spike.store.tenant.TenantPath;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 
 /**
@@ -57,7 +61,7 @@ public final class VaultFace implements Face {
     all.putAll(MountRoutes.of());
     all.putAll(StatusRoutes.of(services.node()));
     all.putAll(TokenRoutes.of(services.node()));
-    this.credentials = new Credentials(services.tokens(), services.jwtDoor());
+    this.credentials = new Credentials(services.tokens(), services.jwtDoor(), new VerifiedJwts(InstantSource.system()));
     all.putAll(LoginRoutes.of(credentials));
     this.routes = new PathTable<>(all);
     this.webhook = new Webhook(services.secrets(), index);
@@ -149,11 +153,18 @@ public final class VaultFace implements Face {
     if (address.isForAnybody()) {
       return Credentials.anybody(request);
     }
+    SpiffeId caller = credentials.caller(request);
     String confined = credentials.confinedTo(request);
     if (!confined.isEmpty() && !confined.equals(address.namespace)) {
-      throw VaultFailures.BAD_TOKEN;
+      throw RejectedCredentialException.outOfScope(caller, "the token is confined to another tenant");
     }
-    return credentials.caller(request);
+    return caller;
+  }
+
+  /** Vault's request IDs are UUIDs. */
+  @Override
+  public String newRequestId() {
+    return UUID.randomUUID().toString();
   }
 
   /** A sealed node says so before anything else. */
@@ -190,7 +201,8 @@ public final class VaultFace implements Face {
     return list ? "LIST" : scan ? "SCAN" : method;
   }
 
-  private static boolean truth(HttpRequest request, String name) throws Failure {
+  /** A boolean in the query, as Go reads it; false if absent or empty. */
+  static boolean truth(HttpRequest request, String name) throws Failure {
     String sent = request.query(name).orElse("");
     if (!TRUE.contains(sent) && !FALSE.contains(sent)) {
       throw Failure.badRequest(name + " must be true or false");
@@ -222,6 +234,7 @@ public final class VaultFace implements Face {
   @Override
   public void headers(HttpResponse response, Origin origin, BiConsumer<String, String> add) {
     add.accept(Index.HEADER, new Position(origin.position().clusterEpoch(), origin.position().sequence()).toString());
+    add.accept(Headers.REQUEST_ID, origin.requestId());
     add.accept("Strict-Transport-Security", "max-age=31536000; includeSubDomains");
     if (response.status() == 503) {
       add.accept("Retry-After", "1");

@@ -12,18 +12,22 @@ import io.spike.nexus.tenant.Tenants;
 import java.util.List;
 
 /** How failures look to Vault's clients, several of which go by the very words. */
+@SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
 final class VaultFailures {
 
   /** Rendered as 405. */
   static final Failure UNSUPPORTED = Failure.badRequest("unsupported operation");
+  /** Rendered as 405, with its message. */
+  static final Failure NO_PUSH = Failure.badRequest(
+      "the webhook is read-only: for a PushSecret, use a SecretStore with the Vault provider");
   /** Rendered as 413. */
   static final Failure TOO_LARGE = Failure.badRequest("put failed due to value being too large: 1 MiB at most");
   /** Rendered as 412: the client has seen more than this node, or another cluster. */
   static final Failure NO_INDEX = Failure.notReady(Reason.LAGGING, "required index state not present");
   /** Rendered as 404 with its sentence. */
   static final Failure NO_NAMESPACE = Failure.notFound("namespace not found");
-  /** A token that is none, or not any more. */
-  static final Failure BAD_TOKEN = Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
+  /** Neither a token nor a certificate was sent. */
+  static final Failure NO_CREDENTIALS = Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
 
   private static final String JSON = "application/json";
   private static final String NO_PATCH = "PATCH requires Content-Type of application/merge-patch+json, provided ";
@@ -37,7 +41,7 @@ final class VaultFailures {
 
   static HttpResponse render(Failure failure) {
     String sentence = failure.sentence() == null ? "internal error" : failure.sentence();
-    if (failure == UNSUPPORTED) {
+    if (failure == UNSUPPORTED || failure == NO_PUSH) {
       return errors(405, several(sentence));
     }
     if (sentence.startsWith(NO_PATCH)) {
@@ -46,11 +50,15 @@ final class VaultFailures {
     if (failure == TOO_LARGE) {
       return errors(413, sentence);
     }
+    if (failure == Failure.INVALID_TOKEN) {
+      // Vault Agent logs in again only when it finds these words.
+      return errors(403, several("permission denied", "invalid token"));
+    }
     if (failure == NO_INDEX) {
       return errors(412, sentence);
     }
     return switch (failure.code()) {
-      case ACCESS_UNAUTHORIZED -> errors(403, failure == BAD_TOKEN ? sentence : several("permission denied"));
+      case ACCESS_UNAUTHORIZED -> errors(403, failure == NO_CREDENTIALS ? sentence : several("permission denied"));
       case API_NOT_FOUND -> failure == NO_NAMESPACE || sentence.equals(Tenants.UNKNOWN)
           ? errors(404, "namespace not found")
           : errors(404);

@@ -16,6 +16,7 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.tenant.TenantPath;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -52,7 +53,7 @@ final class Webhook {
 
   Match<?> find(HttpRequest request, String tenant) throws Failure {
     if (!request.method().equals("GET")) {
-      throw VaultFailures.UNSUPPORTED;
+      throw VaultFailures.NO_PUSH;
     }
     return new Match<>(route, Map.of(Asked.NAMESPACE, tenant, Asked.PATH, folder(request) + name(request.path())));
   }
@@ -87,23 +88,36 @@ final class Webhook {
   }
 
   private HttpResponse read(Call call, Asked asked) throws Exception {
+    boolean unwrap = asked.queryText("unwrap").isEmpty() || VaultFace.truth(asked.in(), "unwrap");
     Result<SecretValue> found = secrets.get(call, asked.place(), asked.query("version"));
     try (SecretValue value = found.value()) {
       byte[] strings = ValuesJson.strings(value.json());
       try {
-        RawJson chosen = chosen(RawJson.of(strings), asked.in().query("property").orElse(""));
-        return Envelope.bare(200, out -> out.name("value").raw(chosen));
+        RawJson chosen = chosen(RawJson.of(strings), asked.queryText("property"), unwrap);
+        return Envelope.bare(200, out -> {
+          out.name("value").raw(chosen);
+          List<String> warnings = asked.warnings();
+          if (!warnings.isEmpty()) {
+            out.name("warnings").beginArray();
+            warnings.forEach(out::string);
+            out.endArray();
+          }
+        });
       } finally {
         Crypto.wipe(strings);
       }
     }
   }
 
-  /** The value of a key; without one the whole, unless that is nothing but a value. */
-  private static RawJson chosen(RawJson all, String property) throws Failure {
+  /**
+   * The value of a key; without one, all keys.
+   *
+   * @param unwrap whether a secret whose only key is {@code value} gives just that, which {@code dataFrom.extract} cannot read
+   */
+  private static RawJson chosen(RawJson all, String property, boolean unwrap) throws Failure {
     Map<String, RawJson> members = all.isObject() ? all.members() : Map.of();
     if (property.isEmpty()) {
-      return members.size() == 1 ? members.getOrDefault("value", all) : all;
+      return unwrap && members.size() == 1 ? members.getOrDefault("value", all) : all;
     }
     return Optional.ofNullable(members.get(property))
         .orElseThrow(() -> Failure.badRequest("the secret has no key of the name that 'property' gives"));
