@@ -74,10 +74,11 @@ class ClusterSealTest {
       assertThat(pilot(cluster, 0).post(UNSEAL, "{}").status()).isEqualTo(200);
       String log = pilot(cluster, 0).post("/v1/audit/log", "{\"kind\":\"Unsealed\"}").body();
       assertThat(log).containsOnlyOnce("\"kind\":\"Unsealed\"").contains("from the Keepers", TestCluster.SUPERUSER);
-      TestCluster.await("what was denied meanwhile is on record", () -> denials(cluster).contains(nobody));
+      TestCluster.await("what was denied meanwhile is on record",
+          () -> denials(cluster).split(nobody, -1).length == 4);
       TestCluster.await("and what an earlier start denied", () -> denials(cluster).contains(early));
-      assertThat(denials(cluster)).containsOnlyOnce(early).containsOnlyOnce(nobody).contains("\"facts\":\"3 calls",
-          "operator restore");
+      assertThat(denials(cluster)).containsOnlyOnce(early).containsOnlyOnce("operator recover")
+          .containsOnlyOnce("operator restore");
     }
   }
 

@@ -74,7 +74,7 @@ public final class Rights {
 
   /** Throws, because of {@code rule}: what is asked for is not the caller's after all. */
   public void deny(String rule) throws DeniedException, TenantClosedException {
-    throw denial(rule);
+    caller(new Ruling.Denied(rule, true));
   }
 
   /** The denial that {@link #deny} throws. */

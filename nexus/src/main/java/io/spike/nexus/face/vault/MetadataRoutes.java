@@ -184,7 +184,7 @@ final class MetadataRoutes {
   private HttpResponse list(Call call, Asked asked, boolean deep) throws Exception {
     String below = asked.path().isEmpty() || asked.path().endsWith("/") ? asked.path() : asked.path() + "/";
     Result<KvNames.Listing> found = names.list(call, new KvNames.Wanted(asked.namespace(), below, deep,
-        asked.queryText("after"), (int) Math.clamp(asked.query("limit"), 0, Integer.MAX_VALUE)));
+        asked.queryText("after"), Math.clamp(asked.query("limit"), 0, Integer.MAX_VALUE)));
     KvNames.Listing listing = found.value();
     if (listing.omitted()) {
       asked.warn(OMITTED);
