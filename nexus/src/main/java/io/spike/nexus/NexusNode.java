@@ -191,7 +191,7 @@ public final class NexusNode implements AutoCloseable {
     parts.add(store.projections()).add(index);
     Reader reader = new Reader(store, deadline -> raft.confirmRead(raft.shortenWithoutQuorum(deadline)), clock);
     Writer writer = new Writer(store,
-        (proposal, deadline) -> raft.submit(proposal, raft.shortenWithoutQuorum(deadline)), clock);
+        (proposal, deadline) -> raft.submit(proposal, raft.shortenWithoutQuorum(deadline)), clock, reader::confirm);
 
     // Records of what was denied and answered.
     Denials denials = parts.add(new Denials(store, writer, clock, self.name(), id, directory(config, "journal")));

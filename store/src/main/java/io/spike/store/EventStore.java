@@ -57,6 +57,7 @@ public final class EventStore implements AutoCloseable {
   private final StoredPolicies policies;
   private final StoredNotes notes;
   private final StoredScopes scopes;
+  private final MetadataLimits metadataLimits;
   private final ControlProposals control;
   private final RootRotation rootRotation;
   private final TenantRotation tenantRotation;
@@ -76,6 +77,7 @@ public final class EventStore implements AutoCloseable {
     this.policies = new StoredPolicies(log, unsealing);
     this.notes = new StoredNotes(log, unsealing);
     this.scopes = new StoredScopes(log, unsealing::open);
+    this.metadataLimits = new MetadataLimits(log, unsealing::open);
     this.control = new ControlProposals(log, unsealing);
     this.rootRotation = new RootRotation(log, unsealing::open);
     this.tenantRotation = new TenantRotation(log, unsealing::open);
@@ -153,6 +155,11 @@ public final class EventStore implements AutoCloseable {
   /** What is kept beside secrets. */
   public StoredNotes notes() {
     return notes;
+  }
+
+  /** Usage and limits with the metadata of secrets included. */
+  public MetadataLimits metadataLimits() {
+    return metadataLimits;
   }
 
   /** Parts of tenants that have limits of their own. */

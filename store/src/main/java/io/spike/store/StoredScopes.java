@@ -56,7 +56,7 @@ public final class StoredScopes {
 
   private Scope scope(String folder, TenantScopes.Place place) {
     return new Scope(folder, log.scope(place.tenant(), place.scope()).orElseThrow().limits(),
-        log.use(place.tenant(), place.scope()));
+        log.use(place.tenant(), place.scope()).plus(unsealed.get().metadata().below(place.tenant(), folder + "/")));
   }
 
   /** The folder of a scope by its number; empty for one that is not known. */

@@ -42,6 +42,14 @@ public final class Writer {
   private final BiFunction<byte[], Instant, CompletableFuture<byte[]>> submission;
   private final InstantSource clock;
   private final TenantNumbers numbers;
+  private final MetadataQuota quota;
+
+  /** Makes this node current. */
+  @FunctionalInterface
+  public interface CatchUp {
+    /** Returns once the view holds every write that was acknowledged before this call. */
+    void await(Instant deadline) throws Exception;
+  }
 
   /** Who wishes, and where to, as judged on one view. */
   public record Judged(int tenant, Caller caller) {}
@@ -60,6 +68,13 @@ public final class Writer {
    */
   public Writer(EventStore store, BiFunction<byte[], Instant, CompletableFuture<byte[]>> submission,
       InstantSource clock) {
+    this(store, submission, clock, _ -> {});
+  }
+
+  /** The same for a store that may lag behind the cluster. */
+  public Writer(EventStore store, BiFunction<byte[], Instant, CompletableFuture<byte[]>> submission,
+      InstantSource clock, CatchUp catchUp) {
+    this.quota = new MetadataQuota(store, catchUp);
     this.store = store;
     this.submission = submission;
     this.clock = clock;
@@ -86,8 +101,8 @@ public final class Writer {
       Outcome outcome = wishes.getFirst() instanceof TenantWish.CreateTenant
           ? numbers.next(number -> submission.apply(
               store.encrypt(judged.tenant, judged.caller, requestId, bound, view, number, wishes), deadline))
-          : Outcome.decode(Await.on(submission.apply(
-              store.encrypt(judged.tenant, judged.caller, requestId, bound, view, wishes), deadline)));
+          : submit(judged.tenant, wishes, store.encrypt(judged.tenant, judged.caller, requestId, bound, view, wishes),
+              deadline);
       switch (outcome) {
         case Outcome.Accepted accepted -> {
           return accepted;
@@ -98,6 +113,11 @@ public final class Writer {
         throw new TimeoutException("the deadline passed while the write was judged again");
       }
     }
+  }
+
+  private Outcome submit(int tenant, List<Wish> wishes, byte[] proposal, Instant deadline) throws Exception {
+    return quota.submit(tenant, wishes, proposal, deadline,
+        () -> Outcome.decode(Await.on(submission.apply(proposal, deadline))));
   }
 
   /**

@@ -139,12 +139,12 @@ public final class TenantLife {
   public Result<TenantView> set(Call call, String name, TenantSetting state, boolean holds) throws Exception {
     reader.confirm(call.deadline());
     call.rights().on(store.state());
-    TenantView now = view(store.state(), name);
-    if (now.record().state() == Tenant.State.ERASED) {
+    Tenant now = record(store.state(), tenants.known(name));
+    if (now.state() == Tenant.State.ERASED) {
       throw Failure.of(ErrorCode.TENANT_ERASED, "the tenant was erased");
     }
-    return now.record().settings().is(state) == holds
-        ? new Result<>(now, store.state().position())
+    return now.settings().is(state) == holds
+        ? new Result<>(view(name, now), store.state().position())
         : change(call, name, TenantChange.of(TenantSettings.of(state, holds ? 1 : 0)));
   }
 
@@ -188,7 +188,7 @@ public final class TenantLife {
   }
 
   private TenantView view(String name, Tenant tenant) {
-    return new TenantView(name, tenant, store.describe(tenant), store.log().use(tenant.number()));
+    return new TenantView(name, tenant, store.describe(tenant), store.metadataLimits().use(tenant.number()));
   }
 
   private static Tenant record(LogState state, int number) throws Failure {

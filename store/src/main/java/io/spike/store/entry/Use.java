@@ -21,6 +21,11 @@ public record Use(long secrets, long versions, long bytes, long policies) {
     return new Use(secrets + other.secrets, versions + other.versions, bytes + other.bytes, policies + other.policies);
   }
 
+  /** The difference. */
+  public Use minus(Use other) {
+    return new Use(secrets - other.secrets, versions - other.versions, bytes - other.bytes, policies - other.policies);
+  }
+
   /** Where the head of a tenant's use lies, among those of the system tenant. */
   public static Blinded stream(int tenant) {
     return stream(tenant, 0);

@@ -176,6 +176,22 @@ public abstract class LogReads {
     return Optional.ofNullable(rows.get(Family.HEADS, Keys.head(tenant, Subject.NOTE, stream)));
   }
 
+  /** Walks the blinded names of all notes of a tenant. */
+  public void notes(int tenant, Consumer<Blinded> each) {
+    byte[] prefix = Keys.heads(tenant, Subject.NOTE);
+    rows.scan(Family.HEADS, prefix, prefix, (key, _) -> {
+      ByteBuffer name = ByteBuffer.wrap(key, prefix.length, Blinded.BYTES);
+      each.accept(new Blinded(name.getLong(), name.getLong()));
+      return true;
+    });
+  }
+
+  /** Whether a secret has a version with a value, deleted or not: then {@link #use} counts it. */
+  public boolean hasValue(int tenant, Blinded stream) {
+    return secret(tenant, stream).filter(secret -> secret.versions().stream().anyMatch(Secret.Version::hasValue))
+        .isPresent();
+  }
+
   /** What a tenant uses; nothing before the log has reached the feature level from which on that is counted. */
   public Use use(int tenant) {
     return use(tenant, 0);

@@ -8,7 +8,7 @@ import io.spike.store.tenant.TenantSettings;
 import org.jspecify.annotations.Nullable;
 
 /** Whether what a tenant, or a scope of it, would use is within its limits. Only what grows is refused: a limit may lie below what is there. */
-final class UseLimits {
+public final class UseLimits {
 
   /** Of a value that is not wrapped in a message yet. */
   private static final int AROUND = 8;
@@ -24,7 +24,7 @@ final class UseLimits {
    * @param change that is wished for
    * @param value size of the value of a secret that comes, padding included; 0 for none
    */
-  static @Nullable Refusal refusal(int scope, TenantSettings limits, Use use, Use change, int value) {
+  public static @Nullable Refusal refusal(int scope, TenantSettings limits, Use use, Use change, int value) {
     long most = limits.get(TenantSetting.MAX_VALUE_BYTES);
     if (most != 0 && most <= Integer.MAX_VALUE / 2 && value > Payload.sizeOf((int) most + AROUND)) {
       return new Refusal.LimitReached(scope, TenantSetting.MAX_VALUE_BYTES.code(), most, value);

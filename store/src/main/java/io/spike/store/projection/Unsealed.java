@@ -27,6 +27,7 @@ public final class Unsealed implements AutoCloseable {
   private final TenantPolicies policies;
   private final TenantScopes scopes;
   private final KnownPaths secrets;
+  private final MetadataUse metadata;
   /** Each after those that it asks. */
   private final List<Projection> all;
   /** Tenants whose keys may be here before all is that they open. */
@@ -41,7 +42,8 @@ public final class Unsealed implements AutoCloseable {
     policies = new TenantPolicies(log, keys, opener, tenants, leftOut);
     scopes = new TenantScopes(log, keys, opener, leftOut);
     secrets = new KnownPaths(log, keys, opener, tenants, leftOut);
-    all = List.of(keys, scopes, tenants, policies, secrets);
+    metadata = new MetadataUse(log, keys, opener, leftOut);
+    all = List.of(keys, scopes, tenants, policies, secrets, metadata);
   }
 
   /** Root keys, tenants' keys. */
@@ -72,6 +74,11 @@ public final class Unsealed implements AutoCloseable {
   /** Paths of secrets. */
   public KnownPaths secrets() {
     return secrets;
+  }
+
+  /** What the metadata of secrets adds to usage. */
+  public MetadataUse metadata() {
+    return metadata;
   }
 
   /** The entries that these do without. */
@@ -137,5 +144,6 @@ public final class Unsealed implements AutoCloseable {
   public void close() {
     keys.close();
     secrets.clear();
+    metadata.clear();
   }
 }

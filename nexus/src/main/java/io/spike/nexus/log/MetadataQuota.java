@@ -1,0 +1,68 @@
+package io.spike.nexus.log;
+
+import io.spike.store.EventStore;
+import io.spike.store.MetadataLimits;
+import io.spike.store.log.LogState;
+import io.spike.store.proposal.Outcome;
+import io.spike.store.proposal.Refusal;
+import io.spike.store.proposal.Wish;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Refuses writes that {@link MetadataLimits} does not allow. The check precedes the log, so a node runs the metadata writes of a tenant
+ * with limits one at a time: otherwise any number of them could pass the same gap. Thread-safe.
+ */
+final class MetadataQuota {
+
+  private final EventStore store;
+  private final Writer.CatchUp catchUp;
+  private final Map<Integer, Lock> locks = new ConcurrentHashMap<>();
+
+  MetadataQuota(EventStore store, Writer.CatchUp catchUp) {
+    this.store = store;
+    this.catchUp = catchUp;
+  }
+
+  /** The outcome of {@code submit}, or a refusal without calling it. */
+  Outcome submit(int tenant, List<Wish> wishes, byte[] proposal, Instant deadline, Callable<Outcome> submit)
+      throws Exception {
+    if (!store.metadataLimits().mayRefuse(tenant, wishes)) {
+      return submit.call();
+    }
+    if (wishes.stream().noneMatch(MetadataLimits::isMetadata)) {
+      return checked(tenant, wishes, proposal, deadline, submit);
+    }
+    Lock lock = locks.computeIfAbsent(tenant, _ -> new ReentrantLock(true));
+    if (!lock.tryLock(Duration.between(Instant.now(), deadline).toNanos(), TimeUnit.NANOSECONDS)) {
+      throw new TimeoutException("the deadline passed behind other metadata writes of the tenant");
+    }
+    try {
+      Outcome outcome = checked(tenant, wishes, proposal, deadline, submit);
+      if (outcome instanceof Outcome.Accepted accepted) {
+        Await.on(store.await(accepted.sequence() + wishes.size() - 1), deadline);
+      }
+      return outcome;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private Outcome checked(int tenant, List<Wish> wishes, byte[] proposal, Instant deadline, Callable<Outcome> submit)
+      throws Exception {
+    // This node may not have applied the write before this one yet, which used room or made some.
+    catchUp.await(deadline);
+    Optional<Refusal> refusal = store.metadataLimits().refusal(tenant, wishes, proposal);
+    LogState state = store.state();
+    return refusal.isEmpty() ? submit.call() : new Outcome.Refused(refusal.get(), state.sequence(), state.logTime());
+  }
+}

@@ -1,0 +1,145 @@
+package io.spike.store;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.spike.store.codec.ProposalReader;
+import io.spike.store.crypto.UnopenableException;
+import io.spike.store.entry.Subject;
+import io.spike.store.entry.Use;
+import io.spike.store.log.LogStore;
+import io.spike.store.log.UseLimits;
+import io.spike.store.log.UsePreview;
+import io.spike.store.note.SecretTerms;
+import io.spike.store.projection.MetadataUse;
+import io.spike.store.projection.Unsealed;
+import io.spike.store.proposal.Refusal;
+import io.spike.store.proposal.Wish;
+import io.spike.store.tenant.Tenant;
+import io.spike.store.tenant.TenantSetting;
+import io.spike.store.tenant.TenantSettings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the limits on secrets and bytes with {@linkplain MetadataUse metadata} included, before a proposal is submitted: apply counts
+ * only values. Thread-safe; throws {@link SealedException} while sealed.
+ */
+public final class MetadataLimits {
+
+  private final LogStore log;
+  private final Supplier<Unsealed> unsealed;
+
+  MetadataLimits(LogStore log, Supplier<Unsealed> unsealed) {
+    this.log = log;
+    this.unsealed = unsealed;
+  }
+
+  /** A tenant's usage, metadata included. */
+  public Use use(int tenant) {
+    return log.use(tenant).plus(unsealed.get().metadata().below(tenant, ""));
+  }
+
+  /** Whether a request writes the metadata of a secret. */
+  public static boolean isMetadata(Wish wish) {
+    return wish.command().kind().subject() == Subject.NOTE && path(wish).isPresent();
+  }
+
+  /** The secret that a request is about. */
+  private static Optional<String> path(Wish wish) {
+    return switch (wish.command().kind().subject()) {
+      case SECRET -> Optional.of(wish.path());
+      case NOTE -> SecretTerms.path(wish.path());
+      default -> Optional.empty();
+    };
+  }
+
+  /** Whether metadata could make these requests exceed a limit. Quick for a tenant without limits. */
+  public boolean mayRefuse(int tenant, List<Wish> wishes) {
+    Tenant record = log.state().tenants().get(tenant);
+    if (tenant == 0 || record == null || record.state() != Tenant.State.ACTIVE) {
+      return false;
+    }
+    boolean limited = record.settings().get(TenantSetting.MAX_SECRETS) != 0
+        || record.settings().get(TenantSetting.MAX_BYTES) != 0;
+    for (Wish wish : wishes) {
+      Optional<String> path = path(wish);
+      if (path.isPresent() && wish.content().length > 0
+          && (limited || !unsealed.get().scopes().of(tenant, path.get()).isEmpty())
+          && (isMetadata(wish) || !unsealed.get().metadata().below(tenant, "").equals(Use.NONE))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * The limit that a proposal would exceed on this node's state; empty if none.
+   *
+   * @param proposal {@code wishes}, encrypted
+   */
+  public Optional<Refusal> refusal(int tenant, List<Wish> wishes, byte[] proposal) {
+    Optional<List<Use>> byCommand = UsePreview.of(log,
+        ProposalReader.decode(UnsafeByteOperations.unsafeWrap(proposal)).orElseThrow());
+    if (byCommand.isEmpty()) {
+      return Optional.empty();
+    }
+    Unsealed open = unsealed.get();
+    Map<String, Use> changes = changes(open, tenant, wishes, byCommand.get());
+    Refusal refusal = refusal(open, tenant, 0, "",
+        Objects.requireNonNull(log.state().tenants().get(tenant)).settings(), changes);
+    for (String path : changes.keySet()) {
+      for (int slash = path.indexOf('/'); slash >= 0 && refusal == null; slash = path.indexOf('/', slash + 1)) {
+        Integer scope = open.scopes().of(tenant).get(path.substring(0, slash));
+        if (scope != null) {
+          refusal = refusal(open, tenant, scope, path.substring(0, slash + 1),
+              log.scope(tenant, scope).orElseThrow().limits(), changes);
+        }
+      }
+    }
+    return Optional.ofNullable(refusal);
+  }
+
+  private @Nullable Refusal refusal(Unsealed open, int tenant, int scope, String prefix, TenantSettings limits,
+      Map<String, Use> changes) {
+    Use change = changes.entrySet().stream().filter(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue)
+        .reduce(Use.NONE, Use::plus);
+    return UseLimits.refusal(scope, limits, log.use(tenant, scope).plus(open.metadata().below(tenant, prefix)), change,
+        0);
+  }
+
+  /** By path: the change in values plus the change in what its metadata adds. */
+  private Map<String, Use> changes(Unsealed open, int tenant, List<Wish> wishes, List<Use> byCommand) {
+    Map<String, Use> changes = new HashMap<>();
+    Map<String, Long> written = new HashMap<>();
+    for (int i = 0; i < wishes.size(); i++) {
+      Wish wish = wishes.get(i);
+      Optional<String> path = path(wish);
+      if (path.isPresent()) {
+        changes.merge(path.get(), byCommand.get(i), Use::plus);
+        if (isMetadata(wish)) {
+          written.put(path.get(), bytes(wish));
+        }
+      }
+    }
+    changes.replaceAll((path, values) -> {
+      Use before = open.metadata().at(tenant, path);
+      boolean hasValue = values.secrets() == 0
+          ? log.hasValue(tenant, Unsealing.keys(open, tenant).stream(Subject.SECRET, path))
+          : values.secrets() > 0;
+      return values.plus(MetadataUse.use(written.getOrDefault(path, before.bytes()), hasValue)).minus(before);
+    });
+    return changes;
+  }
+
+  private static long bytes(Wish metadata) {
+    try {
+      return MetadataUse.bytes(SecretTerms.decode(metadata.content()));
+    } catch (UnopenableException e) {
+      throw new IllegalArgumentException("the metadata to be written is malformed", e);
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.spike.store.log;
+
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.entry.Part;
+import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.Use;
+import io.spike.store.proposal.Decision;
+import io.spike.store.proposal.Proposal;
+import io.spike.store.rocks.Family;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What a proposal would change in the replicated usage counters if it were applied now. Writes nothing. */
+public final class UsePreview {
+
+  private UsePreview() {}
+
+  /**
+   * The change by each command, each decided on the current state. Empty if apply has its own answer: the proposal repeats an accepted
+   * request, or is refused.
+   */
+  public static Optional<List<Use>> of(LogStore log, Proposal proposal) {
+    return log.standingStill(() -> {
+      Transaction rows = new Transaction(log.rows::get);
+      if (rows.get(Family.REQUESTS, Keys.request(proposal.tenant(), proposal.actor(), proposal.request())) != null) {
+        return Optional.empty();
+      }
+      LogState state = log.state();
+      List<Use> changes = new ArrayList<>();
+      for (Proposal.EncryptedCommand command : proposal.commands()) {
+        CommandView view = new CommandView(state, rows, proposal, command, state.logTime() + 1, FeatureLevel.NEWEST);
+        if (!(command.command().decide(view) instanceof Decision.Accepted accepted)) {
+          return Optional.empty();
+        }
+        changes.add(accepted.event().uses(command.part(Part.VALUE).map(part -> part.info().size()).orElse(0),
+            view.head(),
+            sequence -> log.requireEntry(sequence).header().part(Part.VALUE).map(PartInfo::size).orElse(0)));
+      }
+      return Optional.of(changes);
+    });
+  }
+}

@@ -1,0 +1,209 @@
+package io.spike.store.projection;
+
+import io.spike.store.crypto.Payload;
+import io.spike.store.crypto.TenantKeys;
+import io.spike.store.crypto.UnopenableException;
+import io.spike.store.entry.Blinded;
+import io.spike.store.entry.Header;
+import io.spike.store.entry.Part;
+import io.spike.store.entry.Subject;
+import io.spike.store.entry.Use;
+import io.spike.store.log.LogState;
+import io.spike.store.log.LogStore;
+import io.spike.store.log.StoredEntry;
+import io.spike.store.note.NoteHead;
+import io.spike.store.note.SecretTerms;
+import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantSetting;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * What the metadata of secrets adds to a tenant's usage: its bytes, and one secret for each path that has metadata but no value. The
+ * replicated counters cannot hold this, because apply cannot decrypt which secret a note is about.
+ *
+ * <p>A tenant is counted when it is first asked for. After that, the apply thread only marks what has changed and readers count it again,
+ * so that neither unsealing nor writes wait for it. Thread-safe.
+ */
+public final class MetadataUse extends KeyedProjection {
+
+  /** Bytes of the message that a payload wraps the text in, at most. */
+  private static final int FRAMING = 8;
+
+  private final LogStore log;
+  private final KeyRing keys;
+  private final EntryOpener opener;
+  private final Map<Integer, Ledger> ledgers = new ConcurrentHashMap<>();
+
+  MetadataUse(LogStore log, KeyRing keys, EntryOpener opener, LeftOut leftOut) {
+    super(leftOut);
+    this.log = log;
+    this.keys = keys;
+    this.opener = opener;
+  }
+
+  @Override
+  public String name() {
+    return "metadata-use";
+  }
+
+  /**
+   * The padded size that metadata counts with; 0 for the marker that deleted metadata leaves. What an undelete adds is not counted, so
+   * that a full tenant can still recover a version.
+   */
+  public static long bytes(SecretTerms terms) {
+    SecretTerms counted = terms.withEnds(Map.of());
+    return counted.equals(SecretTerms.removed(terms.removed())) ? 0 : Payload.sizeOf(counted.encode().length + FRAMING);
+  }
+
+  /** What metadata of this size adds for a path. */
+  public static Use use(long bytes, boolean hasValue) {
+    return new Use(bytes > 0 && !hasValue ? 1 : 0, 0, bytes, 0);
+  }
+
+  /**
+   * The sum over a folder of a tenant; nothing while the tenant's keys are not here.
+   *
+   * @param prefix a folder inside the tenant with its trailing slash; empty for the whole tenant
+   */
+  public Use below(int tenant, String prefix) {
+    return ledger(tenant).map(ledger -> ledger.below(prefix)).orElse(Use.NONE);
+  }
+
+  /** What the metadata of one path inside a tenant adds. */
+  public Use at(int tenant, String path) {
+    return ledger(tenant).map(ledger -> ledger.at(path)).orElse(Use.NONE);
+  }
+
+  private Optional<Ledger> ledger(int tenant) {
+    // Registered before the keys are checked, so that a seal in between still finds it.
+    Ledger ledger = ledgers.computeIfAbsent(tenant, Ledger::new);
+    if (keys.isClosed(tenant) || keys.of(tenant).isEmpty()) {
+      ledgers.remove(tenant);
+      return Optional.empty();
+    }
+    return Optional.of(ledger);
+  }
+
+  void clear() {
+    ledgers.clear();
+  }
+
+  @Override
+  void learn(LogState now) {
+    clear();
+  }
+
+  @Override
+  void learn(StoredEntry next) {
+    switch (next.entry().event()) {
+      case TenantEvent.TenantErased e -> ledgers.remove(e.tenant());
+      case TenantEvent.TenantChanged e when e.changes().values().containsKey(TenantSetting.SEALED) ->
+        ledgers.remove(e.tenant());
+      default -> {
+        Ledger ledger = ledgers.get(next.header().tenant());
+        if (ledger != null) {
+          ledger.changed(next.header());
+        }
+      }
+    }
+  }
+
+  /** The counts of one tenant. */
+  private final class Ledger {
+
+    private final int tenant;
+    /** Streams of notes that must be counted again. */
+    private final Set<Blinded> stale = ConcurrentHashMap.newKeySet();
+    /** From the stream of a secret to that of its note. */
+    private final Map<Blinded, Blinded> notes = new ConcurrentHashMap<>();
+    private final NavigableMap<String, Use> byPath = new TreeMap<>();
+    /** The prefixes that were asked for. */
+    private final Map<String, Use> sums = new HashMap<>();
+    private boolean loaded;
+
+    Ledger(int tenant) {
+      this.tenant = tenant;
+    }
+
+    /** Takes no lock: this runs on the apply thread, after the entry's rows were written. */
+    void changed(Header header) {
+      Blinded note = switch (header.kind().subject()) {
+        case NOTE -> header.stream();
+        case SECRET -> notes.get(header.stream());
+        default -> null;
+      };
+      if (note != null) {
+        stale.add(note);
+      }
+    }
+
+    synchronized Use below(String prefix) {
+      refresh();
+      return sums.computeIfAbsent(prefix, _ -> byPath.tailMap(prefix).entrySet().stream()
+          .takeWhile(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue).reduce(Use.NONE, Use::plus));
+    }
+
+    synchronized Use at(String path) {
+      refresh();
+      return byPath.getOrDefault(path, Use.NONE);
+    }
+
+    private void refresh() {
+      if (!loaded) {
+        log.notes(tenant, stale::add);
+        loaded = true;
+      }
+      for (Blinded note : stale) {
+        // Removed first: a change during the count marks it again.
+        stale.remove(note);
+        try {
+          count(note);
+        } catch (RuntimeException e) {
+          stale.add(note);
+          throw e;
+        }
+      }
+    }
+
+    private void count(Blinded note) {
+      long sequence = NoteHead.decode(log.note(tenant, note).orElseThrow());
+      Header header = log.requireEntry(sequence).header();
+      try {
+        Optional<String> path = SecretTerms
+            .path(opener.descriptor(header, payload(sequence, Part.DESCRIPTOR)).getPath());
+        Optional<TenantKeys> own = keys.of(tenant);
+        if (path.isPresent() && own.isPresent()) {
+          Blinded secret = own.get().stream(Subject.SECRET, path.get());
+          notes.put(secret, note);
+          set(path.get(), use(bytes(SecretTerms.decode(opener.value(header, payload(sequence, Part.VALUE)))),
+              log.hasValue(tenant, secret)));
+        }
+      } catch (UnopenableException e) {
+        if (!keys.isClosed(tenant) && keys.of(tenant).isPresent()) {
+          leaveOut(header, e);
+        }
+      }
+    }
+
+    private byte[] payload(long sequence, Part part) throws UnopenableException {
+      return log.payload(sequence, part).orElseThrow(() -> new UnopenableException("it was removed"));
+    }
+
+    private void set(String path, Use use) {
+      Use old = use.equals(Use.NONE) ? byPath.remove(path) : byPath.put(path, use);
+      Use change = use.minus(old == null ? Use.NONE : old);
+      Consumer<String> add = prefix -> sums.computeIfPresent(prefix, (_, sum) -> sum.plus(change));
+      add.accept("");
+      for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
+        add.accept(path.substring(0, slash + 1));
+      }
+    }
+  }
+}
