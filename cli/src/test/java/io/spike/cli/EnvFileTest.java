@@ -100,8 +100,22 @@ class EnvFileTest {
   }
 
   @Test
+  void aBareDollarNameIsTextEvenIfAnEarlierKeyHasThatName() throws CommandException {
+    assertThat(read("DB=shop\nPW=x7$DB!\n")).containsEntry("PW", "x7$DB!");
+    assertThat(err.toString(UTF_8)).contains("line 2: $KEY is kept as text").doesNotContain("DB");
+    assertThat(read("DB=shop\nPW=\"x7$DB!${DB}\"\n")).containsEntry("PW", "x7$DB!shop");
+  }
+
+  @Test
+  void backticksQuoteLiteralText() throws CommandException {
+    assertThat(read("K=`it's \"${x}\" \\n # 1\n2` # comment\nJ=``\n"))
+        .isEqualTo(Map.of("K", "it's \"${x}\" \\n # 1\n2", "J", ""));
+    assertThatThrownBy(() -> read("A=1\nK=`canary\n")).hasMessage("-, line 2: has a quote that does not end.");
+  }
+
+  @Test
   void earlierLinesAreReferredToAndLaterOnesWin() throws CommandException {
-    assertThat(read("U=app\nP='a$b'\nURL=\"pg://${U}:$P@h/$x\"\nPLAIN=${U}-$U\n"))
+    assertThat(read("U=app\nP='a$b'\nURL=\"pg://${U}:${P}@h/$x\"\nPLAIN=${U}-${U}\n"))
         .containsEntry("URL", "pg://app:a$b@h/$x").containsEntry("PLAIN", "app-app");
     assertThat(read("E=\nA=${NONE:-localhost}\nB=${E:-x}\nC=${E-x}\nD=${A:-y}\n")).containsEntry("A", "localhost")
         .containsEntry("B", "x").containsEntry("C", "").containsEntry("D", "localhost");

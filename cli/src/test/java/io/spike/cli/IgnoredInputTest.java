@@ -1,5 +1,6 @@
 package io.spike.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -69,5 +70,17 @@ class IgnoredInputTest {
   @Test
   void anEmptyKeyDoesNotPrintTheWholeSecret() {
     assertThat(Shell.connectedTo(Shell.NOBODY).run("secret", "get", "a", "").err()).contains("the key is empty");
+  }
+
+  @Test
+  void errorsInAJsonFileNameTheKeyOrTheLineAndNoValue() {
+    Shell shell = Shell.connectedTo(Shell.NOBODY);
+    shell.input = "{\"k\": \"canary\", \"k\": \"other\"}".getBytes(UTF_8);
+    assertThat(shell.run("secret put a -").err())
+        .isEqualTo("Error: -: the key 'k' appears more than once with different values.\n");
+    for (String broken : new String[]{"{\"a\": 1,\n\"k\": canary}", "{}\n{\"k\": \"canary\"}"}) {
+      shell.input = broken.getBytes(UTF_8);
+      assertThat(shell.run("secret put a -").err()).isEqualTo("Error: -, line 2: is no JSON object of keys and values.\n");
+    }
   }
 }

@@ -191,9 +191,8 @@ class PolicyCommandsTest {
   void listShowsNames() {
     nexus.answer(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}");
     assertDone(shell.run("policy list"), "POLICIES\n========\n\nName: p1\n--------\n\nName: p2\n--------\n\n\n");
-    assertDone(shell.run("policy list -f json"), "[\n  {\n    \"id\": \"p1\",\n    \"name\": \"p1\"\n  },\n  {\n"
-        + "    \"id\": \"p2\",\n    \"name\": \"p2\"\n  }\n]\n");
-    assertDone(shell.run("policy list -f yaml"), "- id: p1\n  name: p1\n- id: p2\n  name: p2\n");
+    assertThat(shell.run("policy list -f json").out()).startsWith("[\n  {\n    \"id\": \"p1\",\n    \"name\": \"p1\",\n");
+    assertThat(shell.run("policy list -f yaml").out()).startsWith("- id: p1\n  name: p1\n").contains("\n- id: p2\n");
     nexus.answer(LIST, 200, "{'policies':[]}");
     assertDone(shell.run("policy list --path-pattern ^db$"), "No policies found.\n");
     assertThat(nexus.requests.getLast()).isEqualTo(LIST + " {'spiffeidPattern':'','pathPattern':'^db$'}");
@@ -219,7 +218,7 @@ class PolicyCommandsTest {
         "{\"name\":\"p2\",\"spiffeidPattern\":\"^spiffe://b$\",\"pathPattern\":\"^api$\",\"permissions\":[\"read\"]}");
     file("policies/readme.txt", "no policy");
     file("p3.yml",
-        "name: p3\nspiffeidPattern: ^spiffe://c$\npathPattern: ^c$\npermissions:\n  - list\nother: ignored\n");
+        "name: p3\nspiffeidPattern: ^spiffe://c$\npathPattern: ^c$\npermissions:\n  - list\ndescription: ignored\n");
     nexus.answer(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}").answer(PUT, 200, "{}").answer(LINT, 200, SOUND);
     assertDone(shell.run("policy apply -f policies -f p3.yml --dry-run"), """
           p1
@@ -268,27 +267,51 @@ class PolicyCommandsTest {
     assertThat(nexus.requests.getLast()).isEqualTo(DELETE + " {'id':'p2','cas':1}");
   }
 
+  @ParameterizedTest
+  @CsvSource({"get p1 -f yaml,1", "get p1 -f json,1", "list -f yaml,2", "list -f json,2"})
+  void printedPoliciesAreValidInputAndMeanTheSame(String command, int count) {
+    nexus.answer(GET, 200, P1).answer(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}");
+    shell.input = shell.run("policy " + command).out().getBytes(UTF_8);
+    Result unchanged = shell.run("policy apply -f - --dry-run");
+    assertThat(unchanged.out()).as(unchanged.err()).isEqualTo(count == 1 ? "  p1\n" : "  p1\n  p2\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      name: p~name: q~           | -, line 2: is not YAML: found duplicate key name
+      name: p~pathPattern: 'x~~  | that starts on line 2
+      {"name": "p",~"a" "b"}     | -, line 2: is not YAML
+      name: p~x: \1y~            | -, line 2: is not YAML: it has a control character
+      ~~name: p~effect: deny~    | -, line 3: unknown field 'effect'
+      []                         | -: is empty; expected a policy
+      """)
+  void anErrorInAPolicyFileNamesItsLine(String text, String message) {
+    shell.input = text.replace('~', '\n').getBytes(UTF_8);
+    assertThat(shell.run("policy apply -f -").err()).contains(message);
+    assertThat(nexus.requests).isEmpty();
+  }
+
   @Test
   void aBadFileIsNamedAndNothingIsSent() throws IOException {
     file("p.yaml", "name: p\nspiffeidPattern: \"^spiffe://a\\.b$\"\n");
     assertThat(shell.run("policy apply -f p.yaml").err())
-        .startsWith("Error: " + directory.resolve("p.yaml") + ": is not YAML: ");
+        .startsWith("Error: " + directory.resolve("p.yaml") + ", line 2: is not YAML: ");
     file("p.yaml", "name: p\nspiffeidPattern: ^spiffe://a$\npathPattern: ^x$\n");
     assertThat(shell.run("policy apply -f p.yaml").err())
-        .isEqualTo("Error: " + directory.resolve("p.yaml") + ": permissions must be a list, and not empty.\n");
-    file("p.yaml", "- name: p\n");
+        .isEqualTo("Error: " + directory.resolve("p.yaml") + ", line 1: permissions must be a list, and not empty.\n");
+    file("p.yaml", "- p\n");
     assertThat(shell.run("policy apply -f p.yaml").err())
-        .isEqualTo("Error: " + directory.resolve("p.yaml") + ": a policy must be a map of its fields.\n");
+        .isEqualTo("Error: " + directory.resolve("p.yaml") + ", line 1: a policy must be a map of its fields.\n");
     Files.write(directory.resolve("p.yaml"), "name: pässe\n".getBytes(StandardCharsets.ISO_8859_1));
     assertThat(shell.run("policy apply -f p.yaml").err())
-        .isEqualTo("Error: " + directory.resolve("p.yaml") + ": is not UTF-8.\n");
+        .isEqualTo("Error: " + directory.resolve("p.yaml") + ", line 1: is not UTF-8: save the file as UTF-8.\n");
     assertThat(shell.run("policy apply --file none.yaml").err())
         .isEqualTo("Error: Error reading policy file: [fs_file_open_failed] file none.yaml does not exist\n");
     String sound = "name: p\nspiffeidPattern: ^spiffe://a$\npathPattern: ^x$\npermissions: [read]\n";
     file("d/1.yaml", sound);
     file("d/2.yaml", sound);
     assertThat(shell.run("policy apply -f d").err())
-        .isEqualTo("Error: " + directory.resolve("d/2.yaml") + ": policy 'p' is there a second time.\n");
+        .isEqualTo("Error: " + directory.resolve("d/2.yaml") + ", line 1: policy 'p' is there a second time.\n");
     assertThat(shell.connections).hasValue(0);
   }
 

@@ -265,7 +265,7 @@ class SecretCommandsTest {
       secret delete a -v 1,abc       | Invalid version number: abc
       secret delete a -v -1          | Negative version number: -1
       secret undelete a -v 1,-2      | Negative version number: -2
-      secret get a -f xml            | invalid format 'xml'. Valid formats are: human/h/plain/p, json/j, yaml/y, env, docker-env
+      secret get a -f xml            | invalid format 'xml'. Valid formats are: human/h/plain/p, json/j, yaml/y, env, dotenv, docker-env
       secret list -f JSON            | invalid format 'JSON'. Valid formats are: human/h/plain/p, json/j, yaml/y
       secret put a novalue           | Invalid key-value pair: argument 1 has no '='.
       secret put a k=v novalue       | Invalid key-value pair: argument 2 has no '='.

@@ -221,7 +221,7 @@ final class JsonInput implements AutoCloseable {
   /** Refuses anything behind the value. */
   void finish() throws BadMessageException {
     if (next() != null)
-      throw new BadMessageException("the body goes on behind its JSON value");
+      throw new BadMessageException("the body goes on behind its JSON value", parser.currentTokenLocation().getLineNr());
   }
 
   @Override
@@ -289,7 +289,8 @@ final class JsonInput implements AutoCloseable {
     var place = e.getLocation();
     return new BadMessageException(place == null
         ? "the body is not valid JSON"
-        : "the body is not valid JSON at line " + place.getLineNr() + ", column " + place.getColumnNr());
+        : "the body is not valid JSON at line " + place.getLineNr() + ", column " + place.getColumnNr(),
+        place == null ? 0 : place.getLineNr());
   }
 
   /** As Go folds names: ASCII letters, the Kelvin sign and the long s. */

@@ -101,6 +101,16 @@ public final class PolicyCodecs {
 
   private PolicyCodecs() {}
 
+  /** An array of whole policies, each as {@link #ANSWER} has it. */
+  public static byte[] list(List<PolicyDetails> policies) {
+    JsonOutput out = new JsonOutput().beginArray();
+    for (PolicyDetails policy : policies) {
+      DETAILS.writeFields(out.beginObject(), policy);
+      out.endObject();
+    }
+    return out.endArray().finish();
+  }
+
   /** An array of ids and names alone, as SPIKE's command prints a list. */
   public static byte[] names(List<PolicyDetails> policies) {
     JsonOutput out = new JsonOutput().beginArray();

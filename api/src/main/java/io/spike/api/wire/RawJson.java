@@ -4,10 +4,13 @@ import io.spike.api.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BiConsumer;
 
 /**
  * Any JSON value as it was sent, but for white space: numbers keep their digits, and names their order. Its parts are views of the same
@@ -83,13 +86,29 @@ public final class RawJson implements AutoCloseable {
   /** The members of an object, in their order; of several with one name the last counts. */
   public SequencedMap<String, RawJson> members() {
     SequencedMap<String, RawJson> members = new LinkedHashMap<>();
+    forEachMember(members::put);
+    return members;
+  }
+
+  /** The first name that this object gives two different values. */
+  public Optional<String> conflictingName() {
+    Map<String, RawJson> seen = new HashMap<>();
+    List<String> conflicts = new ArrayList<>();
+    forEachMember((name, value) -> {
+      RawJson earlier = seen.put(name, value);
+      if (earlier != null && !Arrays.equals(json, earlier.start, earlier.end, json, value.start, value.end))
+        conflicts.add(name);
+    });
+    return conflicts.stream().findFirst();
+  }
+
+  private void forEachMember(BiConsumer<String, RawJson> action) {
     for (int at = start + 1; at < end - 1;) {
       int colon = endOf(at);
       int next = endOf(colon + 1);
-      members.put(new RawJson(json, at, colon).text(), new RawJson(json, colon + 1, next));
+      action.accept(new RawJson(json, at, colon).text(), new RawJson(json, colon + 1, next));
       at = next + 1;
     }
-    return members;
   }
 
   /** The elements of an array. */

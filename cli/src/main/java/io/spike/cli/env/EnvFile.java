@@ -4,8 +4,10 @@ import io.spike.api.Utf8;
 import io.spike.api.Validation;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.TextFile;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,17 +28,20 @@ public final class EnvFile {
   private static final String SINGLE_QUOTES = "; in single quotes it is taken as it is";
 
   private final String name;
-  private final Console console;
+  private final Consumer<String> notices;
   private final String text;
   /** Whether every line ends as on Windows, so that those inside quotes are no part of the value either. */
   private final boolean windows;
   private final Map<String, String> values = new LinkedHashMap<>();
   private final Map<String, Integer> lines = new LinkedHashMap<>();
   private int at;
+  /** The line of the current assignment, and the position up to which lines are counted. */
+  private int line = 1;
+  private int counted;
 
-  private EnvFile(String name, Console console, String text) {
+  private EnvFile(String name, Consumer<String> notices, String text) {
     this.name = name;
-    this.console = console;
+    this.notices = notices;
     this.text = text;
     this.windows = text.contains("\r\n") && !text.replace("\r\n", "").contains("\n");
   }
@@ -49,9 +54,18 @@ public final class EnvFile {
    */
   public static Map<String, byte[]> read(String name, Console console) throws CommandException {
     Map<String, byte[]> bytes = new LinkedHashMap<>();
-    new EnvFile(name, console, TextFile.read(name, console)).parse()
+    new EnvFile(name, console::notice, TextFile.read(name, console)).parse()
         .forEach((key, value) -> bytes.put(key, Utf8.encode(value)));
     return bytes;
+  }
+
+  /** Whether this reader takes {@code KEY=written} for exactly {@code value}. */
+  static boolean readsBack(String written, String value) {
+    try {
+      return new EnvFile("", _ -> {}, "K=" + written + "\n").parse().equals(Map.of("K", value));
+    } catch (CommandException _) {
+      return false;
+    }
   }
 
   private CommandException fault(int position, String reason) {
@@ -78,6 +92,10 @@ public final class EnvFile {
 
   private void assignment() throws CommandException {
     int begin = at;
+    for (; counted < begin; counted++) {
+      if (text.charAt(counted) == '\n')
+        line++;
+    }
     Matcher head = HEAD.matcher(text).region(at, lineEnd());
     if (!head.lookingAt())
       throw fault(begin, "is not of the form KEY=value");
@@ -89,13 +107,12 @@ public final class EnvFile {
     while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
       at++;
     }
-    String value = isQuote(at) ? quoted() : unquoted(at > head.end());
+    String value = text.startsWith("`", at) ? backticked() : isQuote(at) ? quoted() : unquoted(at > head.end());
     if (value.indexOf('\0') >= 0)
       throw fault(begin, "has a NUL character");
-    int line = 1 + (int) text.substring(0, begin).chars().filter(c -> c == '\n').count();
     Integer before = lines.put(key, line);
     if (before != null && !value.equals(values.get(key)))
-      console.notice(name + ": line " + line + " replaces the value that line " + before + " gives " + key);
+      notices.accept(name + ": line " + line + " replaces the value that line " + before + " gives " + key);
     values.put(key, value);
   }
 
@@ -141,11 +158,25 @@ public final class EnvFile {
         at += 2;
       }
     }
+    return afterClosingQuote(value.toString());
+  }
+
+  /** As in Node's dotenv: literal text, which may contain both other kinds of quotes. */
+  private String backticked() throws CommandException {
+    int begin = at;
+    int end = text.indexOf('`', begin + 1);
+    if (end < 0)
+      throw fault(begin, "has a quote that does not end");
+    at = end + 1;
+    return afterClosingQuote(text.substring(begin + 1, end));
+  }
+
+  private String afterClosingQuote(String value) throws CommandException {
     String rest = text.substring(at, lineEnd());
     if (!rest.matches("(?s);?\\s*(\\s#.*)?"))
       throw fault(at, "has text behind the closing quote");
     at = lineEnd();
-    return windows ? value.toString().replace("\r\n", "\n") : value.toString();
+    return windows ? value.replace("\r\n", "\n") : value;
   }
 
   private void single(int begin, StringBuilder value) throws CommandException {
@@ -192,7 +223,7 @@ public final class EnvFile {
     value.append(withReferences(part.toString(), begin));
   }
 
-  /** With the values of earlier lines for {@code ${KEY}} and {@code $KEY}; any other dollar sign is one. */
+  /** Expands {@code ${KEY}} from earlier lines. A bare {@code $KEY} is text, as in Node's and Python's dotenv: passwords contain it. */
   private String withReferences(String value, int position) throws CommandException {
     if (COMMAND.matcher(value).find())
       throw fault(position, "has what a shell would run as a command" + SINGLE_QUOTES);
@@ -200,13 +231,18 @@ public final class EnvFile {
     StringBuilder result = new StringBuilder();
     while (reference.find()) {
       String braced = reference.group(1);
-      Matcher fallback = FALLBACK.matcher(braced == null ? "" : braced);
-      String known = values.get(braced == null ? reference.group(2) : fallback.matches() ? fallback.group(1) : braced);
-      if (fallback.matches() && (known == null || known.isEmpty() && !fallback.group(2).isEmpty()))
+      if (braced == null) {
+        if (values.containsKey(reference.group(2)))
+          notices.accept(name + ": line " + line + ": $KEY is kept as text; write ${KEY} to expand an earlier key");
+        continue;
+      }
+      Matcher fallback = FALLBACK.matcher(braced);
+      String known = values.get(fallback.matches() ? fallback.group(1) : braced);
+      if (fallback.matches() && (known == null || (known.isEmpty() && !fallback.group(2).isEmpty())))
         known = fallback.group(3);
-      if (known == null && braced != null)
+      if (known == null)
         throw fault(position, "refers by ${...} to what no line before it gives" + SINGLE_QUOTES);
-      reference.appendReplacement(result, Matcher.quoteReplacement(known == null ? reference.group() : known));
+      reference.appendReplacement(result, Matcher.quoteReplacement(known));
     }
     return reference.appendTail(result).toString();
   }

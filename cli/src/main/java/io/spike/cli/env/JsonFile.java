@@ -6,9 +6,11 @@ import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.TextFile;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads keys and values from a JSON object, such as {@code spike secret get -f json} prints and Vault's command takes. */
 public final class JsonFile {
@@ -26,6 +28,9 @@ public final class JsonFile {
     try (RawJson json = RawJson.parse(text)) {
       if (!json.isObject())
         throw CommandException.usage(name + ": is no JSON object of keys and values.");
+      Optional<String> conflict = json.conflictingName();
+      if (conflict.isPresent())
+        throw CommandException.usage(name + ": the key '" + conflict.get() + "' appears more than once with different values.");
       Map<String, byte[]> values = new LinkedHashMap<>();
       for (Map.Entry<String, RawJson> member : json.members().entrySet()) {
         String key = member.getKey();
@@ -39,8 +44,8 @@ public final class JsonFile {
         values.put(key, Utf8.encode(value.text()));
       }
       return values;
-    } catch (BadMessageException _) {
-      throw CommandException.usage(name + ": is no JSON object of keys and values.");
+    } catch (BadMessageException e) {
+      throw CommandException.usage(name + (e.line() > 0 ? ", line " + e.line() : "") + ": is no JSON object of keys and values.");
     } finally {
       Arrays.fill(text, (byte) 0);
     }

@@ -111,6 +111,19 @@ public final class Variables implements AutoCloseable {
     }, "'");
   }
 
+  /** For Node's dotenv and python-dotenv; throws for a value that one of them would read differently. */
+  public byte[] forDotenv() throws CommandException {
+    StringBuilder text = new StringBuilder();
+    for (var entry : byName.entrySet()) {
+      Variable variable = entry.getValue();
+      String written = DotenvValue.of(new String(variable.value, StandardCharsets.UTF_8))
+          .orElseThrow(() -> refused(variable.path, variable.key, "cannot be written so that dotenv libraries agree on it,"
+              + " because of its quotes, backslashes or dollar signs; use 'spike run', -f json or -f env"));
+      text.append(entry.getKey()).append('=').append(written).append('\n');
+    }
+    return text.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
   /** For {@code docker run --env-file}, which takes each line as it is. */
   public byte[] forDocker() throws CommandException {
     for (var entry : byName.entrySet()) {

@@ -58,7 +58,8 @@ public final class PolicyApply extends ClusterVerb {
     return Confirmation.addTo(PolicyArguments.addTo(Command.named("apply", "",
         "Creates policies, or replaces those of the same name.",
         "The policy comes from the four flags, or policies from files: YAML or JSON, one policy in each document, with the keys",
-        "name, spiffeidPattern, pathPattern and permissions. What is in force already is left as it is.")
+        "name, spiffeidPattern, pathPattern and permissions. What is in force already is left as it is.",
+        "The JSON and YAML output of 'policy get' and 'policy list' is valid input; -f - reads standard input.")
         .with(
             Flag.value("FILE", "a file, or a directory of .yaml, .yml and .json files; may be given again", "-f", FILE)
                 .repeatable())
@@ -80,7 +81,7 @@ public final class PolicyApply extends ClusterVerb {
     parsed.requireFor(FILE, PRUNE);
     SortedMap<String, PutPolicyRequest> wanted = new TreeMap<>();
     if (files) {
-      wanted.putAll(PolicyFiles.read(console.directory(), parsed.values(FILE)));
+      wanted.putAll(PolicyFiles.read(console, parsed.values(FILE)));
     } else {
       PutPolicyRequest policy = PolicyArguments.policy(parsed);
       wanted.put(policy.name(), policy);

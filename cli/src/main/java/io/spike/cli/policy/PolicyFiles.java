@@ -2,44 +2,51 @@ package io.spike.cli.policy;
 
 import io.spike.api.PutPolicyRequest;
 import io.spike.cli.CommandException;
+import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.TextFile;
+import io.spike.cli.YamlFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** Policies in files, SPIKE's form: YAML or JSON with {@code name, spiffeidPattern, pathPattern, permissions}, one a document. */
+/** Policies in YAML or JSON files: SPIKE's form, and what {@code policy get} and {@code policy list} print. */
 public final class PolicyFiles {
 
   private static final int MAX_BYTES = 1 << 20;
+  private static final String STANDARD_INPUT = "-";
+  /** By lowercase spelling: SPIKE prints lowercase names in YAML, and misspells one in JSON. */
+  private static final Map<String, String> FIELDS = Map.of("name", "name", "spiffeidpattern", "spiffeidPattern",
+      "spiffiedpattern", "spiffeidPattern", "pathpattern", "pathPattern", "permissions", "permissions");
+  /** Set by the server or meant for readers; none of them says what a policy allows. */
+  private static final Set<String> INFORMATIONAL = Set.of("id", "createdat", "updatedat", "version", "idregex",
+      "pathregex", "description");
 
   private PolicyFiles() {}
 
   /** By name, at least one; throws with one sentence that names the file, also when two have the same name. */
-  static SortedMap<String, PutPolicyRequest> read(Path base, List<String> places) throws CommandException {
+  static SortedMap<String, PutPolicyRequest> read(Console console, List<String> places) throws CommandException {
     SortedMap<String, PutPolicyRequest> policies = new TreeMap<>();
     for (String place : places) {
-      for (Path file : files(base.resolve(place), place)) {
-        for (PutPolicyRequest policy : read(file)) {
-          if (policies.put(policy.name(), policy) != null)
-            throw CommandException.usage(file + ": policy '" + policy.name() + "' is there a second time.");
-        }
+      for (YamlFile.Mapping mapping : mappings(console, place)) {
+        PutPolicyRequest policy = policy(mapping.place(), mapping.fields());
+        if (policies.put(policy.name(), policy) != null)
+          throw CommandException.usage(mapping.place() + ": policy '" + policy.name() + "' is there a second time.");
       }
     }
     if (policies.isEmpty())
@@ -72,71 +79,42 @@ public final class PolicyFiles {
     return file.toString().matches(".*\\.(yaml|yml|json)") && !Files.isDirectory(file);
   }
 
-  private static List<PutPolicyRequest> read(Path file) throws CommandException {
-    try {
-      long size = Files.size(file);
-      if (size > MAX_BYTES)
-        throw CommandException
-            .usage(file + ": a file of policies must be at most " + MAX_BYTES + " bytes, not " + size + ".");
-      String name = file.toString();
-      List<PutPolicyRequest> policies = new ArrayList<>();
-      for (Map<?, ?> fields : documents(name, Files.readString(file, StandardCharsets.UTF_8), "a policy")) {
-        policies.add(policy(name, fields));
+  private static List<YamlFile.Mapping> mappings(Console console, String place) throws CommandException {
+    if (place.equals(STANDARD_INPUT))
+      return YamlFile.mappings(place, TextFile.read(place, console), "a policy");
+    List<YamlFile.Mapping> mappings = new ArrayList<>();
+    for (Path file : files(console.directory().resolve(place), place)) {
+      try {
+        long size = Files.size(file);
+        if (size > MAX_BYTES)
+          throw CommandException
+              .usage(file + ": a file of policies must be at most " + MAX_BYTES + " bytes, not " + size + ".");
+      } catch (IOException e) {
+        throw unreadable(file, e);
       }
-      return policies;
-    } catch (CharacterCodingException _) {
-      throw CommandException.usage(file + ": is not UTF-8.");
-    } catch (IOException e) {
-      throw unreadable(file, e);
+      mappings.addAll(YamlFile.mappings(file.toString(), TextFile.read(file, file.toString()), "a policy"));
     }
+    return mappings;
   }
 
   private static CommandException unreadable(Path file, IOException e) {
     return new CommandException(ExitCode.USAGE, "Error reading policy file: " + file + ": " + e.getMessage());
   }
 
-  /**
-   * The fields of the one document in a text; throws with one sentence when it has none, or others.
-   *
-   * @param file where it is from
-   * @param what it describes
-   */
-  public static Map<?, ?> fields(String file, String text, String what) throws CommandException {
-    List<Map<?, ?>> documents = documents(file, text, what);
-    if (documents.size() > 1)
-      throw CommandException.usage(file + ": " + what + " is one document, not " + documents.size() + ".");
-    return documents.getFirst();
-  }
-
-  /** At least one; those that say nothing do not count. */
-  private static List<Map<?, ?>> documents(String file, String text, String what) throws CommandException {
-    List<@Nullable Object> documents = new ArrayList<>();
-    try {
-      new Load(LoadSettings.builder().setAllowDuplicateKeys(false).build()).loadAllFromString(text)
-          .forEach(documents::add);
-    } catch (YamlEngineException e) {
-      String message = String.valueOf(e.getMessage());
-      throw CommandException.usage(file + ": is not YAML: " + message.lines().findFirst().orElse("") + ".");
-    }
-    List<Map<?, ?>> all = new ArrayList<>();
-    for (Object document : documents) {
-      if (document instanceof Map<?, ?> fields) {
-        all.add(fields);
-      } else if (document != null) {
-        throw noMap(file, what);
-      }
-    }
-    if (all.isEmpty())
-      throw noMap(file, what);
-    return all;
-  }
-
-  private static CommandException noMap(String file, String what) {
-    return CommandException.usage(file + ": " + what + " must be a map of its fields.");
-  }
-
   /** The policy that these fields are of; throws with one sentence that names {@code file} and the field. */
-  public static PutPolicyRequest policy(String file, Map<?, ?> fields) throws CommandException {
+  public static PutPolicyRequest policy(String file, Map<?, ?> given) throws CommandException {
+    Map<String, @Nullable Object> fields = new HashMap<>();
+    for (Map.Entry<?, ?> entry : given.entrySet()) {
+      String spelling = String.valueOf(entry.getKey()).toLowerCase(Locale.ROOT);
+      if (INFORMATIONAL.contains(spelling))
+        continue;
+      String field = FIELDS.get(spelling);
+      if (field == null)
+        throw CommandException.usage(file + ": unknown field '" + entry.getKey()
+            + "'; a policy has name, spiffeidPattern, pathPattern and permissions.");
+      if (fields.put(field, entry.getValue()) != null)
+        throw CommandException.usage(file + ": " + field + " is given twice, in different spellings.");
+    }
     return PolicyArguments.checked(text(file, fields, "name"), text(file, fields, "spiffeidPattern"),
         text(file, fields, "pathPattern"), permissions(file, fields), file + ": ");
   }

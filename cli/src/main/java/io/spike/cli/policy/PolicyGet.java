@@ -66,7 +66,7 @@ public final class PolicyGet extends ClusterVerb {
         out.write(json, 0, json.length);
         out.write('\n');
       }
-      case YAML -> printYaml(out, policy);
+      case YAML -> out.print(yaml(policy));
     }
   }
 
@@ -75,12 +75,12 @@ public final class PolicyGet extends ClusterVerb {
   }
 
   /** Go's YAML package lowers the fields' names, and shows two that are never filled. */
-  private static void printYaml(PrintStream out, PolicyDetails policy) {
-    out.print("id: " + YamlText.document(policy.name()) + "name: " + YamlText.document(policy.name()));
-    out.print("spiffeidpattern: " + YamlText.document(policy.spiffeIdPattern()));
-    out.print("pathpattern: " + YamlText.document(policy.pathPattern()) + "permissions:\n");
-    policy.permissions().forEach(permission -> out.print("    - " + permission + "\n"));
-    out.print("createdat: " + GoTime.format(policy.createdAt()) + "\nupdatedat: " + GoTime.format(policy.updatedAt()));
-    out.print("\nidregex: null\npathregex: null\n");
+  static String yaml(PolicyDetails policy) {
+    return "id: " + YamlText.document(policy.name()) + "name: " + YamlText.document(policy.name())
+        + "spiffeidpattern: " + YamlText.document(policy.spiffeIdPattern())
+        + "pathpattern: " + YamlText.document(policy.pathPattern())
+        + "permissions:\n" + YamlText.document(policy.permissions()).indent(4)
+        + "createdat: " + GoTime.format(policy.createdAt()) + "\nupdatedat: " + GoTime.format(policy.updatedAt())
+        + "\nidregex: null\npathregex: null\n";
   }
 }

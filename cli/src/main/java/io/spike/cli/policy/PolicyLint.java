@@ -42,7 +42,7 @@ public final class PolicyLint extends ClusterVerb {
     List<String> files = parsed.arguments(0, Integer.MAX_VALUE);
     List<PutPolicyRequest> policies = files.isEmpty()
         ? List.of()
-        : List.copyOf(PolicyFiles.read(console.directory(), files).values());
+        : List.copyOf(PolicyFiles.read(console, files).values());
     Format format = Format.of(parsed);
     String tenant = parsed.value(TENANT, "");
     return client -> {

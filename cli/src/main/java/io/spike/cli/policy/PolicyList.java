@@ -9,7 +9,6 @@ import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
 import io.spike.cli.ReadArguments;
-import io.spike.cli.YamlText;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -64,14 +63,13 @@ public final class PolicyList extends ClusterVerb {
         out.print("\n");
       }
       case JSON -> {
-        byte[] json = JsonText.indented(PolicyCodecs.names(policies), INDENT);
+        byte[] json = JsonText.indented(PolicyCodecs.list(policies), INDENT);
         out.write(json, 0, json.length);
         out.write('\n');
       }
       case YAML -> {
         out.print(policies.isEmpty() ? "[]\n" : "");
-        policies.forEach(policy -> out.print("- id: " + YamlText.document(policy.name()) + "  name: "
-            + YamlText.document(policy.name())));
+        policies.forEach(policy -> out.print("- " + PolicyGet.yaml(policy).indent(INDENT).stripLeading()));
       }
     }
   }

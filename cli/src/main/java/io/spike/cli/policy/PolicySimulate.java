@@ -56,7 +56,7 @@ public final class PolicySimulate extends ClusterVerb {
   }
 
   private static List<PutPolicyRequest> read(Parsed parsed, Console console) throws CommandException {
-    SortedMap<String, PutPolicyRequest> policies = PolicyFiles.read(console.directory(), parsed.values(FILE));
+    SortedMap<String, PutPolicyRequest> policies = PolicyFiles.read(console, parsed.values(FILE));
     return List.copyOf(policies.values());
   }
 }

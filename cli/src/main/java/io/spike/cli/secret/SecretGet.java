@@ -30,6 +30,7 @@ public final class SecretGet extends ClusterVerb {
   private static final String PATHS = "--paths";
   private static final String FORMAT = "--format";
   private static final String ENV = "env";
+  private static final String DOTENV = "dotenv";
   private static final String DOCKER_ENV = "docker-env";
 
   /** Reads. */
@@ -44,9 +45,9 @@ public final class SecretGet extends ClusterVerb {
             "A value that does not end with a newline is printed with one behind it, unless --raw or -o is given.",
             "Several secrets at once: spike secret get --paths a b c."))
         .with(Flag.value("FORMAT",
-            "human, h, plain or p; json or j; yaml or y; env for shells; docker-env for Docker (default: human)", "-f",
+            "human, h, plain or p; json or j; yaml or y; env for shells; dotenv for Node and Python; docker-env for Docker (default: human)", "-f",
             FORMAT)
-            .withChoices("human", "json", "yaml", ENV, DOCKER_ENV));
+            .withChoices("human", "json", "yaml", ENV, DOTENV, DOCKER_ENV));
     return ReadArguments.addTo(Variables.addTo(command))
         .with(Flag.value("KEY", "the value of this key alone, as behind the path", "-k", KEY))
         .with(Flag.toggle("all arguments are paths; none is a key", PATHS))
@@ -71,7 +72,7 @@ public final class SecretGet extends ClusterVerb {
     String key = key(parsed, several ? List.of() : arguments.subList(1, arguments.size()));
     long version = VersionArgument.of(parsed);
     String name = parsed.value(FORMAT, "");
-    if (name.equals(ENV) || name.equals(DOCKER_ENV)) {
+    if (name.equals(ENV) || name.equals(DOTENV) || name.equals(DOCKER_ENV)) {
       if (parsed.has(RAW) || parsed.has(BASE64))
         throw CommandException.usage((parsed.has(RAW) ? RAW : BASE64) + " does not go with another format.");
       return client -> {
@@ -85,14 +86,18 @@ public final class SecretGet extends ClusterVerb {
               Secrets.value(values, key);
             }
           }
-          write(name.equals(ENV) ? variables.forShells() : variables.forDocker(), parsed, console);
+          write(switch (name) {
+            case ENV -> variables.forShells();
+            case DOTENV -> variables.forDotenv();
+            default -> variables.forDocker();
+          }, parsed, console);
           return ExitCode.OK;
         }
       };
     }
     if (parsed.has(Variables.ENV_NAMES))
       throw CommandException.usage(Variables.ENV_NAMES + " needs -f env, dotenv or docker-env.");
-    Format format = Format.named(name, ENV, DOCKER_ENV);
+    Format format = Format.named(name, ENV, DOTENV, DOCKER_ENV);
     ValuePrinter printer = new ValuePrinter(format, console.out());
     if (several) {
       if (isExact(parsed))

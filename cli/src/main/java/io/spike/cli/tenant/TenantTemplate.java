@@ -3,6 +3,8 @@ package io.spike.cli.tenant;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.TenantRequest;
 import io.spike.cli.CommandException;
+import io.spike.cli.TextFile;
+import io.spike.cli.YamlFile;
 import io.spike.cli.policy.PolicyFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +38,10 @@ record TenantTemplate(TenantRequest request) {
    */
   static TenantTemplate read(Path base, String place, String tenant) throws CommandException {
     String text = text(base.resolve(place), place).replace(TENANT, tenant);
-    Map<?, ?> fields = PolicyFiles.fields(place, text, "a template");
+    List<YamlFile.Mapping> documents = YamlFile.mappings(place, text, "a template");
+    if (documents.size() > 1)
+      throw CommandException.usage(place + ": a template is one document, not " + documents.size() + ".");
+    Map<?, ?> fields = documents.getFirst().fields();
     for (Object field : fields.keySet()) {
       if (!FIELDS.contains(String.valueOf(field)))
         throw CommandException.usage(place + ": there is no field '" + field + "' in a template.");
@@ -66,7 +71,7 @@ record TenantTemplate(TenantRequest request) {
   private static String text(Path file, String place) throws CommandException {
     try {
       if (Files.exists(file))
-        return Files.readString(file, StandardCharsets.UTF_8);
+        return TextFile.read(file, place);
       if (!SHIPPED.contains(place))
         throw CommandException.usage("there is no template '" + place + "': no file, and none of "
             + String.join(", ", SHIPPED) + ".");

@@ -13,7 +13,7 @@ public final class EscapedStackTrace extends ThrowableProxyConverter {
     if (trace.isEmpty())
       return trace;
     StringBuilder text = new StringBuilder();
-    for (String line : trace.split("\n")) {
+    for (String line : trace.stripTrailing().split("\n", -1)) {
       text.append("  ").append(Printable.line(line.replace("\t", "  "))).append('\n');
     }
     return text.toString();

@@ -1,9 +1,7 @@
-package io.spike.cli.env;
+package io.spike.cli;
 
 import io.spike.api.Limits;
 import io.spike.api.Utf8;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -11,9 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 
 /** Files that people wrote: UTF-8, or what Windows calls Unicode, with line ends of any kind. */
-final class TextFile {
+public final class TextFile {
 
   private static final int MAX_BYTES = 2 * Limits.MAX_VALUE_BYTES;
 
@@ -25,17 +24,34 @@ final class TextFile {
    * @param name of the file, {@code -} for standard input
    * @throws CommandException with what is wrong with it
    */
-  static String read(String name, Console console) throws CommandException {
-    try (InputStream in = name.equals("-") ? console.in() : Files.newInputStream(console.directory().resolve(name))) {
-      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-      if (bytes.length > MAX_BYTES)
-        throw CommandException.usage(name + ": is longer than " + MAX_BYTES + " bytes.");
-      return decoded(name, bytes);
+  public static String read(String name, Console console) throws CommandException {
+    try {
+      return name.equals("-") ? read(console.in(), name) : read(console.directory().resolve(name), name);
+    } catch (IOException | InvalidPathException e) {
+      throw unreadable(name, e);
+    }
+  }
+
+  /** Reads {@code file}, and calls it {@code name} in errors. */
+  public static String read(Path file, String name) throws CommandException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return read(in, name);
     } catch (NoSuchFileException _) {
       throw CommandException.usage("the file '" + name + "' does not exist.");
-    } catch (IOException | InvalidPathException e) {
-      throw CommandException.usage("the file '" + name + "' cannot be read: " + e.getMessage() + ".");
+    } catch (IOException e) {
+      throw unreadable(name, e);
     }
+  }
+
+  private static String read(InputStream in, String name) throws IOException, CommandException {
+    byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+    if (bytes.length > MAX_BYTES)
+      throw CommandException.usage(name + ": is longer than " + MAX_BYTES + " bytes.");
+    return decoded(name, bytes);
+  }
+
+  private static CommandException unreadable(String name, Exception e) {
+    return CommandException.usage("the file '" + name + "' cannot be read: " + e.getMessage() + ".");
   }
 
   /** The mark at the beginning tells the encoding. Line ends of the oldest kind become newlines. */
@@ -55,7 +71,7 @@ final class TextFile {
   }
 
   /** What is wrong at a position, with the number of its line. */
-  static CommandException fault(String name, String text, int position, String reason) {
+  public static CommandException fault(String name, String text, int position, String reason) {
     long line = 1 + text.substring(0, Math.max(0, position)).chars().filter(c -> c == '\n').count();
     return CommandException.usage(name + ", line " + line + ": " + reason + ".");
   }
