@@ -34,6 +34,13 @@ class BadInputIT {
   }
 
   @Test
+  void everyProgramPrintsItsHelpInBothWays() {
+    Map.of("nexus", "SPIKE_NEXUS_DATA_DIR", "keeper", "SPIKE_KEEPER_TLS_PORT", "bootstrap", "--force", "dev", "--nodes")
+        .forEach((program, flag) -> assertThat(Spike.run(Map.of(), program, "--help").orFail().out()).contains(flag)
+            .isEqualTo(Spike.run(Map.of(), "help", program).orFail().out()));
+  }
+
+  @Test
   void whatIsNotThereIsNotFound(Cluster cluster) {
     refused(run(cluster, "secret", "get", "no/such/secret"), NOT_FOUND, "not found");
     refused(run(cluster, "dev", "kill", "nexus-9", "--data", cluster.directory().toString()), UNAVAILABLE, "nexus-9");

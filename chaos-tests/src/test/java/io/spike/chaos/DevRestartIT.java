@@ -52,6 +52,15 @@ class DevRestartIT {
     }
   }
 
+  @Test
+  void afterARestartReadyMeansThatEveryNodeServesAndALoginWorks() throws Exception {
+    Cluster.start(directory.resolve("three"), "--keepers", "1").close();
+    try (Cluster cluster = Cluster.start(directory.resolve("three"))) {
+      assertThat(cluster.spike("dev", "ps").orFail().out()).doesNotContain(" sealed ", " starting ", " candidate ");
+      assertThat(cluster.environment()).containsKey("VAULT_TOKEN");
+    }
+  }
+
   private Cluster start() throws Exception {
     return Cluster.start(directory.resolve("cluster"), "--nodes", "1", "--keepers", "1");
   }

@@ -11,12 +11,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class EscapingStream extends PrintStream {
 
+  /** Width of the status line on the screen; 0 for none. */
+  private int statusWidth;
+
   private EscapingStream(PrintStream target) {
     super(target, false, StandardCharsets.UTF_8);
   }
 
-  static PrintStream around(PrintStream target) {
-    return target instanceof EscapingStream ? target : new EscapingStream(target);
+  static EscapingStream around(PrintStream target) {
+    return target instanceof EscapingStream escaping ? escaping : new EscapingStream(target);
   }
 
   @Override
@@ -37,5 +40,31 @@ final class EscapingStream extends PrintStream {
   @Override
   public void println(@Nullable Object value) {
     println(String.valueOf(value));
+  }
+
+  /** Shows a line that the next status, or any other output, replaces. For terminals only. */
+  synchronized void status(String text) {
+    String line = Printable.line(text);
+    writeRaw("\r" + line + " ".repeat(Math.max(0, statusWidth - line.length())));
+    statusWidth = line.length();
+  }
+
+  /** Erases the status line, with spaces: not every terminal knows escape sequences. */
+  synchronized void clearStatus() {
+    if (statusWidth > 0)
+      writeRaw("\r" + " ".repeat(statusWidth) + "\r");
+    statusWidth = 0;
+  }
+
+  private void writeRaw(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    super.write(bytes, 0, bytes.length);
+    flush();
+  }
+
+  @Override
+  public synchronized void write(byte[] bytes, int offset, int length) {
+    clearStatus();
+    super.write(bytes, offset, length);
   }
 }

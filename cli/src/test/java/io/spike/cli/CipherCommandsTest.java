@@ -148,8 +148,7 @@ class CipherCommandsTest {
     new Random(1).nextBytes(large);
     shell.input = large;
     shell.terminal = true;
-    assertThat(shell.run("cipher encrypt"))
-        .isEqualTo(new Result(ExitCode.OK, "a blob", "spike: sending 1048576 bytes\n"));
+    assertSent(shell.run("cipher encrypt"), "0.0 of 1.0 MiB");
     try (RandomAccessFile sparse = new RandomAccessFile(directory.resolve("huge").toFile(), "rw")) {
       sparse.setLength((1L << 30) + 30);
     }
@@ -165,13 +164,10 @@ class CipherCommandsTest {
     byte[] large = "x".repeat(9 << 20).getBytes(UTF_8);
     shell.terminal = true;
     Files.write(directory.resolve("in"), large);
-    assertThat(shell.run("cipher encrypt -f in")).isEqualTo(new Result(ExitCode.OK, "a blob",
-        "spike: sending 9437184 bytes\nspike: sent 4 of 9 MiB\nspike: sent 8 of 9 MiB\n"));
+    assertSent(shell.run("cipher encrypt -f in"), "0.0 of 9.0 MiB");
     assertThat(nexus.requests.getLast()).hasSize(ENCRYPT.length() + 1 + large.length);
     shell.input = large;
-    assertThat(shell.run("cipher encrypt"))
-        .isEqualTo(
-            new Result(ExitCode.OK, "a blob", "spike: sending standard input\nspike: sent 4 MiB\nspike: sent 8 MiB\n"));
+    assertSent(shell.run("cipher encrypt"), "sending (");
     assertThat(nexus.requests.getLast()).hasSize(ENCRYPT.length() + 1 + large.length);
   }
 
@@ -220,5 +216,10 @@ class CipherCommandsTest {
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).startsWith("Error: the ").doesNotContain("0102", "af23");
     assertThat(shell.connections).hasValue(0);
+  }
+
+  private static void assertSent(Result result, String progress) {
+    assertThat(result.out()).isEqualTo("a blob");
+    assertThat(result.err()).startsWith("\rspike: sending").contains(progress).endsWith(" \r");
   }
 }

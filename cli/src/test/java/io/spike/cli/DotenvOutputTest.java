@@ -31,7 +31,8 @@ class DotenvOutputTest {
   private static final List<String> ORDINARY = List.of("", "x7$DB!", "it's", "say \"hi\"", "it's \"both\"", " a # b ",
       "-----BEGIN KEY-----\nMII+/=\n-----END KEY-----\n", "a\r\nb", "C:\\new\\dir\\", "a\\\\b", "`id` $(id)",
       "{\"k\": \"a\\nb\"}", "Grüße 🔑");
-  private static final List<String> PIECES = List.of("'", "\"", "`", "\\", "\\", "n", "t", "a", "x", "$", "${", "}", ":-",
+  private static final List<String> PIECES = List.of("'", "\"", "`", "\\", "\\", "n", "t", "a", "x", "$", "${", "}",
+      ":-",
       "(", "#", " ", "\t", "\n", "\r", "=", "K=", ";", "ä", "\u0085", "\u00a0", "\u2028", "\ufeff", "\u001c", "\f");
 
   @TempDir
@@ -103,7 +104,8 @@ class DotenvOutputTest {
     List<String> values = new ArrayList<>(ORDINARY);
     Random random = new Random(34);
     for (int i = 0; i < 2500; i++) {
-      values.add(random.ints(1 + random.nextInt(6), 0, PIECES.size()).mapToObj(PIECES::get).collect(Collectors.joining()));
+      values.add(
+          random.ints(1 + random.nextInt(6), 0, PIECES.size()).mapToObj(PIECES::get).collect(Collectors.joining()));
     }
     Console console = new Console(InputStream.nullInputStream(), System.out, System.err, Map.of(), directory, false,
         new WorkloadConnector());

@@ -80,7 +80,8 @@ class IgnoredInputTest {
         .isEqualTo("Error: -: the key 'k' appears more than once with different values.\n");
     for (String broken : new String[]{"{\"a\": 1,\n\"k\": canary}", "{}\n{\"k\": \"canary\"}"}) {
       shell.input = broken.getBytes(UTF_8);
-      assertThat(shell.run("secret put a -").err()).isEqualTo("Error: -, line 2: is no JSON object of keys and values.\n");
+      assertThat(shell.run("secret put a -").err())
+          .isEqualTo("Error: -, line 2: is no JSON object of keys and values.\n");
     }
   }
 }

@@ -191,7 +191,8 @@ class PolicyCommandsTest {
   void listShowsNames() {
     nexus.answer(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}");
     assertDone(shell.run("policy list"), "POLICIES\n========\n\nName: p1\n--------\n\nName: p2\n--------\n\n\n");
-    assertThat(shell.run("policy list -f json").out()).startsWith("[\n  {\n    \"id\": \"p1\",\n    \"name\": \"p1\",\n");
+    assertThat(shell.run("policy list -f json").out())
+        .startsWith("[\n  {\n    \"id\": \"p1\",\n    \"name\": \"p1\",\n");
     assertThat(shell.run("policy list -f yaml").out()).startsWith("- id: p1\n  name: p1\n").contains("\n- id: p2\n");
     nexus.answer(LIST, 200, "{'policies':[]}");
     assertDone(shell.run("policy list --path-pattern ^db$"), "No policies found.\n");

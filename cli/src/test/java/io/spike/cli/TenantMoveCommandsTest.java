@@ -138,7 +138,8 @@ class TenantMoveCommandsTest {
                   CARRIED  ALREADY THERE  NOT CARRIED
         versions  4        1              0
         policies  2        0              0
-        """, "spike: tenant acme as of 1.42, 2026-01-02T03:04:05Z, signed by spike/ab/1+cd+ef\n"));
+        """, "spike: tenant acme as of 1.42, 2026-01-02T03:04:05Z, signed by spike/ab/1+cd+ef\n"
+        + "spike: an export never contains cipher keys, tokens, break-glass grants, a suspension or system policies\n"));
     assertThat(nexus.requests.getLast()).isEqualTo("/v1/tenants/import {'part':'AAEC','logKey':'k'}");
 
     byte[] file = Files.readAllBytes(directory.resolve("acme.tenant"));
@@ -150,5 +151,16 @@ class TenantMoveCommandsTest {
     assertThat(shell.run("tenant import acme.tenant").err()).endsWith(
         "cannot be taken: it is encrypted for key-of-b, and the key of this cluster is key-of-c.\n");
     assertThat(shell.run("tenant export acme --for k").err()).isEqualTo("Error: --out is missing.\n");
+  }
+
+  @Test
+  void exportListsWhatItLeavesOutAndATerminalSeesProgress() {
+    nexus.answer("/v1/tenants/import-key", 200, "key-of-b\n").answer("/v1/tenants/import", 200, TAKEN).answer(
+        "/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5,'notCarried':[{'what':'a','why':'b'}]}");
+    String export = "tenant export acme --for key-of-b -o acme.tenant";
+    assertThat(shell.run(export).err()).isEqualTo("spike: not exported: a; b\n");
+    shell.terminal = true;
+    assertThat(shell.run(export).err()).startsWith("\rspike: exporting").endsWith(" \rspike: not exported: a; b\n");
+    assertThat(shell.run("tenant import acme.tenant").err()).startsWith("\rspike: importing");
   }
 }

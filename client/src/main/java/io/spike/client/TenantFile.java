@@ -12,7 +12,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -31,6 +33,7 @@ final class TenantFile {
     DataOutputStream out = new DataOutputStream(file);
     long secrets = 0;
     long versions = 0;
+    List<TenantImportAnswer.Loss> notCarried = new ArrayList<>();
     String next = "";
     do {
       TenantExportAnswer answer = tenants.export(new TenantExportRequest(name, taker, next));
@@ -43,10 +46,11 @@ final class TenantFile {
       out.write(part);
       secrets += answer.secrets();
       versions += answer.versions();
+      notCarried.addAll(answer.notCarried());
       next = answer.next();
     } while (!next.isEmpty());
     out.flush();
-    return new Tenants.Exported(secrets, versions);
+    return new Tenants.Exported(secrets, versions, List.copyOf(notCarried));
   }
 
   static void read(Tenants tenants, InputStream file, String logKey, boolean dryRun, Consumer<TenantImportAnswer> each)

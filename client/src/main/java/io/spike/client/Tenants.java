@@ -208,8 +208,15 @@ public final class Tenants {
    *
    * @param secrets how many
    * @param versions of them, all together
+   * @param notCarried what the file does not contain
    */
-  public record Exported(long secrets, long versions) {}
+  public record Exported(long secrets, long versions, List<TenantImportAnswer.Loss> notCarried) {
+
+    /** An export that lists nothing. */
+    public Exported(long secrets, long versions) {
+      this(secrets, versions, List.of());
+    }
+  }
 
   /**
    * Writes a tenant as of now into a file that one other cluster alone can open, a part at a time in memory.

@@ -216,7 +216,8 @@ public final class NexusNode implements AutoCloseable {
         TenantRotations.MOST_ENTRIES, id);
     LeaderDuty duty = parts
         .add(new LeaderDuty(store, raft, keepers, rotations, tenantRotations, config.keeperUpdateInterval(), id));
-    DiskDuty disk = parts.add(new DiskDuty(raft, heirs, config.dataDirectory()));
+    DiskDuty disk = parts.add(new DiskDuty(raft, heirs, config.dataDirectory(), store.log()));
+    state.forecastBy(disk);
     ZoneDuty zones = parts.add(new ZoneDuty(store, raft, config.zones(), config.threshold()));
     parts.add(new FeatureLevelDuty(store, raft, id));
     ErasureDuty erasing = parts.add(new ErasureDuty(store, raft, self.name(), config.erasureInterval()));

@@ -13,19 +13,26 @@ import io.spike.api.TenantExportRequest;
 import io.spike.api.TenantImportAnswer;
 import io.spike.api.TenantImportAnswer.Loss;
 import io.spike.api.TenantImportRequest;
+import io.spike.api.TenantKeyRequest;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.api.wire.AuditUseCodecs;
+import io.spike.api.wire.TenantCodecs;
 import io.spike.api.wire.TenantMoveCodecs;
+import io.spike.keeper.Shamir;
 import io.spike.nexus.RawHttps.Answer;
+import io.spike.store.EventStore;
 import io.spike.store.TenantParts;
 import io.spike.store.codec.EntryCodec;
+import io.spike.store.crypto.SecretBytes;
 import io.spike.store.move.ImportKey;
 import io.spike.store.move.Origin;
 import io.spike.store.move.TenantPart;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -170,6 +177,62 @@ class TenantMoveTest {
     assertThat(late.stream().flatMap(part -> part.notCarried().stream()).toList()).containsExactly(
         new Loss("secret tenants/moved/db/creds from version 5 on", "version 5 is here with other values"));
     assertThat(get(to, "tenants/moved/db/creds", 0)).contains("ours");
+  }
+
+  @Test
+  void retentionIsCarriedAndAHeldKeyIsReportedOnBothSides(TestCluster here) throws Exception {
+    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    String taker = line(to, "/v1/tenants/import-key");
+    post(from, "/v1/tenants", "{\"name\":\"retained\"}");
+    post(from, "/v1/audit/retention", "{\"tenant\":\"retained\",\"answers\":30,\"denials\":90}");
+    List<byte[]> plain = export(from, "retained", taker);
+    for (int repeated = 0; repeated < 2; repeated++) {
+      assertThat(losses(take(to, plain, "", false))).isEmpty();
+    }
+    EventStore target = there.node(0).store();
+    TestCluster.await("the retention is applied",
+        () -> target.log().retention(target.tenant("retained").orElseThrow()).answers() == 30);
+    assertThat(target.log().retention(target.tenant("retained").orElseThrow()).denials()).isEqualTo(90);
+
+    // The other way round, so that the shared cluster gets no tenant with a held key.
+    try (SecretBytes key = Shamir.newKey(new SecureRandom())) {
+      post(there.client(0, SCOPED + "retained"), "/v1/tenants/key", new String(TenantCodecs.KEY_REQUEST
+          .encode(new TenantKeyRequest("retained", 1, new TreeMap<>(Map.of(1, key.copy())))), UTF_8));
+    }
+    TestCluster.await("the tenant is open under its own key",
+        () -> target.state().tenants().values().stream().anyMatch(Tenant::isHeld)
+            && target.tenantHolders().lacking().isEmpty());
+    String back = line(from, "/v1/tenants/import-key");
+    TenantExportAnswer last = part(to, "retained", back, "");
+    while (!last.next().isEmpty()) {
+      last = part(to, "retained", back, last.next());
+    }
+    assertThat(last.notCarried()).extracting(Loss::what).containsExactly("tenant-held key", "cipher keys", "tokens",
+        "system policies");
+    assertThat(losses(take(from, export(to, "retained", back), "", true))).containsExactly("tenant-held key");
+  }
+
+  @Test
+  void anExistingTenantGetsWhatItLacksAndConflictsAreReported(TestCluster here) throws Exception {
+    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    post(from, "/v1/tenants", "{\"name\":\"merged\",\"class\":\"gold\",\"labels\":{\"a\":\"1\",\"b\":\"2\"},"
+        + "\"limits\":{\"secrets\":9,\"policies\":3}}");
+    post(from, "/v1/audit/retention", "{\"tenant\":\"merged\",\"answers\":30}");
+    post(to, "/v1/tenants", "{\"name\":\"merged\",\"labels\":{\"a\":\"0\"},\"limits\":{\"secrets\":5}}");
+    post(to, "/v1/audit/retention", "{\"tenant\":\"merged\",\"answers\":365}");
+    List<byte[]> parts = export(from, "merged", line(to, "/v1/tenants/import-key"));
+    for (boolean dryRun : List.of(true, false)) {
+      assertThat(losses(take(to, parts, "", dryRun))).containsExactly("label a",
+          "audit retention in days (answers/denials)", "setting max secrets");
+    }
+    assertThat(post(to, "/v1/tenants?action=get", "{\"name\":\"merged\"}").body()).contains("\"class\":\"gold\"",
+        "\"a\":\"0\"", "\"b\":\"2\"", "\"secrets\":5", "\"policies\":3");
+  }
+
+  private static List<String> losses(List<TenantImportAnswer> answers) {
+    return answers.stream().flatMap(part -> part.notCarried().stream()).map(Loss::what).toList();
   }
 
   @Test

@@ -221,7 +221,8 @@ final class JsonInput implements AutoCloseable {
   /** Refuses anything behind the value. */
   void finish() throws BadMessageException {
     if (next() != null)
-      throw new BadMessageException("the body goes on behind its JSON value", parser.currentTokenLocation().getLineNr());
+      throw new BadMessageException("the body goes on behind its JSON value",
+          parser.currentTokenLocation().getLineNr());
   }
 
   @Override

@@ -26,17 +26,29 @@ public final class TenantMoveCodecs {
     }
   };
 
+  private static final Message<Loss> LOSS = new Message<>() {
+    final Field<String> what = text("what", Loss::what);
+    final Field<String> why = text("why", Loss::why);
+
+    @Override
+    Loss make(Found found) {
+      return new Loss(found.get(what), found.get(why));
+    }
+  };
+
   /** See {@link TenantExportAnswer}. */
   public static final Codec<TenantExportAnswer> EXPORT_ANSWER = new Message<>() {
     final Field<byte @Nullable []> part = bytes("part", TenantExportAnswer::part);
     final Field<String> next = text("next", TenantExportAnswer::next).optional();
     final Field<Long> secrets = number("secrets", TenantExportAnswer::secrets);
     final Field<Long> versions = number("versions", TenantExportAnswer::versions);
+    final Field<List<Loss>> notCarried = list("notCarried", LOSS.kind(), TenantExportAnswer::notCarried).optional();
     final Field<@Nullable ErrorCode> err = err(TenantExportAnswer::err);
 
     @Override
     TenantExportAnswer make(Found found) {
       return new TenantExportAnswer(found.get(part), found.get(next), found.get(secrets), found.get(versions),
+          found.get(notCarried),
           found.get(err));
     }
   };
@@ -50,16 +62,6 @@ public final class TenantMoveCodecs {
     @Override
     TenantImportRequest make(Found found) {
       return new TenantImportRequest(found.get(part), found.get(logKey), found.get(dryRun));
-    }
-  };
-
-  private static final Message<Loss> LOSS = new Message<>() {
-    final Field<String> what = text("what", Loss::what);
-    final Field<String> why = text("why", Loss::why);
-
-    @Override
-    Loss make(Found found) {
-      return new Loss(found.get(what), found.get(why));
     }
   };
 

@@ -5,6 +5,7 @@ import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Progress;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -73,7 +74,7 @@ public final class BackupRestore extends ClusterVerb {
   }
 
   private static Backup send(SpikeClient client, String name, Console console) throws CommandException {
-    return BackupText.read(name, console, (_, part) -> client.backups().restore(part));
+    return BackupText.read(name, console, "restoring", (_, part) -> client.backups().restore(part));
   }
 
   /** Made beside the backup, where there is room for it. */
@@ -88,7 +89,9 @@ public final class BackupRestore extends ClusterVerb {
     try {
       Files.createDirectory(scratch);
       Path earlier = scratch.resolve("earlier");
-      EarlierBackup.write(file, to.sequence(), scratch, earlier);
+      try (Progress _ = Progress.start(console, "replaying the backup up to " + to)) {
+        EarlierBackup.write(file, to.sequence(), scratch, earlier);
+      }
       send(client, earlier.toString(), console);
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(TO + ": " + e.getMessage() + ".");

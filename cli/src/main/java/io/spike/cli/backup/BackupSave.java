@@ -4,6 +4,7 @@ import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Progress;
 import io.spike.cli.Target;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
@@ -28,8 +29,8 @@ public final class BackupSave extends ClusterVerb {
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     return client -> {
-      try (Target file = Target.of(name, console)) {
-        client.backups().save(file);
+      try (Target file = Target.of(name, console); Progress progress = Progress.start(console, "saving the backup")) {
+        client.backups().save(progress.counting(file));
         file.finish();
       } catch (IOException e) {
         throw new CommandException(ExitCode.USAGE, e.getMessage() + ".");

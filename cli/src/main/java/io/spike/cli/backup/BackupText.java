@@ -5,6 +5,7 @@ import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
+import io.spike.cli.Progress;
 import io.spike.cli.YamlText;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
@@ -14,7 +15,6 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -34,12 +34,14 @@ final class BackupText {
 
   /** Reads all of a file, to its end; ends with {@link ExitCode#VERIFICATION_FAILED} where it is not what was written. */
   static Backup read(String name, Console console) throws CommandException {
-    return read(name, console, (_, _) -> {});
+    return read(name, console, "verifying the backup", (_, _) -> {});
   }
 
   /** The same, with every part of it seen. */
-  static Backup read(String name, Console console, BackupFile.Reader reader) throws CommandException {
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(console.directory().resolve(name)), BUFFER)) {
+  static Backup read(String name, Console console, String activity, BackupFile.Reader reader) throws CommandException {
+    try (
+        InputStream in = new BufferedInputStream(Progress.reading(console.directory().resolve(name), console, activity),
+            BUFFER)) {
       return BackupFile.read(in, reader);
     } catch (DamagedException e) {
       throw new CommandException(ExitCode.VERIFICATION_FAILED,

@@ -5,6 +5,7 @@ import io.spike.api.Limits;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Progress;
 import io.spike.cli.Target;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -29,6 +30,8 @@ final class CipherFiles {
   private static final long MOST = (long) Limits.MAX_CIPHER_BYTES + CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES;
   /** What comes from a pipe is kept up to this size, so that another node can be tried. */
   private static final int KEPT = 1024 * 1024;
+  /** Inputs up to this size are sent too quickly for a progress line. */
+  private static final int QUICK_BYTES = 256 * 1024;
 
   private CipherFiles() {}
 
@@ -57,7 +60,7 @@ final class CipherFiles {
         throw CommandException.usage("the input is longer than " + Limits.MAX_CIPHER_BYTES
             + " bytes, which is more than any server takes at a time.");
       }
-      return new Upload(() -> Progress.of(Files.newInputStream(file), length, console), length, true);
+      return new Upload(() -> withProgress(Files.newInputStream(file), length, console), length, true);
     } catch (NoSuchFileException _) {
       throw CommandException.usage("Input file does not exist: " + name);
     } catch (IOException | InvalidPathException e) {
@@ -65,14 +68,19 @@ final class CipherFiles {
     }
   }
 
+  /** @param length -1 if unknown */
+  private static InputStream withProgress(InputStream in, long length, Console console) {
+    return length >= 0 && length <= QUICK_BYTES ? in : Progress.start(console, "sending", "", length).counting(in);
+  }
+
   private static Upload pipe(InputStream in, String name, Console console) throws CommandException {
     try {
       byte[] start = in.readNBytes(KEPT + 1);
       if (start.length <= KEPT)
-        return new Upload(() -> Progress.of(new ByteArrayInputStream(start), start.length, console), start.length,
+        return new Upload(() -> withProgress(new ByteArrayInputStream(start), start.length, console), start.length,
             true);
       InputStream all = new SequenceInputStream(new ByteArrayInputStream(start), in);
-      return new Upload(() -> Progress.of(all, -1, console), -1, false);
+      return new Upload(() -> withProgress(all, -1, console), -1, false);
     } catch (IOException e) {
       throw CommandException.usage(name + " cannot be read: " + e.getMessage() + ".");
     }

@@ -33,6 +33,7 @@ final class DevCluster implements AutoCloseable {
   /** Seconds as a rule; on a busy machine processes that start at once take much longer. */
   private static final Duration START_LIMIT = Duration.ofMinutes(2);
   private static final Duration READY_LIMIT = Duration.ofSeconds(90);
+  private static final Duration MEMBERS_LIMIT = Duration.ofSeconds(30);
   private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
   /** A rotation of the root key is over within about a second of the Keepers' new shards. */
   private static final Duration RECOVERY_CHECK = Duration.ofMillis(500);
@@ -249,13 +250,19 @@ final class DevCluster implements AutoCloseable {
   private void serve(PrintWriter out) throws IOException, DevException {
     Path socket = directory.socket("control.sock");
     try (ControlServer _ = ControlServer.start(socket, new DevRequests(this))) {
-      bringUp();
+      Readiness readiness = new Readiness(() -> Readiness.voters(addresses(), identities), System::nanoTime);
+      boolean ready = !bringUp() || awaitMembers(readiness);
       writeFile();
-      DevGreeting.print(out, directory.root(), layout);
+      if (ready)
+        DevGreeting.print(out, directory.root(), layout);
       SleepWatch sleep = new SleepWatch(InstantSource.system(), System::nanoTime);
       Optional<Position> known = Optional.empty();
       while (true) {
         shutdown.await(RECOVERY_CHECK);
+        if (!ready && readiness.pending(notServing()).isEmpty()) {
+          ready = true;
+          DevGreeting.print(out, directory.root(), layout);
+        }
         if (sleep.hasSlept())
           identities.renew();
         // The log says when all Keepers hold other shards; as long as it stands still they need not be asked.
@@ -268,6 +275,24 @@ final class DevCluster implements AutoCloseable {
     }
   }
 
+  /** False if a member does not serve in time. The cluster then keeps running, because repairing it needs the others. */
+  private boolean awaitMembers(Readiness readiness) {
+    try {
+      shutdown.await(() -> readiness.pending(notServing()).isEmpty(), MEMBERS_LIMIT,
+          () -> "not ready: still waiting for " + String.join(", ", readiness.pending(notServing()))
+              + "; './spike status' gives the reason, and the logs are in " + directory.logs());
+      return true;
+    } catch (DevException e) {
+      err.println(e.getMessage());
+      return false;
+    }
+  }
+
+  private List<String> notServing() {
+    return nodes.values().stream().filter(node -> !health(node).map(Health::serves).orElse(false))
+        .map(node -> node.plan().name()).toList();
+  }
+
   /** How others find the cluster. */
   private void writeFile() throws IOException {
     new DevFile(ProcessHandle.current().pid(), identities.endpoint(), addresses(), identities.trustRoot(),
@@ -275,9 +300,13 @@ final class DevCluster implements AutoCloseable {
         .write(directory.devFile());
   }
 
-  private void bringUp() throws IOException, DevException {
+  /** False if the nodes cannot serve until an operator acts: the cluster is empty or sealed. */
+  private boolean bringUp() throws IOException, DevException {
     err.println("starting " + layout.keepers().size() + " Keepers and " + layout.nodes().size() + " Nexus nodes in "
         + directory.root());
+    if (settings.port != Layout.FIRST_PORT && settings.port != layout.keepers().getFirst().port())
+      err.println("--port " + settings.port + " is taken, or the cluster was created with another; its ports start at "
+          + layout.keepers().getFirst().port());
     startAll(keepers.values());
     boolean again = recovery.exists();
     if (again) {
@@ -288,7 +317,9 @@ final class DevCluster implements AutoCloseable {
     awaitListening(keepers.values());
     awaitListening(nodes.values());
     if (!again && settings.empty)
-      return;
+      return false;
+    if (settings.empty)
+      err.println("--empty has no effect: this cluster already has data; add --fresh to discard it");
     if (!again) {
       bootstrap();
       recovery.refresh();
@@ -297,7 +328,9 @@ final class DevCluster implements AutoCloseable {
         () -> "no Nexus node leads after " + READY_LIMIT.toSeconds() + " s; the logs are in " + directory.logs());
     if (sealedByOperator()) {
       err.println("the cluster is sealed, as it was: './spike operator unseal' opens it");
+      return false;
     }
+    return true;
   }
 
   private void bootstrap() throws DevException {

@@ -32,7 +32,7 @@ record DevCommand(String name) implements DevVerb {
   @Override
   public Command command() {
     return Command.named(name, "", "Runs a whole cluster on this machine: Workload API, Keepers, Nexus nodes.",
-        "Prints 'ready' once a write is possible; Ctrl-C stops all; started again,",
+        "Prints 'ready' once every node serves; Ctrl-C stops all; started again,",
         "the data is there. For development only: every process of yours is a",
         "superuser, and the shards that bring the cluster back after a stop lie in",
         "the data directory (dev-recovery).")

@@ -23,6 +23,11 @@ final class HealthProbe {
    */
   record Health(int status, HealthAnswer answer) {
 
+    /** Whether the node answers requests, as leader or follower. */
+    boolean serves() {
+      return leads() || status == 429;
+    }
+
     /** Whether a write through this node would go through now. */
     boolean leads() {
       return status == 200;

@@ -30,7 +30,8 @@ public final class JsonFile {
         throw CommandException.usage(name + ": is no JSON object of keys and values.");
       Optional<String> conflict = json.conflictingName();
       if (conflict.isPresent())
-        throw CommandException.usage(name + ": the key '" + conflict.get() + "' appears more than once with different values.");
+        throw CommandException
+            .usage(name + ": the key '" + conflict.get() + "' appears more than once with different values.");
       Map<String, byte[]> values = new LinkedHashMap<>();
       for (Map.Entry<String, RawJson> member : json.members().entrySet()) {
         String key = member.getKey();
@@ -45,7 +46,8 @@ public final class JsonFile {
       }
       return values;
     } catch (BadMessageException e) {
-      throw CommandException.usage(name + (e.line() > 0 ? ", line " + e.line() : "") + ": is no JSON object of keys and values.");
+      throw CommandException
+          .usage(name + (e.line() > 0 ? ", line " + e.line() : "") + ": is no JSON object of keys and values.");
     } finally {
       Arrays.fill(text, (byte) 0);
     }

@@ -117,8 +117,9 @@ public final class Variables implements AutoCloseable {
     for (var entry : byName.entrySet()) {
       Variable variable = entry.getValue();
       String written = DotenvValue.of(new String(variable.value, StandardCharsets.UTF_8))
-          .orElseThrow(() -> refused(variable.path, variable.key, "cannot be written so that dotenv libraries agree on it,"
-              + " because of its quotes, backslashes or dollar signs; use 'spike run', -f json or -f env"));
+          .orElseThrow(
+              () -> refused(variable.path, variable.key, "cannot be written so that dotenv libraries agree on it,"
+                  + " because of its quotes, backslashes or dollar signs; use 'spike run', -f json or -f env"));
       text.append(entry.getKey()).append('=').append(written).append('\n');
     }
     return text.toString().getBytes(StandardCharsets.UTF_8);

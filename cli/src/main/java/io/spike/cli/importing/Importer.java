@@ -5,9 +5,9 @@ import io.spike.api.PolicyDetails;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretValues;
 import io.spike.cli.Console;
+import io.spike.cli.Progress;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +23,12 @@ final class Importer {
 
   private static final String SOURCE = "the source";
   private static final String HERE = "this cluster";
-  private static final Duration BETWEEN_WORDS = Duration.ofSeconds(5);
 
   private final SpikeClient source;
   private final SpikeClient here;
   private final boolean dryRun;
   private final ImportReport report;
   private final Console console;
-  private Instant saidAt = Instant.now();
 
   Importer(SpikeClient source, SpikeClient here, boolean dryRun, ImportReport report, Console console) {
     this.source = source;
@@ -44,13 +42,10 @@ final class Importer {
   void run() {
     List<String> paths = paths();
     console.hint("the source has " + paths.size() + " secrets");
-    int done = 0;
-    for (String path : paths) {
-      secret(path);
-      done++;
-      if (Duration.between(saidAt, Instant.now()).compareTo(BETWEEN_WORDS) > 0) {
-        saidAt = Instant.now();
-        console.hint(done + " of " + paths.size() + " secrets");
+    try (Progress progress = Progress.start(console, "importing", "secrets", paths.size())) {
+      for (String path : paths) {
+        secret(path);
+        progress.advance(1);
       }
     }
     policies();

@@ -6,13 +6,13 @@ import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
+import io.spike.cli.Progress;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.time.temporal.ChronoUnit;
 
@@ -51,13 +51,17 @@ public final class TenantImport extends ClusterVerb {
     return client -> {
       ImportReport report = new ImportReport(dryRun);
       HistoryFile pages = HistoryFile.open(history, console);
-      try (pages; InputStream file = new BufferedInputStream(Files.newInputStream(console.directory().resolve(name)))) {
+      try (pages;
+          InputStream file = new BufferedInputStream(
+              Progress.reading(console.directory().resolve(name), console, dryRun ? "checking" : "importing"))) {
         client.tenants().take(file, logKey, dryRun, part -> {
           note(part, report, console);
           pages.add(part.history());
         });
         pages.finish().ifPresent(why -> report.notCarried("history", why));
         report.end();
+        console.notice(
+            "an export never contains cipher keys, tokens, break-glass grants, a suspension or system policies");
       } catch (IOException | InvalidPathException e) {
         throw CommandException.usage("the file '" + name + "' cannot be taken: " + e.getMessage() + ".");
       } finally {

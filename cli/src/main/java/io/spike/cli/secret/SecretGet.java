@@ -45,7 +45,8 @@ public final class SecretGet extends ClusterVerb {
             "A value that does not end with a newline is printed with one behind it, unless --raw or -o is given.",
             "Several secrets at once: spike secret get --paths a b c."))
         .with(Flag.value("FORMAT",
-            "human, h, plain or p; json or j; yaml or y; env for shells; dotenv for Node and Python; docker-env for Docker (default: human)", "-f",
+            "human, h, plain or p; json or j; yaml or y; env for shells; dotenv for Node and Python; docker-env for Docker (default: human)",
+            "-f",
             FORMAT)
             .withChoices("human", "json", "yaml", ENV, DOTENV, DOCKER_ENV));
     return ReadArguments.addTo(Variables.addTo(command))

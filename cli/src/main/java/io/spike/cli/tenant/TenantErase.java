@@ -1,6 +1,7 @@
 package io.spike.cli.tenant;
 
 import io.spike.cli.GlobalOptions;
+import io.spike.cli.Progress;
 import java.time.Duration;
 import io.spike.api.TenantDetails;
 import io.spike.api.wire.AuditCodecs;
@@ -45,10 +46,17 @@ public final class TenantErase extends ClusterVerb {
     String file = parsed.value(CERTIFICATE, "");
     Duration timeout = GlobalOptions.of(parsed, console).timeout();
     return client -> {
-      TenantDetails tenant = client.tenants().erase(name);
+      TenantDetails tenant;
+      try (Progress _ = Progress.start(console, "erasing the tenant")) {
+        tenant = client.tenants().erase(name);
+      }
       console.out().println("Tenant " + name + " is erased.");
       if (!file.isEmpty()) {
-        write(client, awaited(client, tenant, timeout), file, console);
+        console.out().flush();
+        try (Progress _ = Progress.start(console, "waiting for every node to erase its files")) {
+          tenant = awaited(client, tenant, timeout);
+        }
+        write(client, tenant, file, console);
       } else if (tenant.certificate() == 0) {
         console.notice("nodes rid their files of it now; for a certificate, repeat this with " + CERTIFICATE + " FILE");
       }

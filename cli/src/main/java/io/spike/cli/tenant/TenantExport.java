@@ -4,6 +4,7 @@ import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Progress;
 import io.spike.cli.Target;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -26,6 +27,7 @@ public final class TenantExport extends ClusterVerb {
   protected Command declare() {
     return Command.named("export", "<name>", "Writes a tenant into a file that one other cluster alone can open.",
         "Has all versions of its secrets, its policies, limits and labels, as of now. 'spike tenant import' takes it there.",
+        "Audit retention is included. Keys and tokens are not; the command lists what is left out.",
         "Also for the tenant's own pilot. Suspend the tenant before, so that nothing is written behind the file.")
         .with(Flag.value("KEY", "what 'spike tenant import-key' prints at that cluster, or @FILE", FOR))
         .with(Flag.value("FILE", "write it there, readable for its owner alone", "-o", OUT));
@@ -40,10 +42,14 @@ public final class TenantExport extends ClusterVerb {
       throw CommandException.usage((taker.isEmpty() ? FOR : OUT) + " is missing.");
     return client -> {
       try (Target file = Target.of(out, console)) {
-        Tenants.Exported exported = client.tenants().export(name, taker, file);
+        Tenants.Exported exported;
+        try (Progress progress = Progress.start(console, "exporting")) {
+          exported = client.tenants().export(name, taker, progress.counting(file));
+        }
         file.finish();
         console.out().println("Tenant " + name + " is in " + out + ": " + exported.secrets() + " secrets with "
             + exported.versions() + " versions.");
+        exported.notCarried().forEach(loss -> console.notice("not exported: " + loss.what() + "; " + loss.why()));
       } catch (IOException e) {
         throw CommandException.usage(e.getMessage() + ".");
       }

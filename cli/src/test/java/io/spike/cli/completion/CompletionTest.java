@@ -51,7 +51,7 @@ class CompletionTest {
       secret ''             | put patch get list find delete undelete destroy metadata
       secret un             | undelete
       secret metadata ''    | get
-      secret get -f ''      | human json yaml env docker-env
+      secret get -f ''      | human json yaml env dotenv docker-env
       secret get -f j       | json
       secret get a --f      | --format
       secret delete a -     | -v --versions --all --cas --addr --timeout --request-id -h --help

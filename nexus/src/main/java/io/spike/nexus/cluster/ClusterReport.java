@@ -15,10 +15,12 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -65,14 +67,19 @@ public final class ClusterReport {
         backup.get().orElse(null), growth(peers).orElse(null));
   }
 
-  /** How long the disks last: that of the node with the least room counts. */
   private Optional<String> growth(List<PeerReport> peers) {
-    Optional<Map.Entry<String, Long>> least = peers.stream().filter(PeerReport::reachable)
-        .map(peer -> Map.entry(peer.id(), Facts.decode(peer.facts()).free())).filter(peer -> peer.getValue() >= 0)
-        .min(Map.Entry.comparingByValue());
-    return StoreGrowth.of(log, Instant.now())
-        .map(growth -> growth.describe(least.map(Map.Entry::getKey).orElse(""),
-            least.map(Map.Entry::getValue).orElse(-1L)));
+    Map<String, Facts> facts = new TreeMap<>();
+    peers.stream().filter(PeerReport::reachable).forEach(peer -> facts.put(peer.id(), Facts.decode(peer.facts())));
+    return StoreGrowth.of(log, Instant.now()).map(growth -> growth.describe() + firstFullDisk(facts));
+  }
+
+  /** Repeats the earliest of the nodes' own forecasts, so that it cannot contradict that node's warning. */
+  static String firstFullDisk(Map<String, Facts> nodes) {
+    return nodes.entrySet().stream().filter(node -> node.getValue().secondsUntilFull() >= 0)
+        .min(Comparator.comparingLong(node -> node.getValue().secondsUntilFull()))
+        .map(node -> "; the disk of " + node.getKey() + " "
+            + DiskRoom.forecast(Duration.ofSeconds(node.getValue().secondsUntilFull())))
+        .orElse("");
   }
 
   private ClusterNode node(PeerReport peer, Optional<PeerReport> leading, long middleClock) {

@@ -8,6 +8,7 @@ import io.spike.raft.Heirs;
 import io.spike.raft.PeerReport;
 import io.spike.raft.RaftNode;
 import io.spike.raft.Role;
+import io.spike.store.log.LogStore;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,13 +34,25 @@ public final class DiskDuty implements AutoCloseable {
   private final RaftNode raft;
   private final Heirs heirs;
   private final File disk;
+  private final Supplier<Optional<StoreGrowth>> growth;
   private final DiskRoom room = new DiskRoom();
   private final RunningDuty running;
   private volatile Optional<String> warning = Optional.empty();
   private volatile long free = -1;
+  private volatile long secondsUntilFull = -1;
 
-  /** Starts at once. */
+  /** Starts at once, and forecasts from free space alone. */
   public DiskDuty(RaftNode raft, Heirs heirs, Path data) {
+    this(raft, heirs, data, Optional::empty);
+  }
+
+  /** Starts at once, and also forecasts from the growth of {@code log}. */
+  public DiskDuty(RaftNode raft, Heirs heirs, Path data, LogStore log) {
+    this(raft, heirs, data, () -> StoreGrowth.of(log, Instant.now()));
+  }
+
+  private DiskDuty(RaftNode raft, Heirs heirs, Path data, Supplier<Optional<StoreGrowth>> growth) {
+    this.growth = growth;
     this.raft = raft;
     this.heirs = heirs;
     this.disk = data.toFile();
@@ -55,9 +69,16 @@ public final class DiskDuty implements AutoCloseable {
     return free;
   }
 
+  /** The forecast that {@link #warning} uses; -1 if there is none. Never blocks. */
+  public long secondsUntilFull() {
+    return secondsUntilFull;
+  }
+
   private void look() throws Exception {
     free = disk.getUsableSpace();
     room.note(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime()), free, disk.getTotalSpace());
+    growth.get().ifPresent(store -> room.noteStoreGrowth(store.daily()));
+    secondsUntilFull = room.left().map(Duration::toSeconds).orElse(-1L);
     Optional<String> now = room.warning();
     if (now.isPresent() && warning.isEmpty()) {
       LOG.warn("{}: {}", disk, now.get());

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How long a disk lasts, from what was free at times of late. For one thread. */
+/**
+ * The one forecast of when a disk is full. It uses the faster of two rates: the measured loss of free space, which includes other
+ * writers, and the store's growth, which is known right after a start. For one thread.
+ */
 final class DiskRoom {
 
   /** Below this part of the disk it is said. */
@@ -18,6 +21,7 @@ final class DiskRoom {
   private static final Duration MOST = Duration.ofDays(2);
   private static final Duration SOON = Duration.ofDays(14);
   private static final long MINUTE = 60;
+  private static final long DAYS_PER_YEAR = 365;
   private static final double GIB = 1L << 30;
 
   private record Sample(long second, long free) {}
@@ -25,6 +29,12 @@ final class DiskRoom {
   /** One a minute, and the newest. */
   private final List<Sample> samples = new ArrayList<>();
   private long size = 1;
+  private long storeBytesPerDay;
+
+  /** Records the current {@link StoreGrowth#daily}. */
+  void noteStoreGrowth(long bytesPerDay) {
+    storeBytesPerDay = bytesPerDay;
+  }
 
   /** Takes note of what is free now. */
   void note(long second, long free, long all) {
@@ -48,7 +58,7 @@ final class DiskRoom {
     return part() < TOO_LITTLE;
   }
 
-  /** When the disk is full at the pace of late; empty while it is not filled, or not watched for long enough. */
+  /** The time until the disk is full; empty while neither rate is known to be positive. */
   Optional<Duration> left() {
     if (samples.isEmpty()) {
       return Optional.empty();
@@ -56,10 +66,11 @@ final class DiskRoom {
     Sample first = samples.getFirst();
     Sample last = samples.getLast();
     long seconds = last.second - first.second;
-    long filled = first.free - last.free;
-    return seconds < LEAST.toSeconds() || filled <= 0
+    double measured = seconds < LEAST.toSeconds() ? 0 : (double) (first.free - last.free) / seconds;
+    double bytesPerSecond = Math.max(measured, (double) storeBytesPerDay / Duration.ofDays(1).toSeconds());
+    return bytesPerSecond <= 0
         ? Optional.empty()
-        : Optional.of(Duration.ofSeconds((long) ((double) last.free / filled * seconds)));
+        : Optional.of(Duration.ofSeconds((long) (last.free / bytesPerSecond)));
   }
 
   /** What an operator must know, one clause; empty while there is room for long. */
@@ -70,10 +81,17 @@ final class DiskRoom {
     }
     double free = samples.isEmpty() ? 0 : samples.getLast().free / GIB;
     return Optional.of(String.format(Locale.ROOT, "its disk has %.1f GiB left, %d %%", free, (int) (100 * part()))
-        + left.map(time -> ", and is full in about " + inWords(time) + " at the pace of late").orElse(""));
+        + left.map(time -> ", and " + forecast(time)).orElse(""));
   }
 
-  private static String inWords(Duration time) {
-    return time.toHours() < 48 ? time.toHours() + " hours" : time.toDays() + " days";
+  /** The clause for a time that {@link #left} gave. */
+  static String forecast(Duration left) {
+    long days = left.toDays();
+    if (days >= 100 * DAYS_PER_YEAR) {
+      return "will not be full for more than 100 years";
+    }
+    return "will be full in about " + (days >= 2 * DAYS_PER_YEAR
+        ? days / DAYS_PER_YEAR + " years"
+        : days >= 2 ? days + " days" : left.toHours() >= 2 ? left.toHours() + " hours" : left.toMinutes() + " min");
   }
 }

@@ -23,9 +23,10 @@ import java.util.List;
  * @param featureLevel the highest that its version knows; 0 where it does not say so
  * @param zone where it stands; empty where it does not say so
  * @param free bytes that it may still write to its disk; -1 where it does not say so
+ * @param secondsUntilFull its forecast for that disk; -1 if it has none
  */
 public record Facts(SealState seal, String address, String version, String reason, List<KeeperState> keepers,
-    boolean holdsKey, int featureLevel, String zone, long free) {
+    boolean holdsKey, int featureLevel, String zone, long free, long secondsUntilFull) {
 
   /** Of a node that says nothing, or nothing that can be read. */
   public static final Facts UNKNOWN = new Facts(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);
@@ -33,6 +34,12 @@ public record Facts(SealState seal, String address, String version, String reaso
   /** Copies the list. */
   public Facts {
     keepers = List.copyOf(keepers);
+  }
+
+  /** Without a disk forecast. */
+  public Facts(SealState seal, String address, String version, String reason, List<KeeperState> keepers,
+      boolean holdsKey, int featureLevel, String zone, long free) {
+    this(seal, address, version, reason, keepers, holdsKey, featureLevel, zone, free, -1);
   }
 
   /**
@@ -66,6 +73,7 @@ public record Facts(SealState seal, String address, String version, String reaso
       out.writeShort(featureLevel);
       out.writeUTF(zone);
       out.writeLong(free);
+      out.writeLong(secondsUntilFull);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -85,7 +93,7 @@ public record Facts(SealState seal, String address, String version, String reaso
       }
       return new Facts(seal, address, version, reason, keepers, in.available() > 0 && in.readBoolean(),
           in.available() > 0 ? in.readUnsignedShort() : 0, in.available() > 0 ? in.readUTF() : "",
-          in.available() > 0 ? in.readLong() : -1);
+          in.available() > 0 ? in.readLong() : -1, in.available() > 0 ? in.readLong() : -1);
     } catch (IOException _) {
       return UNKNOWN;
     }

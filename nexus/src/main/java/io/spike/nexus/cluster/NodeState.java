@@ -40,6 +40,7 @@ public final class NodeState {
   private final InstantSource clock;
   private final String version;
   private final String zone;
+  private volatile LongSupplier secondsUntilFull = () -> -1;
   private volatile Function<String, Optional<URI>> told = _ -> Optional.empty();
   private volatile Supplier<String> members = () -> "";
   private volatile Parts parts = new Parts(Optional::empty, Optional::empty, Optional::empty,
@@ -84,6 +85,11 @@ public final class NodeState {
   /** Tells it about the parts that run now. */
   public void attach(Parts running) {
     parts = running;
+  }
+
+  /** Reports this disk's forecast to peers from now on. */
+  public void forecastBy(DiskDuty disk) {
+    secondsUntilFull = disk::secondsUntilFull;
   }
 
   /** Asks {@code neighbours} from now on where clients reach nodes. */
@@ -221,7 +227,7 @@ public final class NodeState {
   public Facts facts() {
     List<KeeperState> keepers = keepers().stream().map(KeeperReport::state).toList();
     return new Facts(seal(), self.address().toString(), version, noteworthy(), keepers, store.isUnsealed(),
-        FeatureLevel.NEWEST, zone, parts.free.getAsLong());
+        FeatureLevel.NEWEST, zone, parts.free.getAsLong(), secondsUntilFull.getAsLong());
   }
 
   /** Whether reads and writes can be had from it now. */

@@ -20,7 +20,6 @@ record StoreGrowth(long bytes, long daily) {
   private static final Duration LOOKED_AT = Duration.ofDays(7);
   private static final Duration LEAST = Duration.ofHours(1);
   private static final double DAY = TimeUnit.DAYS.toNanos(1);
-  private static final long DAYS_OF_A_YEAR = 365;
   private static final int STEP = 1024;
 
   /** Of what a node holds now; empty while it has no store or nothing in it. Reads some entries. */
@@ -53,25 +52,9 @@ record StoreGrowth(long bytes, long daily) {
         nanos < LEAST.toNanos() ? 0 : (long) ((double) bytes / entries * late / (nanos / DAY)));
   }
 
-  /**
-   * One clause for people.
-   *
-   * @param node with the least room
-   * @param free bytes that are left there; negative where nobody knows
-   */
-  String describe(String node, long free) {
-    if (daily == 0) {
-      return inWords(bytes);
-    }
-    String pace = inWords(bytes) + ", " + inWords(daily) + " more a day";
-    return free < 0 ? pace : pace + "; the disk of " + node + " lasts for " + inWords(free, daily);
-  }
-
-  private static String inWords(long free, long daily) {
-    long days = free / daily;
-    return days < 2 * DAYS_OF_A_YEAR
-        ? days + (days == 1 ? " day" : " days")
-        : days < 100 * DAYS_OF_A_YEAR ? days / DAYS_OF_A_YEAR + " years" : "more than 100 years";
+  /** One clause for people. */
+  String describe() {
+    return daily == 0 ? inWords(bytes) : inWords(bytes) + ", " + inWords(daily) + " more a day";
   }
 
   private static String inWords(long size) {

@@ -13,9 +13,11 @@ import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.Past;
 import io.spike.store.StoredNotes;
+import io.spike.store.audit.RetentionHead;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogState;
 import io.spike.store.move.ImportKey;
+import io.spike.store.move.MovedControls;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.MovedSecret;
 import io.spike.store.move.MovedSecret.State;
@@ -33,15 +35,14 @@ import io.spike.store.tenant.TenantSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Gives out a tenant as of one moment, part by part, each encrypted for another cluster: nothing of it is in the clear outside of this
@@ -55,10 +56,6 @@ public final class TenantExport {
   private static final int MOST_VERSIONS = 100;
   /** Of the log, looked at for a page of the history. */
   private static final int MOST_ENTRIES = 20_000;
-  /** What goes along: not what state the tenant is in, or who was let in. */
-  private static final Set<TenantSetting> CARRIED = EnumSet.of(TenantSetting.CLOSED_TO_OPERATOR,
-      TenantSetting.MAX_SECRETS, TenantSetting.MAX_VERSIONS, TenantSetting.MAX_BYTES, TenantSetting.MAX_POLICIES,
-      TenantSetting.MAX_VALUE_BYTES, TenantSetting.MAX_REQUESTS, TenantSetting.RECORDING);
 
   private final EventStore store;
   private final Reader reader;
@@ -80,9 +77,17 @@ public final class TenantExport {
    * @param next what the next part begins after; empty where this is the last
    * @param secrets that begin in it
    * @param versions in it
+   * @param notCarried what the file does not contain; in the last part
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record Part(byte[] encrypted, String next, long secrets, long versions) {}
+  public record Part(byte[] encrypted, String next, long secrets, long versions,
+      List<TenantImport.Loss> notCarried) {
+
+    /** A part that lists nothing. */
+    public Part(byte[] encrypted, String next, long secrets, long versions) {
+      this(encrypted, next, secrets, versions, List.of());
+    }
+  }
 
   /** What others encrypt a tenant for that is to come here. */
   public Result<ImportKey> importKey() {
@@ -110,9 +115,10 @@ public final class TenantExport {
     try (TenantPart part = new TenantPart(origin, place.number, next.isEmpty(), description, terms, growing.secrets,
         growing.policies, next.isEmpty() ? carried(record) : TenantSettings.NONE,
         next.isEmpty() ? PartLimits.limited(store.scopes().of(number)) : Collections.emptySortedMap(),
-        growing.history)) {
+        growing.history, next.isEmpty() ? controls(record) : MovedControls.NONE)) {
       return new Result<>(new Part(store.tenantParts().encrypt(part, taker), next.map(Place::toString).orElse(""),
-          growing.begun, growing.versions), view.position());
+          growing.begun, growing.versions, next.isEmpty() ? LeftBehind.of(record, view.logTime()) : List.of()),
+          view.position());
     }
   }
 
@@ -125,9 +131,15 @@ public final class TenantExport {
     return store.notes().find(tenant, name).map(StoredNotes.Note::text).orElse(new byte[0]);
   }
 
+  private MovedControls controls(Tenant tenant) {
+    RetentionHead retention = store.log().retention(tenant.number());
+    return new MovedControls(retention.answers(), retention.denials(), tenant.isHeld());
+  }
+
   private static TenantSettings carried(Tenant tenant) {
     Map<TenantSetting, Long> carried = new EnumMap<>(TenantSetting.class);
-    CARRIED.stream().filter(setting -> tenant.settings().get(setting) != 0)
+    Stream.of(TenantSetting.values()).filter(LeftBehind::isCarried)
+        .filter(setting -> tenant.settings().get(setting) != 0)
         .forEach(setting -> carried.put(setting, tenant.settings().get(setting)));
     return new TenantSettings(carried);
   }

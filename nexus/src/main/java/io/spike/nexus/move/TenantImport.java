@@ -22,8 +22,11 @@ import io.spike.nexus.tenant.PartLimits;
 import io.spike.nexus.tenant.TenantChange;
 import io.spike.nexus.tenant.TenantLife;
 import io.spike.store.EventStore;
+import io.spike.store.audit.AuditEvent;
+import io.spike.store.audit.RetentionHead;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.log.LogPosition;
+import io.spike.store.move.MovedControls;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.MovedSecret;
 import io.spike.store.move.Origin;
@@ -36,6 +39,7 @@ import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Wish;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.tenant.Tenant;
+import io.spike.store.tenant.TenantDescription;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
@@ -44,9 +48,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -188,8 +194,13 @@ public final class TenantImport {
       for (MovedPolicy policy : part.policies()) {
         policy(known, policy);
       }
-      if (known.isPresent() && !dryRun) {
-        settings(known.get());
+      if (part.controls().keyHeld() && (record == null || !record.isHeld())) {
+        losses.add(LeftBehind.HELD_KEY);
+      }
+      if (record != null) {
+        description(record);
+        retention(record.number());
+        settings(record.number());
       }
       scopes(known);
     }
@@ -287,11 +298,56 @@ public final class TenantImport {
       }
     }
 
+    /** Adds the class and the labels that a tenant which existed before the import lacks. */
+    private void description(Tenant record) throws Exception {
+      TenantDescription wanted = part.description();
+      if (wanted.equals(TenantDescription.NONE)) {
+        return;
+      }
+      TenantDescription here = store.describe(record);
+      String tenantClass = here.tenantClass().isEmpty() ? wanted.tenantClass() : here.tenantClass();
+      if (!wanted.tenantClass().isEmpty() && !wanted.tenantClass().equals(tenantClass)) {
+        losses.add(conflict("class", tenantClass, wanted.tenantClass()));
+      }
+      Map<String, String> labels = new TreeMap<>(here.labels());
+      wanted.labels().forEach((name, value) -> {
+        String kept = labels.putIfAbsent(name, value);
+        if (kept != null && !kept.equals(value)) {
+          losses.add(conflict("label " + name, kept, value));
+        }
+      });
+      if (!dryRun && !here.equals(new TenantDescription(tenantClass, labels))) {
+        reached = tenants
+            .change(call, part.origin().tenant(), new TenantChange(TenantSettings.NONE, tenantClass, labels))
+            .position();
+      }
+    }
+
+    private void retention(int tenant) throws Exception {
+      MovedControls wanted = part.controls();
+      RetentionHead here = store.log().retention(tenant);
+      if ((wanted.answerDays() == 0 && wanted.denialDays() == 0)
+          || (here.answers() == wanted.answerDays() && here.denials() == wanted.denialDays())) {
+        return;
+      }
+      if (here.last() != 0) {
+        losses.add(conflict("audit retention in days (answers/denials)", here.answers() + "/" + here.denials(),
+            wanted.answerDays() + "/" + wanted.denialDays()));
+      } else if (!dryRun) {
+        reached = writer.write(call, step("retention"), tenant, List.of(Wish.of(part.origin().tenant(),
+            new AuditEvent.RetentionChanged(wanted.answerDays(), wanted.denialDays())))).position();
+      }
+    }
+
+    private static Loss conflict(String what, Object here, Object exported) {
+      return new Loss(what, "the file has " + exported + ", but " + here + " is set here and stays");
+    }
+
     /** What was set here stays. */
     private void settings(int tenant) throws Exception {
       Tenant record = store.state().tenants().get(tenant);
-      TenantSettings missing = missing(record == null ? part.settings() : record.settings(), part.settings());
-      if (!missing.values().isEmpty()) {
+      TenantSettings missing = missing(record == null ? part.settings() : record.settings(), part.settings(), "");
+      if (!dryRun && !missing.values().isEmpty()) {
         reached = writer.write(call, step("settings"), SYSTEM, List.of(Wish.of(part.origin().tenant(),
             new TenantEvent.TenantChanged(tenant, missing)))).position();
       }
@@ -306,7 +362,7 @@ public final class TenantImport {
       for (Map.Entry<String, TenantSettings> scope : part.scopes().entrySet()) {
         String folder = scope.getKey();
         TenantSettings old = here.getOrDefault(folder, TenantSettings.NONE);
-        TenantSettings missing = missing(old, scope.getValue());
+        TenantSettings missing = missing(old, scope.getValue(), " of part " + folder);
         if (missing.values().isEmpty()) {
           continue;
         }
@@ -325,11 +381,15 @@ public final class TenantImport {
       }
     }
 
-    private static TenantSettings missing(TenantSettings here, TenantSettings wanted) {
+    /** The wanted settings that are unset here; those with another value are reported. */
+    private TenantSettings missing(TenantSettings here, TenantSettings wanted, String owner) {
       Map<TenantSetting, Long> missing = new EnumMap<>(TenantSetting.class);
       wanted.values().forEach((setting, value) -> {
         if (here.get(setting) == 0) {
           missing.put(setting, value);
+        } else if (here.get(setting) != value) {
+          losses.add(conflict("setting " + setting.name().toLowerCase(Locale.ROOT).replace('_', ' ') + owner,
+              here.get(setting), value));
         }
       });
       return new TenantSettings(missing);

@@ -2,6 +2,10 @@ package io.spike.nexus.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.SealState;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DiskRoomTest {
@@ -26,7 +30,7 @@ class DiskRoomTest {
     }
     // A gibibyte an hour, and 78 are left.
     assertThat(room.warning())
-        .contains("its disk has 78.0 GiB left, 78 %, and is full in about 3 days at the pace of late");
+        .contains("its disk has 78.0 GiB left, 78 %, and will be full in about 3 days");
     assertThat(room.isNearlyFull()).isFalse();
   }
 
@@ -37,5 +41,30 @@ class DiskRoomTest {
     assertThat(room.isNearlyFull()).isFalse();
     room.note(HOUR, 4 * GIB, 100 * GIB);
     assertThat(room.isNearlyFull()).isTrue();
+  }
+
+  @Test
+  void theStoreLineAndTheWarningGiveOneForecastFromTheFasterRate() {
+    room.noteStoreGrowth(GIB);
+    room.note(0, 97 * GIB, 200 * GIB);
+    assertThat(storeLine()).isEqualTo("; the disk of nexus-2 will be full in about 97 days");
+    assertThat(room.warning()).isEmpty();
+
+    // Something else fills the disk thirteen times as fast.
+    room.note(24 * HOUR, 84 * GIB, 200 * GIB);
+    assertThat(storeLine()).endsWith("will be full in about 6 days");
+    assertThat(room.warning().orElseThrow()).endsWith("will be full in about 6 days");
+  }
+
+  /** Beside a node of an earlier release, which sends no forecast, and one that has less space but fills up slowly. */
+  private String storeLine() {
+    byte[] current = facts(80 * GIB, room.left().orElseThrow().toSeconds()).encode();
+    return ClusterReport
+        .firstFullDisk(Map.of("nexus-1", Facts.decode(Arrays.copyOf(current, current.length - Long.BYTES)),
+            "nexus-2", Facts.decode(current), "nexus-3", facts(GIB, 24 * HOUR * 1000)));
+  }
+
+  private static Facts facts(long free, long secondsUntilFull) {
+    return new Facts(SealState.UNSEALED, "", "", "", List.of(), true, 0, "", free, secondsUntilFull);
   }
 }

@@ -14,21 +14,17 @@ class StoreGrowthTest {
   void theEntriesOfTheLastDaysTellThePace() {
     StoreGrowth growth = StoreGrowth.of(1000 * MIB, 1_000_000, 70_000, WEEK);
     assertThat(growth).isEqualTo(new StoreGrowth(1000 * MIB, 10 * MIB));
-    assertThat(growth.describe("nexus-2", 3650 * 10 * MIB))
-        .isEqualTo("1000 MiB, 10 MiB more a day; the disk of nexus-2 lasts for 10 years");
-    assertThat(growth.describe("nexus-2", 15 * MIB))
-        .isEqualTo("1000 MiB, 10 MiB more a day; the disk of nexus-2 lasts for 1 day");
-    assertThat(growth.describe("", -1)).isEqualTo("1000 MiB, 10 MiB more a day");
+    assertThat(growth.describe()).isEqualTo("1000 MiB, 10 MiB more a day");
   }
 
   @Test
   void aYoungLogSaysNothingOfThePace() {
-    assertThat(StoreGrowth.of(1500, 100, 100, TimeUnit.MINUTES.toNanos(59)).describe("nexus-1", MIB))
+    assertThat(StoreGrowth.of(1500, 100, 100, TimeUnit.MINUTES.toNanos(59)).describe())
         .isEqualTo("1.5 KiB");
   }
 
   @Test
   void aLogThatStandsStillLastsForEver() {
-    assertThat(StoreGrowth.of(5 * MIB, 1000, 0, WEEK).describe("nexus-1", MIB)).isEqualTo("5.0 MiB");
+    assertThat(StoreGrowth.of(5 * MIB, 1000, 0, WEEK).describe()).isEqualTo("5.0 MiB");
   }
 }

@@ -30,11 +30,19 @@ import java.util.TreeMap;
  * @param settings in the last part
  * @param scopes limits of parts of the tenant by folder, in the last part
  * @param history a page of its history in the log that it comes from, by itself in a part behind all else; not copied, empty for none
+ * @param controls in the last part
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record TenantPart(Origin origin, long number, boolean last, TenantDescription description, byte[] terms,
     List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
-    SortedMap<String, TenantSettings> scopes, byte[] history) implements AutoCloseable {
+    SortedMap<String, TenantSettings> scopes, byte[] history, MovedControls controls) implements AutoCloseable {
+
+  /** A part with default controls. */
+  public TenantPart(Origin origin, long number, boolean last, TenantDescription description, byte[] terms,
+      List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
+      SortedMap<String, TenantSettings> scopes, byte[] history) {
+    this(origin, number, last, description, terms, secrets, policies, settings, scopes, history, MovedControls.NONE);
+  }
 
   @Override
   public void close() {
@@ -61,6 +69,8 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
         .setText(ByteString.copyFrom(policy.text().encode())));
     out.addAllSettings(settings.encoded());
     scopes.forEach((folder, limits) -> out.addScopesBuilder().setFolder(folder).addAllLimits(limits.encoded()));
+    out.setAnswerRetentionDays(controls.answerDays()).setDenialRetentionDays(controls.denialDays())
+        .setKeyHeld(controls.keyHeld());
     return out.setHistory(UnsafeByteOperations.unsafeWrap(history)).build().toByteArray();
   }
 
@@ -91,7 +101,8 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
               in.getTime(), in.getTenant(), in.getFile().toByteArray()),
           in.getNumber(), in.getLast(), TenantDescription.decode(in.getDescription().toByteArray()),
           terms(in.getTerms()), List.copyOf(secrets), List.copyOf(policies),
-          TenantSettings.of(in.getSettingsList()), scopes, in.getHistory().toByteArray());
+          TenantSettings.of(in.getSettingsList()), scopes, in.getHistory().toByteArray(),
+          new MovedControls(in.getAnswerRetentionDays(), in.getDenialRetentionDays(), in.getKeyHeld()));
     } catch (IOException | IllegalArgumentException | UnopenableException e) {
       secrets.forEach(MovedSecret::wipe);
       throw new UnopenableException("it is no part of a tenant that this version can read: " + e.getMessage());

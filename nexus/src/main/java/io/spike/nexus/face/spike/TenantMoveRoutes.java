@@ -91,7 +91,9 @@ final class TenantMoveRoutes {
     Result<TenantExport.Part> part = exports.part(call, request.name(), ImportKey.parse(request.taker()),
         request.after());
     return Answers.json(TenantMoveCodecs.EXPORT_ANSWER.encode(new TenantExportAnswer(part.value().encrypted(),
-        part.value().next(), part.value().secrets(), part.value().versions(), null)), part.position());
+        part.value().next(), part.value().secrets(), part.value().versions(),
+        part.value().notCarried().stream().map(loss -> new TenantImportAnswer.Loss(loss.what(), loss.why())).toList(),
+        null)), part.position());
   }
 
   private HttpResponse take(Call call, TenantImportRequest request) throws Exception {

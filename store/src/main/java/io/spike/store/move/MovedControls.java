@@ -1,0 +1,24 @@
+package io.spike.store.move;
+
+import io.spike.store.audit.AuditEvent;
+
+/**
+ * Controls of an exported tenant that are not stored among its settings.
+ *
+ * @param answerDays retention of audit records of answers, 0 for ever
+ * @param denialDays retention of audit records of denials, 0 for ever
+ * @param keyHeld whether the tenant holds its own key
+ */
+public record MovedControls(int answerDays, int denialDays, boolean keyHeld) {
+
+  /** The defaults, and all that files of earlier releases tell. */
+  public static final MovedControls NONE = new MovedControls(0, 0, false);
+
+  /** Throws {@link IllegalArgumentException} for a retention that the log would refuse. */
+  public MovedControls {
+    if (Math.min(answerDays, denialDays) < 0
+        || Math.max(answerDays, denialDays) > AuditEvent.RetentionChanged.MOST_DAYS) {
+      throw new IllegalArgumentException("its audit retention is out of range");
+    }
+  }
+}
