@@ -30,6 +30,7 @@ mkdir -p "$place" "$work/bin" "$work/home"
 tar -C "$place" -xzf "$packages"/spike-*-linux-x64.tar.gz
 spike=$(echo "$place"/spike-*/bin/spike)
 chmod -R a-w "$place"
+[ ! -e "${spike%/bin/spike}/runtime/lib/security/cacerts" ] || fail "the runtime has the builder's certificate authorities"
 for program in bash readlink; do
   ln -s "$(type -P "$program")" "$work/bin"
 done

@@ -32,6 +32,8 @@ open_to_all() { chmod -R u=rwX,go=rX "$1"; }
 make_image() {
   mkdir -p "$image/bin"
   "$jdk/bin/jlink" --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --output "$image/runtime"
+  # jlink copies the builder's certificate authorities. Commands and servers read the CA bundle of the machine that they run on.
+  rm -f "$image/runtime/lib/security/cacerts"
   cp -r --preserve=timestamps "$dist/lib" "$dist"/*.flags "$root/LICENSE" "$image"
   cp "$root/spike" "$image/bin"
   "$image/runtime/bin/java" "@$image/server.flags" -cp "$image/lib/*" io.spike.cli.dev.FinishDistribution "$image" \
