@@ -116,6 +116,12 @@ class ArchitectureTest {
       .resideInAnyPackage("org.apache.ratis..", "org.rocksdb..", "io.spiffe..", "io.grpc..", "com.google.protobuf..",
           "io.spike.raft.*..");
 
+  /** A node without a bucket then loads none of it. */
+  @ArchTest
+  static final ArchRule ONLY_THE_BUCKET_TARGET_USES_THE_AWS_SDK = noClasses().that()
+      .haveNameNotMatching("io\\.spike\\.nexus\\.backup\\.Bucket.*").should().dependOnClassesThat()
+      .resideInAPackage("software.amazon..");
+
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.spike.nexus.(*)..").should()
       .beFreeOfCycles();

@@ -47,7 +47,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Nodes and Keepers of one cluster in this JVM, on loopback, with identities straight from a development authority. */
-final class TestCluster implements AutoCloseable {
+public final class TestCluster implements AutoCloseable {
 
   static final Duration PATIENCE = Duration.ofSeconds(30);
   static final String SUPERUSER = "spiffe://spike.ist/spike/pilot/role/superuser";
@@ -175,7 +175,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** The same, told more by these variables. */
-  static TestCluster ready(Path data, int size, Map<String, String> variables) throws Exception {
+  public static TestCluster ready(Path data, int size, Map<String, String> variables) throws Exception {
     TestCluster cluster = uninitialized(data, size, variables);
     cluster.bootstrap(false).run();
     cluster.awaitServing();

@@ -13,7 +13,6 @@ import io.spike.raft.RaftNode;
 import io.spike.raft.Role;
 import io.spike.store.EventStore;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +78,7 @@ public final class BackupDuty implements AutoCloseable {
     }
     return Optional.of(place.startsWith("/")
         ? new DirectoryTarget(Path.of(place))
-        : new BucketTarget(URI.create(place), settings.region(), Path.of(settings.credentials())));
+        : new BucketTarget(settings));
   }
 
   /** When the newest proven backup was made that valid recovery shards open; empty for none, or where no target is configured. Never blocks. */

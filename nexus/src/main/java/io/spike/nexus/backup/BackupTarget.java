@@ -19,4 +19,7 @@ interface BackupTarget {
 
   /** Does nothing for a name that is not there. */
   void delete(String name) throws IOException, InterruptedException;
+
+  /** Removes what the target still keeps of deleted names that begin with {@code prefix}, as far as it allows that yet. */
+  default void purge(String prefix) throws InterruptedException {}
 }

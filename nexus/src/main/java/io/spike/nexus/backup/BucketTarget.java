@@ -1,249 +1,209 @@
 package io.spike.nexus.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.spike.store.crypto.Crypto;
+import io.spike.nexus.config.BucketAddress;
+import io.spike.nexus.config.NexusConfig;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
+import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/**
- * A bucket of an S3-compatible store, addressed by path and signed by AWS Signature Version 4. Names need no escaping. A large
- * file goes in parts, since such stores take 5 GB at most in one request. The file with the credentials, access key and secret key in a
- * line each, is read each time, so that they can be replaced.
- */
+/** A bucket of an S3-compatible store. A large file is uploaded in parts, each with its own retries. */
 final class BucketTarget implements BackupTarget {
 
-  private static final HexFormat HEX = HexFormat.of();
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'")
-      .withZone(ZoneOffset.UTC);
-  /** The backup tells itself whether it is whole. */
-  private static final String UNSIGNED = "UNSIGNED-PAYLOAD";
-  private static final Pattern KEY = Pattern.compile("<Key>([^<]*)</Key>");
-  private static final Duration CONNECT = Duration.ofSeconds(10);
-  /** Of a request, until the headers of its answer are there. */
-  private static final Duration LONGEST = Duration.ofHours(1);
-  /** Such stores say something while they join many parts. */
-  private static final Duration SILENCE = Duration.ofMinutes(5);
-  private static final int NOT_FOUND = 404;
-  private static final Pattern UPLOAD = Pattern.compile("<UploadId>([^<]+)</UploadId>");
+  private static final Logger LOG = LoggerFactory.getLogger(BucketTarget.class);
+  /** Stores send white space while they join many parts. */
+  private static final Duration READ_TIMEOUT = Duration.ofMinutes(5);
   private static final long PART_BYTES = 64L << 20;
-  /** No object has more. */
-  private static final int MOST_PARTS = 10_000;
+  private static final int MAX_PARTS = 10_000;
+  private static final int NOT_FOUND = 404;
 
-  private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT)
-      .followRedirects(HttpClient.Redirect.NEVER).build();
-  private final URI endpoint;
+  private final BucketClient client;
   private final String bucket;
   private final String folder;
-  private final String region;
-  private final Path credentials;
   private final long partBytes;
-  private final Duration silence;
+  /** Whether a deletion has left a delete marker. */
+  private volatile boolean versioned;
 
-  /** @param address of the bucket, perhaps with a folder behind it: {@code https://host/bucket/folder} */
-  BucketTarget(URI address, String region, Path credentials) {
-    this(address, region, credentials, PART_BYTES, SILENCE);
+  BucketTarget(NexusConfig.Backups settings) {
+    this(settings, PART_BYTES, READ_TIMEOUT);
   }
 
-  /**
-   * As the other.
-   *
-   * @param partBytes larger files go in parts of this size; stores take none below 5 MiB but the last
-   * @param silence that ends an answer
-   */
-  BucketTarget(URI address, String region, Path credentials, long partBytes, Duration silence) {
-    String[] path = address.getPath().substring(1).split("/", 2);
-    this.endpoint = address.resolve("/");
-    this.bucket = "/" + path[0];
-    this.folder = path.length < 2 || path[1].isEmpty() ? "" : path[1].replaceAll("/+$", "") + "/";
-    this.region = region;
-    this.credentials = credentials;
+  /** @param partBytes larger files go in parts of this size; stores take none below 5 MiB but the last */
+  BucketTarget(NexusConfig.Backups settings, long partBytes, Duration readTimeout) {
+    BucketAddress address = settings.bucket();
+    this.client = new BucketClient(address, file(settings.credentials()), file(settings.ca()), readTimeout);
+    this.bucket = address.bucket();
+    this.folder = address.folder();
     this.partBytes = partBytes;
-    this.silence = silence;
+  }
+
+  private static @Nullable Path file(String setting) {
+    return setting.isEmpty() ? null : Path.of(setting);
   }
 
   @Override
   public List<String> list(String prefix) throws IOException, InterruptedException {
-    String query = "list-type=2&prefix=" + URLEncoder.encode(folder + prefix, UTF_8);
-    HttpResponse<InputStream> answer = send("GET", bucket, query, BodyPublishers.noBody());
-    String told = text(answer);
-    if (answer.statusCode() != 200) {
-      throw refused("does not list its objects", answer.statusCode());
-    }
-    List<String> names = new ArrayList<>();
-    for (Matcher key = KEY.matcher(told); key.find();) {
-      names.add(key.group(1).substring(folder.length()));
-    }
-    return names;
+    return client.call("list objects",
+        s3 -> s3.listObjectsV2Paginator(request -> request.bucket(bucket).prefix(folder + prefix)).contents().stream()
+            .map(object -> object.key().substring(folder.length())).toList());
   }
 
   @Override
   public void put(String name, Path file) throws IOException, InterruptedException {
-    if (Files.size(file) > partBytes) {
-      putInParts(name, file);
-      return;
-    }
-    int status = status(send("PUT", object(name), "", BodyPublishers.ofFile(file)));
-    if (status != 200) {
-      throw refused("does not take " + name, status);
+    try (FileChannel channel = FileChannel.open(file)) {
+      client.call("upload " + name, s3 -> {
+        FilePart whole = new FilePart(channel, 0, channel.size());
+        if (whole.length() > partBytes) {
+          return putInParts(s3, folder + name, whole);
+        }
+        String md5 = whole.md5();
+        return s3.putObject(request -> request.bucket(bucket).key(folder + name).contentMD5(md5), body(whole));
+      });
     }
   }
 
-  /** The object is there once all parts are; those of an upload that fails are removed, since they take room unseen. */
-  private void putInParts(String name, Path file) throws IOException, InterruptedException {
-    Matcher begun = UPLOAD.matcher(post(name, "uploads=", ""));
-    if (!begun.find()) {
-      throw new IOException(sentence("does not take " + name, "it names no upload"));
-    }
-    String upload = "uploadId=" + URLEncoder.encode(begun.group(1), UTF_8);
+  /** An upload that fails is aborted, since its parts take up space unseen. */
+  private Object putInParts(S3Client s3, String key, FilePart whole) throws IOException {
+    String upload = s3.createMultipartUpload(request -> request.bucket(bucket).key(key)).uploadId();
     try {
-      // An error that is found late comes with status 200.
-      if (!post(name, upload, putParts(name, upload, file)).contains("CompleteMultipartUploadResult")) {
-        throw new IOException(sentence("does not take " + name, "it does not join the parts"));
+      List<CompletedPart> parts = new ArrayList<>();
+      long length = Math.max(partBytes, Math.ceilDiv(whole.length(), MAX_PARTS));
+      for (long begin = 0; begin < whole.length(); begin += length) {
+        FilePart part = new FilePart(whole.file(), begin, Math.min(length, whole.length() - begin));
+        int number = parts.size() + 1;
+        String md5 = part.md5();
+        String tag = s3.uploadPart(
+            request -> request.bucket(bucket).key(key).uploadId(upload).partNumber(number).contentMD5(md5), body(part))
+            .eTag();
+        parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
       }
-    } catch (IOException | InterruptedException | RuntimeException e) {
+      return s3.completeMultipartUpload(
+          request -> request.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts)));
+    } catch (IOException | RuntimeException e) {
+      // The SDK sends nothing from an interrupted thread.
+      boolean interrupted = Thread.interrupted();
       try {
-        text(send("DELETE", object(name), upload, BodyPublishers.noBody()));
-      } catch (IOException left) {
+        s3.abortMultipartUpload(request -> request.bucket(bucket).key(key).uploadId(upload));
+      } catch (SdkException left) {
         e.addSuppressed(left);
+      } finally {
+        if (interrupted) {
+          Thread.currentThread().interrupt();
+        }
       }
       throw e;
     }
   }
 
-  /** What the store wants to hear of all parts in the end. */
-  private String putParts(String name, String upload, Path file) throws IOException, InterruptedException {
-    StringBuilder parts = new StringBuilder("<CompleteMultipartUpload>");
-    try (FileChannel channel = FileChannel.open(file)) {
-      long size = channel.size();
-      long length = Math.max(partBytes, Math.ceilDiv(size, MOST_PARTS));
-      for (int number = 1; (number - 1) * length < size; number++) {
-        long begin = (number - 1) * length;
-        HttpResponse<InputStream> answer = send("PUT", object(name), "partNumber=" + number + "&" + upload,
-            FilePart.body(channel, begin, Math.min(length, size - begin)));
-        int status = status(answer);
-        if (status != 200) {
-          throw refused("does not take part " + number + " of " + name, status);
-        }
-        parts.append("<Part><PartNumber>").append(number).append("</PartNumber><ETag>")
-            .append(answer.headers().firstValue("ETag").orElse("")).append("</ETag></Part>");
-      }
-    }
-    return parts.append("</CompleteMultipartUpload>").toString();
-  }
-
-  private String post(String name, String query, String body) throws IOException, InterruptedException {
-    HttpResponse<InputStream> answer = send("POST", object(name), query, BodyPublishers.ofString(body));
-    String told = text(answer);
-    if (answer.statusCode() != 200) {
-      throw refused("does not take " + name, answer.statusCode());
-    }
-    return told;
+  private static RequestBody body(FilePart part) {
+    return RequestBody.fromContentProvider(part::open, part.length(), "application/octet-stream");
   }
 
   @Override
   public InputStream get(String name) throws IOException, InterruptedException {
-    HttpResponse<InputStream> answer = send("GET", object(name), "", BodyPublishers.noBody());
-    if (answer.statusCode() != 200) {
-      answer.body().close();
-      throw refused("does not give " + name, answer.statusCode());
-    }
-    return answer.body();
+    String action = "download " + name;
+    InputStream body = client.call(action, s3 -> s3.getObject(request -> request.bucket(bucket).key(folder + name)));
+    return new FilterInputStream(body) {
+      @Override
+      public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+      }
+
+      @Override
+      public int read(byte[] to, int offset, int length) throws IOException {
+        try {
+          return body.read(to, offset, length);
+        } catch (IOException | SdkException e) {
+          throw client.failure(action, e);
+        }
+      }
+    };
   }
 
   @Override
   public void delete(String name) throws IOException, InterruptedException {
-    int status = status(send("DELETE", object(name), "", BodyPublishers.noBody()));
-    if (status / 100 != 2 && status != NOT_FOUND) {
-      throw refused("does not delete " + name, status);
+    if (client.call("delete " + name, s3 -> deleteLeavesMarker(s3, folder + name))) {
+      versioned = true;
     }
   }
 
-  private String object(String name) {
-    return bucket + "/" + folder + name;
-  }
-
-  private IOException refused(String what, int status) {
-    return new IOException(sentence(what, "status " + status));
-  }
-
-  private String sentence(String what, String why) {
-    return "bucket " + bucket.substring(1) + " of " + endpoint + " " + what + ": " + why;
-  }
-
-  /** All that it says, so that its connection serves again. */
-  private static String text(HttpResponse<InputStream> answer) throws IOException {
-    try (InputStream body = answer.body()) {
-      return new String(body.readAllBytes(), UTF_8);
-    }
-  }
-
-  private static int status(HttpResponse<InputStream> answer) throws IOException {
-    text(answer);
-    return answer.statusCode();
-  }
-
-  /** The caller closes the body. */
-  private HttpResponse<InputStream> send(String method, String path, String query, BodyPublisher body)
-      throws IOException, InterruptedException {
-    List<String> keys = Files.readAllLines(credentials);
-    if (keys.size() < 2) {
-      throw new IOException("file " + credentials + " does not hold an access key and a secret key, in a line each");
-    }
-    URI uri = endpoint.resolve(path + (query.isEmpty() ? "" : "?" + query));
-    String time = TIME.format(Instant.now());
-    String scope = time.substring(0, 8) + "/" + region + "/s3/aws4_request";
-    String names = "host;x-amz-content-sha256;x-amz-date";
-    String request = String.join("\n", method, uri.getRawPath(), query, "host:" + uri.getAuthority(),
-        "x-amz-content-sha256:" + UNSIGNED, "x-amz-date:" + time, "", names, UNSIGNED);
-    String signed = "AWS4-HMAC-SHA256\n" + time + "\n" + scope + "\n"
-        + HEX.formatHex(Crypto.sha256(request.getBytes(UTF_8)));
-    byte[] key = ("AWS4" + keys.get(1).strip()).getBytes(UTF_8);
-    for (String part : scope.split("/", -1)) {
-      key = hmac(key, part);
-    }
-    return http.send(HttpRequest.newBuilder(uri).method(method, body).timeout(LONGEST)
-        .header("x-amz-date", time).header("x-amz-content-sha256", UNSIGNED)
-        .header("Authorization", "AWS4-HMAC-SHA256 Credential=" + keys.getFirst().strip() + "/" + scope
-            + ", SignedHeaders=" + names + ", Signature=" + HEX.formatHex(hmac(key, signed)))
-        .build(), _ -> BodySubscribers.mapping(BodySubscribers.ofInputStream(), this::limited));
-  }
-
-  private InputStream limited(InputStream body) {
-    return new SilenceLimit(body, silence,
-        sentence("falls silent", "nothing came for " + silence.toSeconds() + " s"));
-  }
-
-  private static byte[] hmac(byte[] key, String text) {
+  private boolean deleteLeavesMarker(S3Client s3, String key) {
     try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(key, "HmacSHA256"));
-      return mac.doFinal(text.getBytes(UTF_8));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JDK has no HMAC-SHA-256", e);
+      return Boolean.TRUE.equals(s3.deleteObject(request -> request.bucket(bucket).key(key)).deleteMarker());
+    } catch (S3Exception e) {
+      if (e.statusCode() != NOT_FOUND) {
+        throw e;
+      }
+      return false;
     }
+  }
+
+  /** In a versioned bucket a deleted backup, with the destroyed values in it, is only hidden behind a delete marker. */
+  @Override
+  public void purge(String prefix) throws InterruptedException {
+    if (!versioned) {
+      return;
+    }
+    List<String> failures = new ArrayList<>();
+    try {
+      for (Map.Entry<String, List<String>> object : client.call("list versions", s3 -> deleted(s3, prefix))
+          .entrySet()) {
+        try {
+          for (String version : object.getValue()) {
+            client.call("delete a version of " + object.getKey(),
+                s3 -> s3.deleteObject(request -> request.bucket(bucket).key(object.getKey()).versionId(version)));
+          }
+        } catch (IOException e) {
+          failures.add(e.getMessage());
+        }
+      }
+    } catch (IOException e) {
+      failures.add(e.getMessage());
+    }
+    if (!failures.isEmpty()) {
+      LOG.warn(
+          "deleted backups remain as old versions, which is retried after the next backup; {} failures, the first: {}",
+          failures.size(), failures.getFirst());
+    }
+  }
+
+  /** The version ids of each deleted object. The marker that hides it comes last: without that a locked version would reappear. */
+  private Map<String, List<String>> deleted(S3Client s3, String prefix) {
+    Map<String, List<String>> versions = new TreeMap<>();
+    List<DeleteMarkerEntry> markers = new ArrayList<>();
+    for (ListObjectVersionsResponse page : s3
+        .listObjectVersionsPaginator(request -> request.bucket(bucket).prefix(folder + prefix))) {
+      page.versions()
+          .forEach(each -> versions.computeIfAbsent(each.key(), _ -> new ArrayList<>()).add(each.versionId()));
+      markers.addAll(page.deleteMarkers());
+    }
+    Map<String, List<String>> deleted = new TreeMap<>();
+    for (DeleteMarkerEntry marker : markers) {
+      List<String> ids = versions.computeIfAbsent(marker.key(), _ -> new ArrayList<>());
+      if (Boolean.TRUE.equals(marker.isLatest())) {
+        ids.addLast(marker.versionId());
+        deleted.put(marker.key(), ids);
+      } else {
+        ids.addFirst(marker.versionId());
+      }
+    }
+    return deleted;
   }
 }

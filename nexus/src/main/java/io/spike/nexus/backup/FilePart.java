@@ -2,43 +2,49 @@ package io.spike.nexus.backup;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 
-/** Some bytes of a file, which stays with the caller. For one thread. */
-final class FilePart extends InputStream {
+/** A range of a file, which stays with the caller. It can be read again for each attempt at a request. */
+record FilePart(FileChannel file, long begin, long length) {
 
-  private final FileChannel file;
-  private final long end;
-  private long position;
-
-  private FilePart(FileChannel file, long begin, long length) {
-    this.file = file;
-    this.position = begin;
-    this.end = begin + length;
-  }
-
-  /** As the body of a request that tells its length. */
-  static BodyPublisher body(FileChannel file, long begin, long length) {
-    return BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> new FilePart(file, begin, length)), length);
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-  }
-
-  @Override
-  public int read(byte[] to, int offset, int length) throws IOException {
-    if (length == 0) {
-      return 0;
+  /** The value of the {@code Content-MD5} header. */
+  String md5() throws IOException {
+    try {
+      MessageDigest md5 = MessageDigest.getInstance("MD5");
+      open().transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), md5));
+      return Base64.getEncoder().encodeToString(md5.digest());
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("this JDK has no MD5", e);
     }
-    int most = (int) Math.min(length, end - position);
-    int read = most == 0 ? -1 : file.read(ByteBuffer.wrap(to, offset, most), position);
-    position += Math.max(read, 0);
-    return read;
+  }
+
+  /** Needs no closing. */
+  InputStream open() {
+    return new InputStream() {
+      private long position = begin;
+
+      @Override
+      public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+      }
+
+      @Override
+      public int read(byte[] to, int offset, int wanted) throws IOException {
+        if (wanted == 0) {
+          return 0;
+        }
+        int most = (int) Math.min(wanted, begin + length - position);
+        int read = most == 0 ? -1 : file.read(ByteBuffer.wrap(to, offset, most), position);
+        position += Math.max(read, 0);
+        return read;
+      }
+    };
   }
 }

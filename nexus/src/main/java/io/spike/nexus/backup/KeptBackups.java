@@ -72,6 +72,7 @@ record KeptBackups(BackupTarget target, String prefix, int keep) {
     for (String old : others.stream().skip(keep - 1L).toList()) {
       delete(List.of(old, old + PROVEN));
     }
+    target.purge(prefix);
     return name;
   }
 

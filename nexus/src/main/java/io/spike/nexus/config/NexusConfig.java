@@ -71,7 +71,6 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   private static final Duration MONTH = Duration.ofDays(31);
   private static final Duration LONGEST_ROTATION = Duration.ofDays(3650);
   private static final int MAX_VERSIONS = 1000;
-  /** So that one listing of a bucket has them all, with their marks. */
   private static final int MAX_BACKUPS = 400;
   private static final int MAX_ENTRIES = 100_000_000;
   private static final int MIN_SEGMENT_BYTES = 64 * 1024;
@@ -132,9 +131,23 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    * @param interval how old the newest proven one may become
    * @param keep how many proven ones are kept
    * @param region of the bucket
-   * @param credentials file with the bucket's access key and secret key; empty for a directory
+   * @param credentials file with the bucket's access key, secret key and perhaps a session token; empty for the AWS default chain
+   * @param ca file with the certificate authorities of the bucket's endpoint; empty for this machine's
+   * @param addressing see {@link BucketAddress#parse}
    */
-  public record Backups(String target, Duration interval, int keep, String region, String credentials) {}
+  public record Backups(String target, Duration interval, int keep, String region, String credentials, String ca,
+      String addressing) {
+
+    /** With this machine's certificate authorities, and automatic addressing. */
+    public Backups(String target, Duration interval, int keep, String region, String credentials) {
+      this(target, interval, keep, region, credentials, "", "auto");
+    }
+
+    /** The target as a bucket; throws {@link IllegalArgumentException} where it is none. */
+    public BucketAddress bucket() {
+      return BucketAddress.parse(target, addressing, region);
+    }
+  }
 
   /**
    * Where nodes and Keepers stand. What is in one zone may be lost at once.
@@ -176,19 +189,24 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   private static Backups backups(Sources sources) throws ConfigException {
     String target = Objects.requireNonNullElse(sources.get(Setting.BACKUP_TARGET), "");
     String credentials = Objects.requireNonNullElse(sources.get(Setting.BACKUP_CREDENTIALS), "");
+    String addressing = sources.required(Setting.BACKUP_ADDRESSING);
+    if (!BucketAddress.ADDRESSING.contains(addressing)) {
+      throw new ConfigException(Setting.BACKUP_ADDRESSING.variable() + " is '" + addressing + "', not one of "
+          + String.join(", ", BucketAddress.ADDRESSING));
+    }
+    Backups backups = new Backups(target, atLeastASecond(sources, Setting.BACKUP_INTERVAL, MONTH),
+        number(sources, Setting.BACKUP_KEEP, 1, MAX_BACKUPS), sources.required(Setting.BACKUP_REGION), credentials,
+        Objects.requireNonNullElse(sources.get(Setting.BACKUP_CA), ""), addressing);
     if (!target.isEmpty() && !target.startsWith("/")) {
-      // On the machine itself there is nobody who could listen.
-      if (!target.matches("(https://[^/@?#]+|http://127\\.0\\.0\\.1:[0-9]+)/[a-z0-9][a-z0-9.-]+(/[A-Za-z0-9._/-]*)?")) {
+      try {
+        backups.bucket();
+      } catch (IllegalArgumentException _) {
         throw new ConfigException(Setting.BACKUP_TARGET.variable() + " is '" + target
-            + "', which is no absolute directory and no https://host/bucket");
-      }
-      if (credentials.isEmpty()) {
-        throw new ConfigException(
-            Setting.BACKUP_CREDENTIALS.variable() + " must name a file with the keys of the bucket");
+            + "', which is no absolute directory, no s3://bucket and no "
+            + (addressing.equals("virtual-host") ? "https://bucket.host" : "https://host/bucket"));
       }
     }
-    return new Backups(target, atLeastASecond(sources, Setting.BACKUP_INTERVAL, MONTH),
-        number(sources, Setting.BACKUP_KEEP, 1, MAX_BACKUPS), sources.required(Setting.BACKUP_REGION), credentials);
+    return backups;
   }
 
   /** Copies the lists. */

@@ -93,6 +93,11 @@ final class Setting {
   /** File with the keys of the bucket. */
   static final ServerSetting BACKUP_CREDENTIALS = new ServerSetting("SPIKE_NEXUS_BACKUP_CREDENTIALS",
       "--backup-credentials", null);
+  /** File with the certificate authorities of the bucket's endpoint; unset: this machine's. */
+  static final ServerSetting BACKUP_CA = new ServerSetting("SPIKE_NEXUS_BACKUP_CA", "--backup-ca", null);
+  /** Whether the bucket's name is in the host or the path of the target. */
+  static final ServerSetting BACKUP_ADDRESSING = new ServerSetting("SPIKE_NEXUS_BACKUP_ADDRESSING",
+      "--backup-addressing", "auto");
   /** Where this node stands: nodes of one zone may be lost at once. */
   static final ServerSetting ZONE = new ServerSetting("SPIKE_NEXUS_ZONE", "--zone", null);
   /** The zone whose nodes shall lead where they can. */
@@ -112,7 +117,8 @@ final class Setting {
       JWT_TENANT, AUTO_CREATE_TENANTS, SNAPSHOT_ENTRIES,
       KEPT_ENTRIES, SEGMENT_BYTES, ROOT_ROTATION_INTERVAL, TENANT_ROTATION_INTERVAL, ERASURE_INTERVAL, PRUNING_DELAY,
       COMPARISON_INTERVAL, SCRUB_INTERVAL, SCRUB_BYTES_PER_SECOND,
-      BACKUP_TARGET, BACKUP_INTERVAL, BACKUP_KEEP, BACKUP_REGION, BACKUP_CREDENTIALS, ZONE, LEADER_ZONE, KEEPER_ZONES,
+      BACKUP_TARGET, BACKUP_INTERVAL, BACKUP_KEEP, BACKUP_REGION, BACKUP_CREDENTIALS, BACKUP_CA, BACKUP_ADDRESSING,
+      ZONE, LEADER_ZONE, KEEPER_ZONES,
       AUDIT_RESOURCES),
       "SPIKE_NEXUS_", List.of("SPIKE_NEXUS_API_URL"));
 

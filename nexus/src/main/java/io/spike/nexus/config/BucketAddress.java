@@ -1,0 +1,69 @@
+package io.spike.nexus.config;
+
+import java.net.URI;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where in an S3-compatible store backups are kept.
+ *
+ * @param endpoint of the store, without the bucket; null for AWS's own in the region
+ * @param virtualHost whether requests name the bucket in the host rather than the path
+ * @param folder empty, or ending with a slash
+ */
+public record BucketAddress(@Nullable URI endpoint, boolean virtualHost, String bucket, String folder, String region) {
+
+  /** The values of the addressing setting. */
+  static final List<String> ADDRESSING = List.of("auto", "path", "virtual-host");
+
+  private static final String BUCKET = "[a-z0-9][a-z0-9.-]+";
+  /** Plain HTTP only where nobody can listen in. */
+  private static final Pattern URL = Pattern
+      .compile("(?:https://[^/@?#]+|http://127\\.0\\.0\\.1:[0-9]+|s3://" + BUCKET + ")(/[A-Za-z0-9._/-]*)?");
+  /** The bucket if there is one, the endpoint, and its region if it has one. */
+  private static final Pattern AWS = Pattern.compile("(?:(" + BUCKET + ")\\.)?(s3(?:-fips)?(?:\\.dualstack)?"
+      + "(?:[.-]([a-z]{2}(?:-[a-z]+)+-[0-9]+))?\\.amazonaws\\.com(?:\\.cn)?)");
+
+  /**
+   * Parses a target.
+   *
+   * @param addressing one of {@link #ADDRESSING}; only AWS's host names tell by themselves that they contain the bucket
+   * @param region used unless the host name is AWS's and contains one
+   * @throws IllegalArgumentException when the target names no bucket
+   */
+  public static BucketAddress parse(String target, String addressing, String region) {
+    if (!URL.matcher(target).matches()) {
+      throw new IllegalArgumentException("not the URL of a bucket");
+    }
+    URI uri = URI.create(target);
+    String path = uri.getPath().replaceFirst("^/", "");
+    if (uri.getScheme().equals("s3")) {
+      return new BucketAddress(null, !addressing.equals("path"), uri.getAuthority(), folder(path), region);
+    }
+    if (uri.getHost() == null) {
+      throw new IllegalArgumentException("no host");
+    }
+    Matcher aws = AWS.matcher(uri.getHost());
+    boolean isAws = aws.matches();
+    boolean namesBucket = isAws && aws.group(1) != null;
+    boolean virtualHost = addressing.equals("auto") ? namesBucket : addressing.equals("virtual-host");
+    String[] bucketAndRest = !virtualHost
+        ? path.split("/", 2)
+        : namesBucket ? new String[]{aws.group(1), aws.group(2)} : uri.getHost().split("\\.", 2);
+    boolean hostLacksBucket = isAws ? !namesBucket : uri.getHost().matches("[^.]+|[0-9.]+");
+    if (!bucketAndRest[0].matches(BUCKET) || (virtualHost && hostLacksBucket)) {
+      throw new IllegalArgumentException("no bucket");
+    }
+    String rest = bucketAndRest.length < 2 ? "" : bucketAndRest[1];
+    URI endpoint = URI.create(uri.getScheme() + "://" + (virtualHost ? rest : uri.getHost())
+        + (uri.getPort() < 0 ? "" : ":" + uri.getPort()));
+    return new BucketAddress(endpoint, virtualHost, bucketAndRest[0], folder(virtualHost ? path : rest),
+        isAws && aws.group(3) != null ? aws.group(3) : region);
+  }
+
+  private static String folder(String path) {
+    return path.isEmpty() ? "" : path.replaceAll("/+$", "") + "/";
+  }
+}
