@@ -59,7 +59,7 @@ def fill(address):
         must("POST", "sys/policies/acl/" + name, {"policy": text})
     must("POST", "sys/auth/jwt", {"type": "jwt"})
     must("POST", "auth/jwt/role/web", {"role_type": "jwt", "user_claim": "sub", "bound_subject": "spiffe://spike.ist/workload/web",
-                                       "bound_audiences": ["vault"], "token_policies": ["web", "writer"]})
+                                       "token_policies": ["web", "writer"]})
 
 
 def compare(address, *reports):

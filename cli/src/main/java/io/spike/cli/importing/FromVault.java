@@ -8,28 +8,23 @@ import io.spike.cli.Format;
 import io.spike.cli.PlainCalls;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.identity.ExternalTls;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** The half of {@code spike operator import} that asks a Vault; token, namespace and authority come from the variables of its clients. */
 final class FromVault {
 
-  static final Flag URL = Flag.value("URL", "a Vault or OpenBao, with VAULT_TOKEN, VAULT_NAMESPACE, VAULT_CACERT",
+  static final Flag URL = Flag.value("URL",
+      "a Vault or OpenBao, with VAULT_TOKEN, _NAMESPACE, _CACERT, _CLIENT_CERT, _CLIENT_KEY",
       "--from-vault");
   static final Flag MOUNT = Flag.value("PATH", "a key-value mount there; may be repeated (default: all)", "--mount")
       .repeatable();
@@ -54,14 +49,17 @@ final class FromVault {
     if (!tenant.isEmpty() && !tenant.matches("[a-z0-9][a-z0-9-]{0,62}")) {
       throw CommandException.usage("'" + tenant + "' cannot be a tenant's name: say where it goes with --to-tenant.");
     }
-    HttpClient client = client(console.variable("VAULT_CACERT"));
+    HttpClient client = client(console, from);
     List<String> mounts = parsed.values("--mount");
     Format format = Format.of(parsed);
     ImportReport report = new ImportReport(dryRun);
     return here -> {
       try (PlainCalls ours = PlainCalls.open(console, parsed)) {
-        VaultApi source = new VaultApi(client, from, headers("X-Vault-Token", token, namespace));
-        VaultApi destination = new VaultApi(ours.client(), ours.address(), headers("X-Vault-Request", "true", tenant));
+        VaultTransport there = new VaultTransport(client, from, headers("X-Vault-Token", token, namespace),
+            VaultTransport.FIRST_BACKOFF);
+        VaultApi source = new VaultApi(there, new VaultToken(there, InstantSource.system()));
+        VaultApi destination = new VaultApi(new VaultTransport(ours.client(), ours.address(),
+            headers("X-Vault-Request", "true", tenant), VaultTransport.FIRST_BACKOFF));
         new VaultImporter(source, destination, here, tenant, dryRun, report, console).run(mounts);
       } catch (IOException e) {
         throw new CommandException(ExitCode.UNAVAILABLE, "The import stopped: " + e.getMessage() + ".");
@@ -87,36 +85,37 @@ final class FromVault {
   private static URI address(String text) throws CommandException {
     try {
       URI address = URI.create(text);
-      boolean secure = "https".equals(address.getScheme()) || "http".equals(address.getScheme())
-          && InetAddress.getByName(address.getHost()).isLoopbackAddress();
-      if (secure && address.getHost() != null) {
+      if (VaultTransport.isSecure(address)) {
         return address;
       }
-    } catch (IllegalArgumentException | IOException _) {
+    } catch (IllegalArgumentException _) {
       // Told below.
     }
     throw CommandException.usage("--from-vault must be an https URL, or http on this machine.");
   }
 
-  private static HttpClient client(String authority) throws CommandException {
+  private static HttpClient client(Console console, URI address) throws CommandException {
+    Path ca = file(console, "VAULT_CACERT");
+    Path chain = file(console, "VAULT_CLIENT_CERT");
+    Path key = file(console, "VAULT_CLIENT_KEY");
+    if ((chain == null) != (key == null)) {
+      throw CommandException.usage("set both VAULT_CLIENT_CERT and VAULT_CLIENT_KEY, or neither.");
+    }
     HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(PATIENCE);
-    return authority.isEmpty() ? client.build() : client.sslContext(trusting(Path.of(authority))).build();
+    if (ca == null && address.getScheme().equals("http")) {
+      return client.build();
+    }
+    try {
+      return client.sslContext(ExternalTls.context(ca,
+          chain == null || key == null ? null : new ExternalTls.ClientCertificate(chain, key), console.environment()))
+          .build();
+    } catch (IOException e) {
+      throw CommandException
+          .usage("check VAULT_CACERT, VAULT_CLIENT_CERT and VAULT_CLIENT_KEY: " + e.getMessage() + ".");
+    }
   }
 
-  private static SSLContext trusting(Path file) throws CommandException {
-    try (InputStream in = Files.newInputStream(file)) {
-      KeyStore known = KeyStore.getInstance(KeyStore.getDefaultType());
-      known.load(null, null);
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-        known.setCertificateEntry("ca-" + known.size(), each);
-      }
-      TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(known);
-      SSLContext tls = SSLContext.getInstance("TLS");
-      tls.init(null, trust.getTrustManagers(), null);
-      return tls;
-    } catch (IOException | GeneralSecurityException e) {
-      throw CommandException.usage("VAULT_CACERT cannot be read: " + e.getMessage() + ".");
-    }
+  private static @Nullable Path file(Console console, String variable) {
+    return console.variable(variable).isEmpty() ? null : console.directory().resolve(console.variable(variable));
   }
 }

@@ -5,37 +5,35 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Calls of Vault's interface, theirs or ours. Thread-safe. */
 final class VaultApi {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
-  private static final int TRIES = 3;
 
-  private final HttpClient client;
-  private final URI base;
-  private final Map<String, String> headers;
+  private final VaultTransport transport;
+  private final @Nullable VaultToken token;
 
-  /** @param headers with each request: the token, the namespace */
-  VaultApi(HttpClient client, URI base, Map<String, String> headers) {
-    this.client = client;
-    this.base = base;
-    this.headers = new HashMap<>(headers);
+  /** For a client that authenticates with its certificate. */
+  VaultApi(VaultTransport transport) {
+    this.transport = transport;
+    this.token = null;
+  }
+
+  /** For a client whose requests carry {@code token}. */
+  VaultApi(VaultTransport transport, VaultToken token) {
+    this.transport = transport;
+    this.token = token;
   }
 
   /** An answer that is neither what was asked for nor that it is not there. */
@@ -50,7 +48,7 @@ final class VaultApi {
 
     /** Whether it is about what was asked for, and not about who asks or how the server is. */
     boolean isOfOneAnswer() {
-      return status == 400 || status == 403;
+      return status == 400 || status == FORBIDDEN;
     }
   }
 
@@ -59,9 +57,21 @@ final class VaultApi {
     return call("GET", path, "");
   }
 
-  /** The names below a path, folders with a slash; none where nothing is there. */
+  /**
+   * The names below a path, folders with a slash; none where nothing is there. OpenBao cuts a list at the {@code pagination_limit} of the
+   * token's policy without saying so; Vault ignores {@code after} and repeats the list.
+   */
   List<String> list(String path) throws IOException, InterruptedException {
-    return read(path + "?list=true").map(data -> data.members().get("keys"))
+    Set<String> names = new LinkedHashSet<>();
+    List<String> page = page(path + "?list=true");
+    while (names.addAll(page)) {
+      page = page(path + "?list=true&after=" + URLEncoder.encode(page.getLast(), UTF_8));
+    }
+    return List.copyOf(names);
+  }
+
+  private List<String> page(String request) throws IOException, InterruptedException {
+    return read(request).map(data -> data.members().get("keys")).filter(RawJson::isArray)
         .map(keys -> keys.elements().stream().map(RawJson::text).toList()).orElse(List.of());
   }
 
@@ -77,29 +87,29 @@ final class VaultApi {
   }
 
   private Optional<RawJson> call(String method, String path, String json) throws IOException, InterruptedException {
-    HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve("/v1/" + path)).timeout(PATIENCE)
-        .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json));
-    headers.forEach(request::header);
-    for (int left = TRIES;; left--) {
-      HttpResponse<byte[]> answer = client.send(request.build(), BodyHandlers.ofByteArray());
-      byte[] body = answer.body();
-      try {
-        if (answer.statusCode() >= 500 && left > 1) {
-          Thread.sleep(Duration.ofSeconds(1));
-          continue;
-        }
-        if (answer.statusCode() == NOT_FOUND || answer.statusCode() == 204) {
-          return Optional.empty();
-        }
-        if (answer.statusCode() != 200) {
-          throw new RefusedException(answer.statusCode(), errors(body));
-        }
-        return Optional.ofNullable(RawJson.parse(body).members().get("data"));
-      } catch (BadMessageException e) {
-        throw new IOException("answers that are not of Vault", e);
-      } finally {
-        Arrays.fill(body, (byte) 0);
+    if (token != null) {
+      token.renewIfDue();
+    }
+    HttpResponse<byte[]> response = transport.send(method, path, json);
+    byte[] body = response.body();
+    try {
+      if (response.statusCode() == NOT_FOUND || response.statusCode() == 204) {
+        return Optional.empty();
       }
+      if (response.statusCode() == FORBIDDEN && token != null) {
+        token.requireValid();
+      }
+      if (response.statusCode() != 200) {
+        throw new RefusedException(response.statusCode(), errors(body));
+      }
+      if (token != null) {
+        token.couldRead(path);
+      }
+      return Optional.ofNullable(RawJson.parse(body).members().get("data"));
+    } catch (BadMessageException e) {
+      throw new IOException("the response is not from Vault: check the URL", e);
+    } finally {
+      Arrays.fill(body, (byte) 0);
     }
   }
 

@@ -38,6 +38,8 @@ final class VaultImporter {
 
   /** Policies that every Vault has. */
   private static final Set<String> BUILT_IN = Set.of("default", "default-ceiling");
+  /** Fields of a policy that do not restrict it, as OpenBao's {@code expiration} does. */
+  private static final Set<String> HARMLESS = Set.of("name", "policy", "rules", "version", "modified", "cas_required");
   private static final int AT_ONCE = 16;
   /** Each lasts as long as the client has patience. */
   private static final int TRIES = 5;
@@ -87,8 +89,14 @@ final class VaultImporter {
               secret(mount, name);
               return null;
             })).toList();
-        for (Future<?> one : under) {
-          await(one);
+        try {
+          for (Future<?> one : under) {
+            await(one);
+          }
+        } catch (IOException | RuntimeException e) {
+          // Otherwise each remaining secret would use up its own retries first.
+          threads.shutdownNow();
+          throw e;
         }
       }
     }
@@ -187,8 +195,11 @@ final class VaultImporter {
   }
 
   private void list(VaultMount mount, String below, List<String> names) throws IOException, InterruptedException {
-    for (String name : source.list(mount.path() + (mount.versioned() ? "metadata/" : "") + VaultApi.encoded(below))) {
-      if (name.endsWith("/")) {
+    for (String name : source.list(VaultApi.encoded(mount.path() + (mount.versioned() ? "metadata/" : "") + below))) {
+      if (name.equals("/")) {
+        // Servers and proxies merge repeated slashes, so listing this folder would never end.
+        report.notCarried("folder " + mount.path() + below + name, "Vault's API cannot address an empty path segment");
+      } else if (name.endsWith("/")) {
         list(mount, below + name, names);
       } else {
         names.add(below + name);
@@ -230,7 +241,7 @@ final class VaultImporter {
 
   /** It has one value, without a time: what is here already is compared, and another value is not written over. */
   private void unversioned(VaultMount mount, String name, String place) throws IOException, InterruptedException {
-    Optional<RawJson> data = source.read(mount.path() + VaultApi.encoded(name));
+    Optional<RawJson> data = source.read(VaultApi.encoded(mount.path() + name));
     if (data.isPresent()) {
       Instant known = Instant.EPOCH.plusSeconds(1);
       take(place, 1, data.get(), known, known, 0);
@@ -238,7 +249,7 @@ final class VaultImporter {
   }
 
   private void versions(VaultMount mount, String name, String place) throws IOException, InterruptedException {
-    Optional<RawJson> found = source.read(mount.path() + "metadata/" + VaultApi.encoded(name));
+    Optional<RawJson> found = source.read(VaultApi.encoded(mount.path() + "metadata/" + name));
     if (found.isEmpty()) {
       return;
     }
@@ -253,7 +264,7 @@ final class VaultImporter {
     boolean isAnother = !versionsHere.isEmpty()
         && !time(metadata.get("created_time")).equals(time(ours.get("created_time")));
     // Here the number that a secret begins with stays with it, so it is what Vault would keep and not what is there today.
-    Secret secret = new Secret(place, mount.path() + "data/" + VaultApi.encoded(name),
+    Secret secret = new Secret(place, VaultApi.encoded(mount.path() + "data/" + name),
         time(metadata.get("created_time")), Math.max(versions.size(), mount.keeps(metadata)));
     for (Map.Entry<Long, RawJson> each : versions.entrySet()) {
       long number = each.getKey();
@@ -409,9 +420,7 @@ final class VaultImporter {
     try {
       for (String name : source.list("sys/policies/acl")) {
         if (!name.equals("root")) {
-          rules.put(name, VaultRule.parse(
-              read("sys/policies/acl/" + VaultApi.encoded(name)).members().getOrDefault("policy", RawJson.NULL)
-                  .text()));
+          rules.put(name, rules(name));
         }
       }
       roles = VaultRoles.of(source);
@@ -425,6 +434,11 @@ final class VaultImporter {
     Set<String> given = new HashSet<>(BUILT_IN);
     for (VaultRoles.Role role : roles) {
       given.addAll(role.policies());
+      if (!role.conditions().isEmpty()) {
+        report.lostPolicy("of role " + role.name(), "its logins also require " + String.join(", ", role.conditions())
+            + ", which policies here cannot check: write it with 'spike policy create'");
+        continue;
+      }
       VaultRights rights = new VaultRights(
           role.policies().stream().flatMap(name -> rules.getOrDefault(name, List.of()).stream()).toList(), denials);
       Set<String> lost = new TreeSet<>();
@@ -435,6 +449,18 @@ final class VaultImporter {
     }
     rules.keySet().stream().filter(name -> !given.contains(name)).forEach(name -> report.lostPolicy(name,
         "no role there gives it to SPIFFE IDs, and a policy here names its callers: write it with 'spike policy create'"));
+  }
+
+  private List<VaultRule> rules(String name) throws IOException, InterruptedException {
+    Map<String, RawJson> policy = read("sys/policies/acl/" + VaultApi.encoded(name)).members();
+    List<VaultRule> rules = VaultRule.parse(policy.getOrDefault("policy", RawJson.NULL).text());
+    List<String> conditions = VaultFields.conditions(policy, HARMLESS);
+    if (conditions.isEmpty()) {
+      return rules;
+    }
+    report.notCarried("policy " + name,
+        "it sets " + String.join(", ", conditions) + ", which policies here do not have");
+    return rules.stream().map(VaultRule::conditional).toList();
   }
 
   private void take(PoliciesHere ours, VaultRoles.Role role, VaultMount mount, VaultRights.Right right,

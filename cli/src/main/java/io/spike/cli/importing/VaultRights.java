@@ -82,7 +82,7 @@ record VaultRights(List<VaultRule> rules, List<VaultRule> denials) {
   private List<String> permissions(String mount, boolean versioned, VaultRule place, Consumer<String> lost) {
     String data = mount + (versioned ? "data/" : "");
     String metadata = mount + (versioned ? "metadata/" : "");
-    boolean lists = place.below() && may(metadata, place, "list");
+    boolean lists = place.below() && may(metadata, place, "list") && !hidesFolder(metadata + place.path());
     boolean reads = may(data, place, "read");
     boolean writes = may(data, place, "create") || may(data, place, "update");
     boolean doesAll = may(data, place, "create") && may(data, place, "update") && may(data, place, "delete")
@@ -95,6 +95,10 @@ record VaultRights(List<VaultRule> rules, List<VaultRule> denials) {
     } else if (reads) {
       lost.accept("reading '" + place + "' without listing it: who reads here sees the names");
     }
+    if ((!reads && isGranted(data, place, "read")) || (!lists && place.below() && isGranted(metadata, place, "list"))
+        || (!writes && (isGranted(data, place, "create") || isGranted(data, place, "update")))) {
+      lost.accept("another rule takes away part of '" + place + "', which policies here cannot express");
+    }
     if (doesAll) {
       permissions.add("write");
     } else if (writes) {
@@ -106,11 +110,27 @@ record VaultRights(List<VaultRule> rules, List<VaultRule> denials) {
     return permissions;
   }
 
+  /** Vault also matches the listing of a folder against an exact rule for its name without the trailing slash. */
+  private boolean hidesFolder(String folder) {
+    VaultRule bare = new VaultRule(folder.replaceAll("/$", ""), false, false, Set.of());
+    return folder.endsWith("/") && denials.stream().anyMatch(bare::covers);
+  }
+
+  /** The rule that Vault goes by for all that {@code there} is about, but for narrower rules and denials. */
+  private Optional<VaultRule> deciding(VaultRule there) {
+    return rules.stream().filter(rule -> !rule.vague() && rule.covers(there))
+        .reduce((a, b) -> b.comesBefore(a) ? b : a);
+  }
+
+  private boolean isGranted(String folder, VaultRule place, String what) {
+    return deciding(new VaultRule(folder + place.path(), place.below(), false, Set.of()))
+        .filter(rule -> rule.can().contains(what)).isPresent();
+  }
+
   /** Whether he may do it with all that {@code place} is about. */
   private boolean may(String folder, VaultRule place, String what) {
     VaultRule there = new VaultRule(folder + place.path(), place.below(), false, Set.of());
-    Optional<VaultRule> first = rules.stream().filter(rule -> !rule.vague() && rule.covers(there))
-        .reduce((a, b) -> b.comesBefore(a) ? b : a);
+    Optional<VaultRule> first = deciding(there);
     return first.isPresent() && first.get().can().contains(what)
         && rules.stream().filter(rule -> rule.overlaps(there) && rule.comesBefore(first.get()))
             .allMatch(rule -> !rule.vague() && rule.can().contains(what))

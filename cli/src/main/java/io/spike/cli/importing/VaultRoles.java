@@ -1,7 +1,12 @@
 package io.spike.cli.importing;
 
 import io.spike.api.wire.RawJson;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +16,15 @@ import java.util.stream.Collectors;
 /** Who gets which policies in a Vault, as far as its roles for logins name SPIFFE IDs. */
 final class VaultRoles {
 
-  /** What else a role may ask for; where it does, an ID alone is not enough there. */
-  private static final Set<String> OTHER_CONDITIONS = Set.of("allowed_names", "allowed_common_names",
-      "allowed_dns_sans", "allowed_email_sans", "allowed_organizational_units", "required_extensions", "bound_claims",
-      "bound_cidrs", "token_bound_cidrs");
+  /** Fields that name the caller or the policies, or that do not restrict which holders of a SPIFFE ID can log in. */
+  private static final Set<String> HARMLESS = Set.of("allowed_uri_sans", "bound_subject", "certificate", "role_type",
+      "policies", "token_policies", "token_no_default_policy", "display_name", "alias_metadata",
+      "allowed_metadata_extensions", "ttl", "max_ttl", "period", "num_uses", "token_ttl", "token_max_ttl",
+      "token_explicit_max_ttl", "token_period", "token_num_uses", "token_type", "user_claim", "user_claim_json_pointer",
+      "groups_claim", "claim_mappings", "bound_claims_type", "clock_skew_leeway", "expiration_leeway",
+      "not_before_leeway", "allowed_redirect_uris", "oidc_scopes", "verbose_oidc_logging", "callback_mode",
+      "poll_interval", "ocsp_ca_certificates", "ocsp_fail_open", "ocsp_max_retries", "ocsp_query_all_servers",
+      "ocsp_servers_override", "ocsp_this_update_max_age");
 
   private VaultRoles() {}
 
@@ -23,10 +33,11 @@ final class VaultRoles {
    *
    * @param name with its login method
    * @param ids RE2 for the SPIFFE IDs that get it
+   * @param conditions what a login needs besides the ID
    */
-  record Role(String name, String ids, List<String> policies) {}
+  record Role(String name, String ids, List<String> policies, List<String> conditions) {}
 
-  /** Those that are for SPIFFE IDs and nothing else. */
+  /** Those that are for SPIFFE IDs. */
   static List<Role> of(VaultApi source) throws IOException, InterruptedException {
     List<Role> roles = new ArrayList<>();
     for (Map.Entry<String, RawJson> method : source.read("sys/auth").orElse(RawJson.NULL).members().entrySet()) {
@@ -37,18 +48,39 @@ final class VaultRoles {
         Map<String, RawJson> said = source.read(path + "/" + VaultApi.encoded(name)).orElse(RawJson.NULL).members();
         List<String> ids = strings(said, type.equals("cert") ? "allowed_uri_sans" : "bound_subject");
         // The trust domain must be spelled out: ours are told apart by it.
-        if (!ids.isEmpty() && ids.stream().allMatch(id -> id.matches("spiffe://[a-z0-9._-]+/.+"))
-            && OTHER_CONDITIONS.stream().allMatch(each -> strings(said, each).isEmpty())) {
+        if (!ids.isEmpty() && ids.stream().allMatch(id -> id.matches("spiffe://[a-z0-9._-]+/.+"))) {
           List<String> policies = new ArrayList<>(strings(said, "token_policies"));
           policies.addAll(strings(said, "policies"));
           if (!text(said, "token_no_default_policy").equals("true")) {
             policies.add("default");
           }
-          roles.add(new Role(method.getKey() + name, pattern(ids, type.equals("cert")), policies));
+          roles.add(new Role(method.getKey() + name, pattern(ids, type.equals("cert")), policies, conditions(said)));
         }
       }
     }
     return roles;
+  }
+
+  private static List<String> conditions(Map<String, RawJson> role) {
+    List<String> conditions = new ArrayList<>(VaultFields.conditions(role, HARMLESS));
+    if (text(role, "role_type").equals("oidc")) {
+      conditions.add("role_type oidc");
+    }
+    if (role.containsKey("certificate") && !isAuthority(text(role, "certificate"))) {
+      conditions.add("a pinned certificate");
+    }
+    return conditions;
+  }
+
+  /** Vault accepts a certificate that is not a CA only from the holder of that very certificate. */
+  private static boolean isAuthority(String pem) {
+    try {
+      return ((X509Certificate) CertificateFactory.getInstance("X.509")
+          .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8))))
+          .getBasicConstraints() >= 0;
+    } catch (CertificateException _) {
+      return false;
+    }
   }
 
   private static String pattern(List<String> ids, boolean stars) {

@@ -1,11 +1,14 @@
 package io.spike.cli.importing;
 
-import io.spike.api.wire.BadMessageException;
-import io.spike.api.wire.RawJson;
-import java.nio.charset.StandardCharsets;
+import io.spike.cli.importing.PolicySyntax.Array;
+import io.spike.cli.importing.PolicySyntax.Block;
+import io.spike.cli.importing.PolicySyntax.Field;
+import io.spike.cli.importing.PolicySyntax.Text;
+import io.spike.cli.importing.PolicySyntax.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -24,137 +27,74 @@ record VaultRule(String path, boolean below, boolean vague, Set<String> can) {
   /** The capability that takes away all others. */
   static final String DENY = "deny";
 
-  private static final Pattern TOKEN = Pattern
-      .compile("\\s+|#[^\\n]*|//[^\\n]*|/\\*.*?\\*/|(\"(?:[^\"\\\\]|\\\\.)*\"|[\\w-]+|[{}\\[\\]=,])", Pattern.DOTALL);
   /** Where a path stops being literal. */
   private static final Pattern SPECIAL = Pattern.compile("(?:^|/)\\+|\\{\\{");
   private static final Map<String, Set<String>> LEGACY = Map.of(DENY, Set.of(DENY), "read",
-      Set.of("read", "list"), "write", Set.of("create", "read", "update", "delete", "list"));
+      Set.of("read", "list"), "write", Set.of("create", "read", "update", "delete", "list"), "sudo",
+      Set.of("create", "read", "update", "delete", "list", "sudo"));
 
   /** The rules of a policy, as HCL or JSON; a text that is neither gives one that may take away everything. */
   static List<VaultRule> parse(String policy) {
     try {
-      return policy.stripLeading().startsWith("{") ? json(policy) : new Hcl(tokens(policy)).rules();
-    } catch (IllegalArgumentException | IndexOutOfBoundsException | BadMessageException _) {
-      return List.of(new VaultRule("", true, true, policy.contains(DENY) ? Set.of(DENY) : Set.of()));
+      List<VaultRule> rules = new ArrayList<>();
+      for (Field field : PolicySyntax.parse(policy)) {
+        if (field.key().equals("path")) {
+          fields(field.value()).forEach(path -> rules.add(of(path.key(), fields(path.value()))));
+        } else if (!field.key().equals("name")) {
+          throw new IllegalArgumentException("not a path");
+        }
+      }
+      return rules;
+    } catch (IllegalArgumentException _) {
+      // An escape sequence may spell the word, too.
+      boolean mayDeny = policy.contains(DENY) || policy.contains("\\");
+      return List.of(new VaultRule("", true, true, mayDeny ? Set.of(DENY) : Set.of()));
     }
   }
 
-  private static VaultRule of(String path, Set<String> can, boolean hasMore) {
+  private static VaultRule of(String written, List<Field> fields) {
+    Set<String> can = new HashSet<>();
+    boolean conditional = false;
+    for (Field field : fields) {
+      switch (field.key().toLowerCase(Locale.ROOT)) {
+        case "capabilities" -> can.addAll(texts(field.value()));
+        case "policy" -> texts(field.value()).forEach(name -> can.addAll(LEGACY.getOrDefault(name, Set.of(DENY))));
+        case "comment" -> {
+          // Vault ignores it.
+        }
+        default -> conditional = true;
+      }
+    }
+    // Vault strips one leading slash.
+    String path = written.startsWith("/") ? written.substring(1) : written;
     Matcher special = SPECIAL.matcher(path);
     if (special.find()) {
       return new VaultRule(path.substring(0, special.start()), true, true, can);
     }
     boolean below = path.endsWith("*");
-    return new VaultRule(below ? path.substring(0, path.length() - 1) : path, below, hasMore, can);
+    return new VaultRule(below ? path.substring(0, path.length() - 1) : path, below, conditional, can);
   }
 
-  private static List<VaultRule> json(String policy) throws BadMessageException {
-    List<VaultRule> rules = new ArrayList<>();
-    RawJson paths = RawJson.parse(policy.getBytes(StandardCharsets.UTF_8)).members().getOrDefault("path", RawJson.NULL);
-    paths.members().forEach((path, said) -> {
-      Map<String, RawJson> members = said.members();
-      Set<String> can = new HashSet<>();
-      members.getOrDefault("capabilities", RawJson.NULL).elements().forEach(each -> can.add(each.text()));
-      rules.add(of(path, can, !members.keySet().equals(Set.of("capabilities"))));
-    });
-    return rules;
+  /** In JSON a block may be written as an array of blocks. */
+  private static List<Field> fields(Value value) {
+    return switch (value) {
+      case Block block -> block.fields();
+      case Array array -> array.elements().stream().flatMap(each -> fields(each).stream()).toList();
+      case Text _ -> throw new IllegalArgumentException("not a block");
+    };
   }
 
-  private static List<String> tokens(String text) {
-    List<String> tokens = new ArrayList<>();
-    Matcher matcher = TOKEN.matcher(text);
-    int at = 0;
-    while (matcher.find() && matcher.start() == at) {
-      if (matcher.group(1) != null) {
-        tokens.add(matcher.group(1));
-      }
-      at = matcher.end();
-    }
-    if (at != text.length()) {
-      throw new IllegalArgumentException("no HCL");
-    }
-    return tokens;
+  private static List<String> texts(Value value) {
+    return switch (value) {
+      case Text text -> List.of(text.text());
+      case Array array -> array.elements().stream().flatMap(each -> texts(each).stream()).toList();
+      case Block _ -> throw new IllegalArgumentException("not a list of strings");
+    };
   }
 
-  /** As much of HCL as policies are made of. */
-  private static final class Hcl {
-    private final List<String> tokens;
-    private int at;
-
-    private Hcl(List<String> tokens) {
-      this.tokens = tokens;
-    }
-
-    private List<VaultRule> rules() {
-      List<VaultRule> rules = new ArrayList<>();
-      while (at < tokens.size()) {
-        if (!unquoted(next()).equals("path")) {
-          throw new IllegalArgumentException("something else than a path");
-        }
-        rules.add(rule(unquoted(next())));
-      }
-      return rules;
-    }
-
-    private VaultRule rule(String path) {
-      expect("{");
-      Set<String> can = new HashSet<>();
-      boolean hasMore = false;
-      for (String field; !(field = next()).equals("}");) {
-        if (field.equals("capabilities")) {
-          expect("=");
-          can.addAll(strings());
-        } else if (field.equals("policy")) {
-          expect("=");
-          can.addAll(LEGACY.getOrDefault(unquoted(next()), Set.of(DENY)));
-        } else {
-          hasMore = true;
-          skip();
-        }
-      }
-      return of(path, can, hasMore);
-    }
-
-    private List<String> strings() {
-      List<String> strings = new ArrayList<>();
-      expect("[");
-      for (String token; !(token = next()).equals("]");) {
-        if (!token.equals(",")) {
-          strings.add(unquoted(token));
-        }
-      }
-      return strings;
-    }
-
-    /** A value or a block. */
-    private void skip() {
-      int depth = 0;
-      do {
-        String token = next();
-        depth += "{[".contains(token) ? 1 : "}]".contains(token) ? -1 : 0;
-        if (token.equals("=")) {
-          depth += "{[".contains(next()) ? 1 : 0;
-        }
-      } while (depth > 0);
-    }
-
-    private String next() {
-      return tokens.get(at++);
-    }
-
-    private void expect(String token) {
-      if (!next().equals(token)) {
-        throw new IllegalArgumentException("no " + token);
-      }
-    }
-
-    private static String unquoted(String token) {
-      if (token.contains("\\")) {
-        throw new IllegalArgumentException("an escape");
-      }
-      return token.replace("\"", "");
-    }
+  /** The same rule under a condition that cannot be expressed here. */
+  VaultRule conditional() {
+    return new VaultRule(path, below, true, can);
   }
 
   /** With the capabilities of another one for the same paths. */

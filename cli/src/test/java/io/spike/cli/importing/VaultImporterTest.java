@@ -113,7 +113,8 @@ class VaultImporterTest {
     try (HttpClient http = HttpClient.newBuilder().sslContext(Tls.client(identity, _ -> true))
         .sslParameters(Tls.parameters()).build();
         SpikeClient client = SpikeClient.open(ClientSettings.of(List.of(address), identity.current(), _ -> true))) {
-      new VaultImporter(new VaultApi(http, address, Map.of()), new VaultApi(http, address, Map.of(HERE, "true")),
+      new VaultImporter(new VaultApi(new VaultTransport(http, address, Map.of(), Duration.ZERO)),
+          new VaultApi(new VaultTransport(http, address, Map.of(HERE, "true"), Duration.ZERO)),
           client, "acme", false, report, console).run(List.of(mounts));
     }
     ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -151,6 +152,35 @@ class VaultImporterTest {
     here.put("secret/metadata/db", "{'created_time':'2026-01-01T00:00:00Z'," + ours);
     run("secret");
     assertThat(written).as("a repeat").anyMatch(each -> each.contains("'version':2"));
+  }
+
+  private void roleWithPolicy(String roleFields, String policyFields) {
+    there.put("sys/auth", "{'jwt/':{'type':'jwt'}}");
+    there.put("auth/jwt/role?list=true", "{'keys':['web']}");
+    there.put("auth/jwt/role/web",
+        "{'bound_subject':'spiffe://spike.ist/web','token_policies':['db']" + roleFields + "}");
+    there.put("sys/policies/acl?list=true", "{'keys':['db']}");
+    there.put("sys/policies/acl/db", "{'policy':'path \\\"secret/data/db\\\" { policy = read }'" + policyFields + "}");
+  }
+
+  @Test
+  void a_role_or_policy_with_any_unknown_condition_grants_nothing() throws Exception {
+    roleWithPolicy("", ",'expiration':'2030-01-01T00:00:00Z'");
+    assertThat(run("secret")).contains("it sets expiration");
+    roleWithPolicy(",'bound_audiences':['vault'],'added_next_year':true", "");
+    assertThat(run("secret")).contains("its logins also require added_next_year, bound_audiences");
+    assertThat(written).noneMatch(each -> each.contains("pathPattern':'^"));
+
+    roleWithPolicy(",'added_next_year':false,'token_ttl':60", ",'version':3,'expiration':'0001-01-01T00:00:00Z'");
+    run("secret");
+    assertThat(written).anyMatch(each -> each.contains("pathPattern':'^tenants/acme/db$'"));
+  }
+
+  @Test
+  void a_folder_without_a_name_is_reported_and_not_listed() throws Exception {
+    there.put("secret/metadata/?list=true", "{'keys':['/','db']}");
+    assertThat(run("secret")).contains("folder secret//");
+    assertThat(requests).noneMatch(asked -> asked.contains("//"));
   }
 
   @Test

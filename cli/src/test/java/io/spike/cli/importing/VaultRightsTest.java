@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Vault's policies become: the same rights or fewer, never more. */
 class VaultRightsTest {
@@ -61,6 +63,30 @@ class VaultRightsTest {
     assertThat(rights(all, "no policy")).isEmpty();
     assertThat(rights("path \"secret/data/a\" { capabilities = [\"read\"] required_parameters = [\"version\"] }"))
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"path '/secret/data/app/admin' { capabilities = ['deny'] }",
+      "path '/+/data/app/admin' { capabilities = ['deny'] }",
+      "path 'secret/data/app/admin' { 'capabilities' = ['deny'] }",
+      "path { 'secret/data/app/admin' { capabilities = ['deny'] } }",
+      "path 'secret/data/app/admin' { allowed_parameters = { 'a' = [] } capabilities = ['deny'] }",
+      "path 'secret/data/app/admin' { capabilities = ['d\\x65ny'] }",
+      "path 'secret/metadata/app' { capabilities = ['deny'] }", "{'path':{'secret/data/app/admin':{'policy':'deny'}}}",
+      "{'path':[{'secret/data/app/admin':[{'capabilities':['deny']}]}]}",
+      "{'path':{'secret/data/app/admin':{'capabilities':['deny']},'secret/data/app/admin':{'capabilities':['read']}}}"})
+  void a_denial_applies_however_it_is_written(String denial) {
+    List<VaultRule> grants = VaultRule.parse("""
+        name = "app"
+        path "/secret/data/app/*" { capabilities = ["read"] }
+        path "secret/metadata/app/*" { capabilities = ["list"] }""");
+    assertThat(new VaultRights(grants, List.of()).in("secret/", true, lost::add))
+        .containsExactly(new Right("app/", true, List.of("read", "list")));
+    List<VaultRule> denials = VaultRule.parse(denial.replace('\'', '"')).stream()
+        .filter(rule -> rule.can().contains(VaultRule.DENY)).toList();
+    assertThat(new VaultRights(grants, denials).in("secret/", true, lost::add))
+        .noneMatch(right -> right.permissions().contains("read"));
+    assertThat(lost).anyMatch(why -> why.contains("another rule takes away part of 'app/*'"));
   }
 
   @Test

@@ -1,0 +1,110 @@
+package io.spike.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.spike.chaos.cluster.Cluster;
+import io.spike.chaos.cluster.ExternalServer;
+import io.spike.chaos.cluster.SharedCluster;
+import io.spike.chaos.cluster.Spike;
+import io.spike.identity.dev.HeldPorts;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code spike operator import --from-vault}, from a real Vault server. */
+@Tag("external")
+@ExtendWith(SharedCluster.class)
+class VaultServerImportIT {
+
+  private static final int SECRETS = 30;
+  private static final int NOT_ALL = 5;
+
+  private final HttpClient http = HttpClient.newHttpClient();
+  private String address = "";
+
+  @Test
+  void allSecretsComeThroughARateLimitAndNoRoleGetsMoreThanInVault(Cluster cluster, @TempDir Path home)
+      throws Exception {
+    try (http; HeldPorts ports = new HeldPorts()) {
+      int port = ports.next();
+      address = "http://127.0.0.1:" + port;
+      try (ExternalServer _ = ExternalServer.start(home, port, "vault", "server", "-dev", "-dev-no-store-token",
+          "-dev-root-token-id=root", "-dev-listen-address=127.0.0.1:" + port)) {
+        await().atMost(Duration.ofSeconds(30))
+            .untilAsserted(() -> write("secret/data/app/admin", "{'data':{'v':'admin'}}"));
+        for (int i = 1; i < SECRETS; i++) {
+          write("secret/data/web/" + i, "{'data':{'v':'" + i + "'}}");
+        }
+        Map<String, String> environment = new HashMap<>(cluster.environment());
+        String ca = Files.readString(Path.of(Objects.requireNonNull(environment.get("VAULT_CACERT"))));
+        write("sys/auth/cert", "{'type':'cert'}");
+        policy("web", "");
+        policy("app", "path '/secret/data/app/admin' { capabilities = ['deny'] }");
+        role("web", "web", ca, "");
+        role("app", "app", ca, "");
+        role("organization", "web", ca, ",'allowed_organizations':'acme'");
+        role("pinned", "web", leaf(cluster), "");
+        write("sys/quotas/rate-limit/slow", "{'path':'secret/','rate':15}");
+
+        environment.putAll(Map.of("VAULT_TOKEN", "root", "VAULT_CACERT", ""));
+        Spike.Result result = Spike.run(environment, "operator", "import", "--from-vault", address, "--to-tenant",
+            "from-vault", "-f", "json");
+        assertThat(result.status()).as(result.err()).isEqualTo(NOT_ALL);
+        try (Cluster.Client client = cluster.client()) {
+          assertThat(IntStream.range(1, SECRETS))
+              .allMatch(i -> client.spike().get("tenants/from-vault/web/" + i) != null);
+        }
+        assertThat(result.out()).contains("another rule takes away part of 'app/*'",
+            "also require allowed_organizations", "also require a pinned certificate");
+        assertThat(get(cluster, "web", "web/7").orFail().out()).contains("v: 7");
+        assertThat(get(cluster, "app", "app/admin").status()).isEqualTo(3);
+        assertThat(get(cluster, "pinned", "web/7").status()).isEqualTo(3);
+      }
+    }
+  }
+
+  private static Spike.Result get(Cluster cluster, String workload, String path) {
+    return cluster.spikeAs("spiffe://spike.ist/imported/" + workload, "secret", "get", "tenants/from-vault/" + path);
+  }
+
+  private static String leaf(Cluster cluster) throws Exception {
+    try (Cluster.Client client = cluster.client()) {
+      return "-----BEGIN CERTIFICATE-----\n"
+          + Base64.getEncoder().encodeToString(client.identity().current().chain().getFirst().getEncoded())
+          + "\n-----END CERTIFICATE-----\n";
+    }
+  }
+
+  private void policy(String folder, String more) throws Exception {
+    String rules = "path '/secret/data/%1$s/*' { capabilities = ['read'] } path 'secret/metadata/%1$s/*' { capabilities = ['list'] } "
+        .formatted(folder) + more;
+    write("sys/policies/acl/" + folder, "{'policy':'" + rules.replace("'", "\\'") + "'}");
+  }
+
+  private void role(String name, String policy, String certificate, String more) throws Exception {
+    write("auth/cert/certs/" + name, "{'allowed_uri_sans':'spiffe://spike.ist/imported/" + name + "','token_policies':'"
+        + policy + "','certificate':'" + certificate.replace("\r", "").replace("\n", "\\n") + "'" + more + "}");
+  }
+
+  /** A single quote stands for a double one. */
+  private void write(String path, String json) throws Exception {
+    HttpResponse<String> response = http.send(HttpRequest.newBuilder(URI.create(address + "/v1/" + path))
+        .header("X-Vault-Token", "root").POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'))).build(),
+        HttpResponse.BodyHandlers.ofString());
+    assertThat(response.statusCode()).as(response.body()).isIn(200, 204);
+  }
+}

@@ -1,0 +1,131 @@
+package io.spike.cli.importing;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLHandshakeException;
+
+/** Sends idempotent requests to a Vault API, with retries and redirects as Vault's own client has them. Thread-safe. */
+final class VaultTransport {
+
+  /** Doubles with each retry, so that all attempts take between half a minute and a minute. */
+  static final Duration FIRST_BACKOFF = Duration.ofMillis(250);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int ATTEMPTS = 8;
+  /** For a server that has never responded: more likely the address is wrong. */
+  private static final int FIRST_ATTEMPTS = 3;
+  private static final int MAX_REDIRECTS = 5;
+  private static final long MAX_RETRY_AFTER_SECONDS = 300;
+  private static final int TOO_MANY_REQUESTS = 429;
+
+  private final HttpClient client;
+  private final String prefix;
+  private final Map<String, String> headers;
+  private final Duration firstBackoff;
+  private final AtomicLong completed = new AtomicLong();
+
+  /**
+   * Sends nothing yet.
+   *
+   * @param base may have a path, as behind a reverse proxy
+   * @param headers of each request: the token, the namespace
+   */
+  VaultTransport(HttpClient client, URI base, Map<String, String> headers, Duration firstBackoff) {
+    this.client = client;
+    this.prefix = base.getScheme() + "://" + base.getRawAuthority() + base.getRawPath().replaceAll("(/v1)?/*$", "")
+        + "/v1/";
+    this.headers = Map.copyOf(headers);
+    this.firstBackoff = firstBackoff;
+  }
+
+  /** Whether a token may be sent there: over TLS, or to this machine. */
+  static boolean isSecure(URI address) {
+    try {
+      return address.getHost() != null && ("https".equals(address.getScheme())
+          || ("http".equals(address.getScheme()) && InetAddress.getByName(address.getHost()).isLoopbackAddress()));
+    } catch (UnknownHostException _) {
+      return false;
+    }
+  }
+
+  /** The first response that is not temporary, or the last one. */
+  HttpResponse<byte[]> send(String method, String path, String json) throws IOException, InterruptedException {
+    URI uri = URI.create(prefix + path);
+    for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
+      HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(TIMEOUT)
+          .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json));
+      headers.forEach(request::header);
+      HttpResponse<byte[]> response = withRetries(request.build());
+      // A standby redirects to the active node. A 301 only cleans up the path, and would name another secret.
+      if (response.statusCode() != 307 && response.statusCode() != 308) {
+        return response;
+      }
+      uri = redirected(uri, response.headers().firstValue("Location").orElse(""));
+    }
+    throw new IOException(uri.getAuthority() + " redirects in a loop: use the address of the active node");
+  }
+
+  private static URI redirected(URI from, String location) throws IOException {
+    try {
+      URI to = from.resolve(location);
+      if (isSecure(to) && (to.getScheme().equals("https") || from.getScheme().equals("http"))) {
+        return to;
+      }
+    } catch (IllegalArgumentException _) {
+      // Reported below.
+    }
+    throw new IOException(
+        from.getAuthority() + " redirects to an address that is not https: use the address of the active node");
+  }
+
+  private HttpResponse<byte[]> withRetries(HttpRequest request) throws IOException, InterruptedException {
+    long completedBefore = completed.get();
+    for (int attempt = 1;; attempt++) {
+      long retryAfter = 0;
+      try {
+        HttpResponse<byte[]> response = client.send(request, BodyHandlers.ofByteArray());
+        int status = response.statusCode();
+        if (!isTemporary(status)) {
+          completed.incrementAndGet();
+          return response;
+        }
+        // Parallel requests compete for one rate limit: this one keeps trying for as long as others get through.
+        if (status == TOO_MANY_REQUESTS && attempt == ATTEMPTS && completed.get() != completedBefore) {
+          completedBefore = completed.get();
+          attempt = 1;
+        }
+        if (attempt == ATTEMPTS) {
+          return response;
+        }
+        retryAfter = response.headers().firstValue("Retry-After").filter(value -> value.matches("[0-9]{1,9}"))
+            .map(Long::parseLong).orElse(0L);
+      } catch (IOException e) {
+        if (attempt >= (completed.get() == 0 ? FIRST_ATTEMPTS : ATTEMPTS)) {
+          throw new IOException("the request to " + request.uri().getAuthority() + " failed: "
+              + Objects.requireNonNullElse(e.getMessage(), "cannot connect")
+              + (e instanceof SSLHandshakeException ? "; check VAULT_CACERT and VAULT_CLIENT_CERT" : ""), e);
+        }
+      }
+      long backoff = firstBackoff.toNanos() << (attempt - 1);
+      Thread.sleep(Duration.ofSeconds(Math.min(retryAfter, MAX_RETRY_AFTER_SECONDS))
+          .plusNanos(backoff + ThreadLocalRandom.current().nextLong(backoff + 1)));
+    }
+  }
+
+  /** 412 is from a replica that has not caught up. */
+  private static boolean isTemporary(int status) {
+    return status == TOO_MANY_REQUESTS || status == 412 || (status >= 500 && status != 501);
+  }
+}
