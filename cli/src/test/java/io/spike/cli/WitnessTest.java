@@ -6,6 +6,8 @@ import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.audit.Bundles;
 import io.spike.cli.audit.FakeWitness;
+import io.spike.identity.SvidSource;
+import io.spike.identity.Tls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,6 +50,19 @@ class WitnessTest {
 
   private Path file(String name, String text) throws IOException {
     return Files.writeString(directory.resolve(name), text);
+  }
+
+  @Test
+  void aWitnessWithAPrivateCaIsTrustedByTheCaOption() throws Exception {
+    nexus.answer(CHECKPOINT, 200, log.checkpoints().getFirst());
+    Path ca = Files.write(directory.resolve("ca"), FakeNexus.AUTHORITY.x509Bundle().getFirst().getEncoded());
+    try (SvidSource identity = FakeNexus.AUTHORITY.svidSource(FakeNexus.NEXUS);
+        FakeWitness secure = new FakeWitness(Tls.server(identity, _ -> true))) {
+      String command = "audit checkpoint --witness " + secure.url() + " --witness-key " + secure.key();
+      assertThat(shell.run(command).exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+      assertThat(shell.run(command + " --witness-ca " + ca).out()).contains("witness.example.org/w1");
+    }
+    assertThat(signed("audit checkpoint --witness-ca " + ca).err()).contains("with an https:// URL");
   }
 
   @Test
@@ -131,6 +146,7 @@ class WitnessTest {
         .isEqualTo("Error: --witness-key: the witness's key is of signature type 1, not 4.\n");
     nexus.answer(CHECKPOINT, 200, log.checkpoints().getLast());
     assertThat(shell.run("audit checkpoint --witness " + witness.url() + "/no --witness-key " + witness.key()).err())
-        .endsWith("does not sign: it answered with status 404. Does it know 'spike audit key'?\n");
+        .endsWith(
+            "does not sign: it answered with status 404. Does it know 'spike audit key'? A restore changes the log's origin.\n");
   }
 }

@@ -37,7 +37,7 @@ public final class AuditConsistency extends ClusterVerb {
     if (!TreeHead.isWritten(text))
       throw CommandException.usage("the file '" + file + "' holds no checkpoint.");
     TreeHead older = head(text, key, "the file '" + file + "'");
-    Cosigning witness = Cosigning.of(parsed);
+    Cosigning witness = Cosigning.of(parsed, console);
     return client -> {
       ConsistencyProof proof = witness.signed(client, () -> client.consistency(older.size()),
           ConsistencyProof::checkpoint, (answer, signed) -> new ConsistencyProof(signed, answer.consistency()));

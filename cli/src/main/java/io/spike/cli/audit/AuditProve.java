@@ -41,7 +41,7 @@ public final class AuditProve extends ClusterVerb {
     if (last < sequence)
       throw CommandException.usage("the last entry, " + last + ", is before the first.");
     String file = parsed.value(OUTPUT, "");
-    Cosigning witness = Cosigning.of(parsed);
+    Cosigning witness = Cosigning.of(parsed, console);
     return client -> {
       byte[] json = sequences.size() == 1
           ? JsonText.indented(AuditCodecs.BUNDLE.encode(witness.signed(client, () -> client.prove(sequence),

@@ -96,7 +96,7 @@ public final class AuditSearch extends ClusterVerb {
         parsed.value(POLICY, ""), parsed.value(REQUEST, ""), parsed.value(NODE, ""), span.since(), span.until(),
         sequence(parsed, FROM), sequence(parsed, TO), "", group.isEmpty() && limit < 1000 ? limit : 0, group);
     String file = parsed.value(PROVE, "");
-    Cosigning witness = Cosigning.of(parsed);
+    Cosigning witness = Cosigning.of(parsed, console);
     if (file.isEmpty() && witness != Cosigning.NONE)
       throw CommandException.usage("a witness signs what " + PROVE + " writes alone.");
     if (!file.isEmpty() && (parsed.has(LIMIT) || !group.isEmpty()))

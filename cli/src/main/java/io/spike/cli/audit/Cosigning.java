@@ -3,6 +3,7 @@ package io.spike.cli.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.cli.CommandException;
+import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -11,6 +12,7 @@ import io.spike.client.SpikeClient;
 import io.spike.client.audit.TreeHead;
 import io.spike.client.audit.UnprovenException;
 import io.spike.client.audit.Witness;
+import io.spike.identity.ExternalTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -23,6 +25,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class Cosigning {
 
   private static final String WITNESS = "--witness";
+  private static final String CA = "--witness-ca";
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   /** Others may have newer heads signed meanwhile. */
   private static final int ATTEMPTS = 10;
@@ -42,38 +46,52 @@ final class Cosigning {
   private static final int UNPROVEN = 422;
 
   /** Nobody else signs. */
-  static final Cosigning NONE = new Cosigning(null, null);
+  static final Cosigning NONE = new Cosigning(null, null, null);
 
   private final @Nullable URI witness;
   private final @Nullable Witness key;
+  private final @Nullable SSLContext tls;
 
-  private Cosigning(@Nullable URI witness, @Nullable Witness key) {
+  private Cosigning(@Nullable URI witness, @Nullable Witness key, @Nullable SSLContext tls) {
+    this.tls = tls;
     this.witness = witness;
     this.key = key;
   }
 
-  /** Declares {@code --witness} and {@code --witness-key}. */
+  /** Declares {@code --witness}, {@code --witness-ca} and {@code --witness-key}. */
   static Command addTo(Command command) {
     return Evidence.withWitnessKey(command.with(
-        Flag.value("URL", "have this witness (C2SP tlog-witness) sign the head of the log, too", WITNESS)));
+        Flag.value("URL", "have this witness (C2SP tlog-witness) sign the head of the log, too", WITNESS))
+        .with(Flag.value("FILE", "CA certificates (PEM) of the witness (default: this machine's)", CA)));
   }
 
   /** What these say; does nothing where they are absent. */
-  static Cosigning of(Parsed parsed) throws CommandException {
+  static Cosigning of(Parsed parsed, Console console) throws CommandException {
     String url = parsed.value(WITNESS, "");
     Witness key = Evidence.witness(parsed);
     if (url.isEmpty() != (key == null))
       throw CommandException.usage(WITNESS + " and " + Evidence.WITNESS_KEY + " go together.");
+    if (parsed.has(CA) && !url.startsWith("https://"))
+      throw CommandException.usage(CA + " requires " + WITNESS + " with an https:// URL.");
     if (url.isEmpty())
       return NONE;
     try {
       URI uri = URI.create(url.endsWith("/") ? url : url + "/");
       if (uri.getHost() != null && ("https".equals(uri.getScheme()) || "http".equals(uri.getScheme())))
-        return new Cosigning(uri, key);
+        return new Cosigning(uri, key, uri.getScheme().equals("https") ? tls(parsed, console) : null);
     } catch (IllegalArgumentException _) {
       // falls through to the one sentence
     }
     throw CommandException.usage(WITNESS + ": '" + url + "' is not an https:// URL.");
+  }
+
+  private static SSLContext tls(Parsed parsed, Console console) throws CommandException {
+    try {
+      return ExternalTls.context(parsed.has(CA) ? console.directory().resolve(parsed.value(CA, "")) : null, null,
+          console.environment());
+    } catch (IOException e) {
+      throw CommandException.usage(CA + ": " + e.getMessage() + ".");
+    }
   }
 
   /**
@@ -87,7 +105,8 @@ final class Cosigning {
       throws CommandException {
     if (witness == null || key == null)
       return newest.get();
-    try (HttpClient http = HttpClient.newBuilder().connectTimeout(PATIENCE).build()) {
+    HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(PATIENCE);
+    try (HttpClient http = (tls == null ? builder : builder.sslContext(tls)).build()) {
       long seen = 0;
       T answer = newest.get();
       for (int i = 0; i < ATTEMPTS; i++) {
@@ -133,7 +152,9 @@ final class Cosigning {
       throw new CommandException(ExitCode.UNAVAILABLE,
           "The witness " + name + " does not sign: it answered with status "
               + reply.status
-              + (reply.status == 403 || reply.status == 404 ? ". Does it know 'spike audit key'?" : "."));
+              + (reply.status == 403 || reply.status == 404
+                  ? ". Does it know 'spike audit key'? A restore changes the log's origin."
+                  : "."));
     return Long.parseLong(reply.text.strip());
   }
 

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.merkle.Proofs;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 
 /** A witness of one log, as C2SP tlog-witness and tlog-cosignature say it, on this machine. It does not look at the log's signature. */
 public final class FakeWitness implements AutoCloseable {
@@ -34,15 +37,32 @@ public final class FakeWitness implements AutoCloseable {
 
   /** Has seen no head yet. */
   public FakeWitness() throws IOException, GeneralSecurityException {
+    this(HttpServer.create());
+  }
+
+  /** The same over TLS, as {@code localhost}. */
+  public FakeWitness(SSLContext tls) throws IOException, GeneralSecurityException {
+    this(https(tls));
+  }
+
+  private static HttpsServer https(SSLContext tls) throws IOException {
+    HttpsServer server = HttpsServer.create();
+    server.setHttpsConfigurator(new HttpsConfigurator(tls));
+    return server;
+  }
+
+  private FakeWitness(HttpServer server) throws IOException, GeneralSecurityException {
+    this.server = server;
     keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/log/add-checkpoint", this::answer);
     server.start();
   }
 
   /** What {@code --witness} takes. */
   public String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort() + "/log";
+    return (server instanceof HttpsServer ? "https://localhost:" : "http://127.0.0.1:") + server.getAddress().getPort()
+        + "/log";
   }
 
   private byte[] typed() {
