@@ -2,6 +2,7 @@ package io.spike.api;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,16 +28,62 @@ import org.jspecify.annotations.Nullable;
  * @param parts what it has besides
  * @param descriptor who, what and why; null when it has none, or none any more, or one that does not open
  * @param accesses what it tells of single answers; empty for all kinds but one, and where they do not open
+ * @param withheld why the descriptor or the accesses are missing: {@link #SEALED}, {@link #ERASED}, {@link #REMOVED} or {@link #DAMAGED};
+ *     empty where nothing is, and from nodes of earlier versions
  */
 public record LogEntry(Position position, Instant time, Instant stamp, long tenant, @Nullable String tenantName,
     String kind, long version, long generation, long previous, int ordinal, int count, int size, String leaf,
     String facts, String stream, String actorId, String request, List<Part> parts, @Nullable Descriptor descriptor,
-    List<Access> accesses) {
+    List<Access> accesses, String withheld) {
+
+  /** The tenant or the node is sealed; the entry can be read once it is unsealed. */
+  public static final String SEALED = "sealed";
+  /** The tenant was erased. */
+  public static final String ERASED = "erased";
+  /** The tenant's audit retention has expired. */
+  public static final String REMOVED = "removed";
+  /** The stored payload does not decrypt. */
+  public static final String DAMAGED = "damaged";
+
+  private static final int DESCRIPTOR_PART = 1;
+  private static final int VALUE_PART = 2;
 
   /** Copies the lists. */
   public LogEntry {
     parts = List.copyOf(parts);
     accesses = List.copyOf(accesses);
+  }
+
+  /** An entry of which nothing is withheld. */
+  public LogEntry(Position position, Instant time, Instant stamp, long tenant, @Nullable String tenantName,
+      String kind, long version, long generation, long previous, int ordinal, int count, int size, String leaf,
+      String facts, String stream, String actorId, String request, List<Part> parts, @Nullable Descriptor descriptor,
+      List<Access> accesses) {
+    this(position, time, stamp, tenant, tenantName, kind, version, generation, previous, ordinal, count, size, leaf,
+        facts, stream, actorId, request, parts, descriptor, accesses, "");
+  }
+
+  /** The same entry with only these of its accesses. */
+  public LogEntry withAccesses(List<Access> some) {
+    return with(some, withheld);
+  }
+
+  /** The same entry with this reason for what is missing. */
+  public LogEntry withWithheld(String reason) {
+    return with(accesses, reason);
+  }
+
+  private LogEntry with(List<Access> some, String reason) {
+    return new LogEntry(position, time, stamp, tenant, tenantName, kind, version, generation, previous, ordinal, count,
+        size, leaf, facts, stream, actorId, request, parts, descriptor, some, reason);
+  }
+
+  /** The part whose content should be here as the descriptor or the accesses, and is not. */
+  public Optional<Part> unopenedPart() {
+    boolean lacksAccesses = kind.equals("AccessRecorded") && accesses.isEmpty();
+    return parts.stream()
+        .filter(each -> each.part == DESCRIPTOR_PART ? descriptor == null : each.part == VALUE_PART && lacksAccesses)
+        .findFirst();
   }
 
   /**

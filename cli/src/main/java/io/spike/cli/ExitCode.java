@@ -21,6 +21,8 @@ public final class ExitCode {
   public static final int QUOTA = 7;
   /** A verification failed. */
   public static final int VERIFICATION_FAILED = 8;
+  /** An audit result was printed, but leaves something out. */
+  public static final int INCOMPLETE = 9;
 
   /** A rehearsal found that something would change, or a check that something is not as it should be. */
   public static final int CHANGES = 10;

@@ -96,6 +96,65 @@ class AuditExportTest {
     assertThat(Files.readAllLines(file)).hasSize(1).first().asString().startsWith("{\"position\":\"1.3\"");
   }
 
+  /** As nodes that do not yet say why details are missing send it. */
+  private static String entry(int at, int tenant, boolean kept, boolean opened) {
+    return "{'position':'1." + at + "','time':'2026-01-02T03:04:05Z','stamp':'2026-01-02T03:04:05Z','tenant':" + tenant
+        + ",'tenantName':'t" + tenant + "','kind':'SecretWritten','parts':[{'part':1,'kept':" + kept + "}]"
+        + (opened ? ",'descriptor':{'path':'db'}}" : "}");
+  }
+
+  private void answer(int from, int to, int next, String... entries) {
+    nexus.answer(LOG + " {'from':" + from + ",'to':" + to + ",'kind':''}", 200,
+        "{'entries':[" + String.join(",", entries) + "],'next':" + next + ",'newest':3}");
+  }
+
+  @Test
+  void entriesOfASealedTenantWaitInTheStateFileUntilItIsUnsealed() throws IOException {
+    answer(1, 0, 4, entry(1, 7, true, false), entry(2, 8, true, true), entry(3, 7, true, false));
+    answer(1, 1, 2, entry(1, 7, true, false));
+    Path file = directory.resolve("audit.jsonl");
+    for (int run = 0; run < 2; run++) {
+      Result result = export(file.toString());
+      assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+      assertThat(result.err()).endsWith("entries of tenant t7 from sequence 1 on are pending until it is unsealed.\n");
+      assertThat(Files.readAllLines(file)).singleElement().asString().startsWith("{\"position\":\"1.2\"");
+      assertThat(Files.readString(directory.resolve("state"))).isEqualTo("1.3\npending 7 1\n");
+    }
+    shell.unread = true;
+    assertThat(shell.run("audit tail --from 1.0").err()).startsWith("spike: tenant t7 is sealed: its entries from 1.1");
+    shell.unread = false;
+
+    answer(1, 1, 2, entry(1, 7, true, true));
+    answer(1, 3, 4, entry(1, 7, true, true), entry(2, 8, true, true), entry(3, 7, true, true));
+    assertThat(export(file.toString()).exitCode()).isZero();
+    assertThat(Files.readAllLines(file)).allMatch(line -> line.contains("\"path\":\"db\""))
+        .map(line -> line.substring(13, 16)).containsExactly("1.2", "1.1", "1.3");
+    assertThat(Files.readString(directory.resolve("state"))).isEqualTo("1.3\n");
+  }
+
+  @Test
+  void detailsThatAreGoneAreReportedAndHoldNothingUp() throws IOException {
+    answer(1, 0, 4, entry(1, 7, false, false), entry(2, 7, false, false),
+        entry(3, 8, true, false).replace("'kind'", "'withheld':'damaged','kind'"));
+    Result result = export(directory.resolve("audit.jsonl").toString());
+    assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+    assertThat(result.err()).endsWith("2 entries of tenant t7 (removed) from 1.1 to 1.2 have no details;"
+        + " entry 1.3 of tenant t8 (damaged) has no details.\n");
+    assertThat(Files.readAllLines(directory.resolve("audit.jsonl"))).hasSize(3);
+    assertThat(Files.readString(directory.resolve("state"))).isEqualTo("1.3\n");
+  }
+
+  @Test
+  void credentialsThatWouldNotBeUsedAreRejectedWithoutBeingShown() throws IOException {
+    String headers = Files.writeString(directory.resolve("headers"), "\nBearer s3cret\n").toString();
+    assertThat(export("https://127.0.0.1:1/", "--header-file", headers).err()).startsWith("Error: line 2 of")
+        .doesNotContain("s3cret");
+    assertThat(export("https://user:s3cret@127.0.0.1:1/").err()).contains("--header-file").doesNotContain("s3cret");
+    assertThat(export("syslog+tls://127.0.0.1:1", "--header-file", headers).err()).contains("does not apply to syslog");
+    assertThat(export("https://127.0.0.1:1/", "--key", headers).err()).contains("--key requires --cert");
+    assertThat(export("file", "--cert", headers).err()).contains("--cert does not apply to a file");
+  }
+
   @Test
   void anEndpointThatFailsGetsTheSameAgain() throws IOException {
     List<String> bodies = new CopyOnWriteArrayList<>();
@@ -108,8 +167,10 @@ class AuditExportTest {
     server.start();
     try {
       Result result = export("http://127.0.0.1:" + server.getAddress().getPort() + "/in");
-      assertThat(result.err()).isEqualTo("spike: the sink does not take entries, 3 wait: it answered with status 500\n"
-          + "spike: the sink takes entries again\n");
+      assertThat(result.err()).isEqualTo("""
+          spike: the sink does not accept entries from 1.1 on: it responded with status 500
+          spike: the sink accepts entries again
+          """);
     } finally {
       server.stop(0);
     }
@@ -146,7 +207,7 @@ class AuditExportTest {
       String all = received.get(10, TimeUnit.SECONDS);
       int length = Integer.parseInt(all.substring(0, all.indexOf(' ')));
       assertThat(all.substring(all.indexOf(' ') + 1, all.indexOf(' ') + 1 + length)).matches(
-          "(?s)<110>1 20\\S+Z - spike - audit - \\{\"position\":\"1.1\".*\\}");
+          "(?s)<110>1 2026-01-02T03:04:05Z [^- ]\\S* spike - audit - \\{\"position\":\"1.1\".*\\}");
       assertThat(all.split("<110>1 ", -1)).hasSize(4);
     }
   }

@@ -94,6 +94,7 @@ public final class LogCodecs {
     final Field<String> request = text("request", LogEntry::request);
     final Field<List<Part>> parts = list("parts", PART.kind(), LogEntry::parts);
     final Field<List<Access>> accesses = list("accesses", ACCESS.kind(), LogEntry::accesses).optional();
+    final Field<String> withheld = text("withheld", LogEntry::withheld).optional();
 
     @Override
     LogEntry make(Found found) {
@@ -101,7 +102,7 @@ public final class LogCodecs {
           found.get(tenantName), found.get(kind), found.get(version), found.get(generation), found.get(previous),
           found.get(ordinal).intValue(), found.get(count).intValue(), found.get(size).intValue(), found.get(leaf),
           found.get(facts), found.get(stream), found.get(actorId), found.get(request), found.get(parts),
-          found.get(descriptor), found.get(accesses));
+          found.get(descriptor), found.get(accesses), found.get(withheld));
     }
   };
   /** See {@link LogAnswer}. */

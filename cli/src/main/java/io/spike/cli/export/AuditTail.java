@@ -1,6 +1,8 @@
 package io.spike.cli.export;
 
+import io.spike.api.LogEntry;
 import io.spike.api.Position;
+import io.spike.api.wire.LogCodecs;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
@@ -40,9 +42,13 @@ public final class AuditTail extends ClusterVerb {
     Position from = parsed.has(FROM) ? position(parsed, FROM) : null;
     return client -> {
       try (Sink sink = new Printer(console.out())) {
-        long next = from == null ? client.log(Long.MAX_VALUE, 0, "").newest() + 1 : 0;
-        new Follower(client, console, sink).run(next, from, false,
-            _ -> console.flush());
+        Follower follower = new Follower(client, sink, console::notice, _ -> console.flush());
+        if (from == null) {
+          follower.startAt(client.log(Long.MAX_VALUE, 0, "").newest() + 1);
+        } else {
+          follower.resume(new Cursor(from));
+        }
+        follower.run(false);
         return ExitCode.OK;
       } catch (IOException e) {
         throw new CommandException(ExitCode.UNAVAILABLE, "The log cannot be printed: " + e.getMessage() + ".");
@@ -61,8 +67,9 @@ public final class AuditTail extends ClusterVerb {
   private record Printer(PrintStream out) implements Sink {
 
     @Override
-    public void take(List<byte[]> lines) {
-      for (byte[] line : lines) {
+    public void take(List<LogEntry> entries) {
+      for (LogEntry entry : entries) {
+        byte[] line = LogCodecs.line(entry);
         out.write(line, 0, line.length);
         out.write('\n');
       }

@@ -1,5 +1,7 @@
 package io.spike.cli.export;
 
+import io.spike.api.LogEntry;
+import io.spike.api.wire.LogCodecs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,10 +32,10 @@ final class FileSink implements Sink {
   }
 
   @Override
-  public void take(List<byte[]> lines) throws IOException {
+  public void take(List<LogEntry> entries) throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
-    for (byte[] line : lines) {
-      all.writeBytes(line);
+    for (LogEntry entry : entries) {
+      all.writeBytes(LogCodecs.line(entry));
       all.write('\n');
     }
     long size = Files.exists(file) ? Files.size(file) : 0;

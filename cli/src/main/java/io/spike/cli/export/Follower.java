@@ -2,94 +2,154 @@ package io.spike.cli.export;
 
 import io.spike.api.Consistency;
 import io.spike.api.LogAnswer;
+import io.spike.api.LogEntry;
 import io.spike.api.Position;
-import io.spike.api.wire.LogCodecs;
 import io.spike.cli.CommandException;
-import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gives entries of the log to a sink, in order, each at least once, and goes on with what comes. */
+/**
+ * Gives entries of the log to a sink, each at least once and each tenant's in order, and goes on with what comes. New entries and the
+ * {@link Backlog} of unsealed tenants alternate page by page, so that neither stalls the other.
+ */
 final class Follower {
 
-  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  /** Limits the requests for sealed tenants to twenty a second, however many there are. */
+  private static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
 
   private final SpikeClient client;
-  private final Console console;
   private final Sink sink;
+  private final Consumer<String> notices;
+  private final Progress progress;
+  private final Omissions omissions;
+  private Backlog backlog;
+  private @Nullable Position last;
+  private @Nullable Cursor saved;
+  private long next = 1;
+  private long nextProbe = System.nanoTime();
   private boolean started;
   /** Whether the log is that of which the sink has a part. */
   private boolean sure;
 
-  /** Hears how far the sink is. */
+  /** Records how far the sink is. */
   interface Progress {
-    /** The sink has all up to {@code position}. */
-    void reached(Position position) throws IOException, CommandException;
+    void reached(Cursor cursor) throws IOException, CommandException;
   }
 
-  Follower(SpikeClient client, Console console, Sink sink) {
+  /** Starts at the first entry, unless it is told otherwise. */
+  Follower(SpikeClient client, Sink sink, Consumer<String> notices, Progress progress) {
     this.client = client;
-    this.console = console;
     this.sink = sink;
+    this.notices = notices;
+    this.progress = progress;
+    this.omissions = new Omissions(notices);
+    this.backlog = new Backlog(Map.of(), notices);
+  }
+
+  void startAt(long sequence) {
+    next = sequence;
+  }
+
+  void resume(Cursor cursor) {
+    saved = cursor;
+    last = cursor.position();
+    next = last.sequence() + 1;
+    backlog = new Backlog(cursor.pending(), notices);
   }
 
   /**
-   * Runs until interrupted, or the end of the log.
+   * Runs until interrupted, or with {@code once} until the end of the log.
    *
-   * @param from sequence of the first entry, where {@code reached} is null
-   * @param reached what the sink has all up to; null for none that is known
-   * @param once whether to end there
-   * @throws IOException where the progress cannot be kept
+   * @throws IOException where the sink fails, or the progress cannot be kept
+   * @throws CommandException where the sink lacks something in the end
    */
-  void run(long from, @Nullable Position reached, boolean once, Progress progress)
-      throws IOException, CommandException {
-    Position last = reached;
-    long next = last == null ? from : last.sequence() + 1;
+  void run(boolean once) throws IOException, CommandException {
+    String interruption = "";
     try {
       while (true) {
-        LogAnswer page = page(next, last);
-        if (!page.entries().isEmpty()) {
-          deliver(page.entries().stream().map(LogCodecs::line).toList(),
-              page.newest() - page.entries().getFirst().position().sequence() + 1);
-          last = page.entries().getLast().position();
-          progress.reached(last);
-        }
-        next = page.next();
-        if (next > page.newest()) {
+        if (step()) {
           if (once)
-            return;
-          Thread.sleep(BETWEEN_LOOKS);
+            break;
+          Thread.sleep(POLL_INTERVAL);
         }
       }
-    } catch (InterruptedException | InterruptedIOException _) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
+      interruption = once ? "it was interrupted before the end of the log" : "";
+    }
+    String missing = Stream.of(interruption, backlog.summary(), omissions.summary()).filter(part -> !part.isEmpty())
+        .collect(Collectors.joining("; "));
+    if (!missing.isEmpty())
+      throw new CommandException(ExitCode.INCOMPLETE, "The export is incomplete: " + missing + ".");
+  }
+
+  /** Whether there is nothing more to send for now. Once it has worked, a cluster that is away is waited for. */
+  private boolean step() throws IOException, CommandException, InterruptedException {
+    try {
+      boolean atEnd = sendNewEntries();
+      sendBacklog();
+      return atEnd && !backlog.isCatchingUp();
+    } catch (SpikeException e) {
+      // A cluster that was away may come back from a backup.
+      sure = false;
+      if ((e.kind() != SpikeException.Kind.NOT_READY && e.kind() != SpikeException.Kind.UNAVAILABLE) || !started)
+        throw e;
+      notices.accept("the log is not there, and is asked for again: " + e.getMessage());
+      Thread.sleep(POLL_INTERVAL);
+      return false;
     }
   }
 
-  /** Once it has worked, a cluster that is away is waited for. */
-  private LogAnswer page(long next, @Nullable Position last) throws InterruptedException {
-    while (true) {
-      try {
-        long from = sure || last == null ? next : Math.min(next, behind(last));
-        LogAnswer page = client.log(from, 0, "");
-        started = true;
-        sure = true;
-        return page;
-      } catch (SpikeException e) {
-        // A cluster that was away may come back from a backup.
-        sure = false;
-        if (e.kind() != SpikeException.Kind.NOT_READY && e.kind() != SpikeException.Kind.UNAVAILABLE || !started)
-          throw e;
-        console.notice("the log is not there, and is asked for again: " + e.getMessage());
-        Thread.sleep(BETWEEN_LOOKS);
-      }
+  private boolean sendNewEntries() throws IOException, CommandException, InterruptedException {
+    if (!sure && last != null)
+      next = Math.min(next, behind(last));
+    backlog.settle(next);
+    LogAnswer page = client.log(next, 0, "");
+    started = true;
+    sure = true;
+    deliver(backlog.admit(page.entries()));
+    if (!page.entries().isEmpty())
+      last = page.entries().getLast().position();
+    next = page.next();
+    save();
+    return next > page.newest();
+  }
+
+  private void sendBacklog() throws IOException, CommandException, InterruptedException {
+    if (!backlog.isCatchingUp() && System.nanoTime() - nextProbe >= 0) {
+      Map<Long, Long> pending = backlog.pending();
+      pending.forEach((tenant, from) -> backlog.probed(tenant, client.log(from, from, "").entries()));
+      nextProbe = System.nanoTime() + PROBE_INTERVAL.multipliedBy(pending.size()).toNanos();
     }
+    if (backlog.isCatchingUp()) {
+      LogAnswer page = client.log(backlog.catchUpFrom(), next - 1, "");
+      deliver(backlog.catchUp(page.entries(), page.next()));
+      backlog.settle(next);
+      save();
+    }
+  }
+
+  private void deliver(List<LogEntry> entries) throws IOException, InterruptedException {
+    if (!entries.isEmpty())
+      sink.take(entries);
+    entries.forEach(omissions::sent);
+  }
+
+  private void save() throws IOException, CommandException {
+    Cursor cursor = last == null ? null : new Cursor(last, backlog.pending());
+    if (cursor != null && !cursor.equals(saved))
+      progress.reached(cursor);
+    saved = cursor;
   }
 
   /**
@@ -108,7 +168,7 @@ final class Follower {
         lost = middle;
       }
     }
-    console.notice("the log has gone on from a backup that ended at " + new Position(last.epoch(), kept)
+    notices.accept("the log has gone on from a backup that ended at " + new Position(last.epoch(), kept)
         + ": all behind it comes, under positions of its own");
     return kept + 1;
   }
@@ -122,27 +182,6 @@ final class Follower {
       if (e.kind() != SpikeException.Kind.GONE)
         throw e;
       return false;
-    }
-  }
-
-  private void deliver(List<byte[]> lines, long waiting) throws InterruptedException, InterruptedIOException {
-    Duration pause = BETWEEN_LOOKS;
-    boolean told = false;
-    while (true) {
-      try {
-        sink.take(lines);
-        if (told)
-          console.notice("the sink takes entries again");
-        return;
-      } catch (InterruptedIOException e) {
-        throw e;
-      } catch (IOException e) {
-        if (!told)
-          console.notice("the sink does not take entries, " + waiting + " wait: " + e.getMessage());
-        told = true;
-        Thread.sleep(pause);
-        pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
-      }
     }
   }
 }

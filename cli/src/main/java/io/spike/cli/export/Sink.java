@@ -1,17 +1,18 @@
 package io.spike.cli.export;
 
+import io.spike.api.LogEntry;
 import java.io.IOException;
 import java.util.List;
 
-/** Where lines go. For one thread. */
+/** Where entries go. For one thread. */
 interface Sink extends AutoCloseable {
 
   /**
-   * Takes lines, each without a line end; returns once it has all of them.
+   * Returns once the destination has all of the entries.
    *
    * @throws IOException with a clause that says why not; some may have been taken, and all come again
    */
-  void take(List<byte[]> lines) throws IOException;
+  void take(List<LogEntry> entries) throws IOException, InterruptedException;
 
   @Override
   void close() throws IOException;

@@ -2,91 +2,136 @@ package io.spike.cli.export;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import java.io.BufferedOutputStream;
+import io.spike.api.LogEntry;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.time.Duration;
 import java.util.List;
-import javax.net.ssl.SSLContext;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends lines as messages of RFC 5424 over TLS, with their lengths in front (RFC 5425). Syslog confirms nothing: a server counts as
- * having them when it has not closed the connection a moment later.
+ * Sends messages over TLS with octet counting (RFC 5425). Syslog has no acknowledgements: a batch counts as received when the server has
+ * not closed the connection a moment later.
  */
 final class SyslogSink implements Sink {
 
-  /** Facility 13, log audit; severity 6, informational. */
-  private static final String HEAD = "<110>1 ";
-  private static final int PATIENCE_MILLIS = 30_000;
-  private static final int MOMENT_MILLIS = 100;
-  private static final int USUAL_PORT = 6514;
+  private static final int GRACE_MILLIS = 100;
+  /** With TLS 1.3 a server rejects a client certificate only after the client has finished its handshake. */
+  private static final int FIRST_GRACE_MILLIS = 1000;
+  private static final int DEFAULT_PORT = 6514;
+  private static final int WRITE_BYTES = 64 * 1024;
 
   private final URI server;
-  private final SSLContext trust;
-  private final String host;
-  private @Nullable SSLSocket socket;
+  private final TlsSource tls;
+  private final SyslogMessages messages;
+  private final Duration timeout;
+  private @Nullable Connection connection;
 
-  /** @param host what messages call this machine */
-  SyslogSink(URI server, SSLContext trust, String host) {
+  /** Only closing {@code tcp} ends a write that is blocked. */
+  private record Connection(Socket tcp, SSLSocket tls) {}
+
+  /** @param timeout of connecting, of the handshake, and of each write */
+  SyslogSink(URI server, TlsSource tls, SyslogMessages messages, Duration timeout) {
     this.server = server;
-    this.trust = trust;
-    this.host = host.isEmpty() ? "-" : host;
+    this.tls = tls;
+    this.messages = messages;
+    this.timeout = timeout;
   }
 
   @Override
-  public void take(List<byte[]> lines) throws IOException {
-    SSLSocket open = socket == null ? connect() : socket;
-    socket = open;
+  public void take(List<LogEntry> entries) throws IOException {
+    int grace = connection == null ? FIRST_GRACE_MILLIS : GRACE_MILLIS;
+    Connection open = connection == null ? connect() : connection;
+    connection = open;
     try {
-      OutputStream out = new BufferedOutputStream(open.getOutputStream());
-      for (byte[] line : lines) {
-        byte[] head = (HEAD + Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + host + " spike - audit - ")
-            .getBytes(US_ASCII);
-        out.write((head.length + line.length + " ").getBytes(US_ASCII));
-        out.write(head);
-        out.write(line);
+      ByteArrayOutputStream frames = new ByteArrayOutputStream();
+      for (LogEntry entry : entries) {
+        for (byte[] message : messages.of(entry)) {
+          frames.writeBytes((message.length + " ").getBytes(US_ASCII));
+          frames.writeBytes(message);
+          if (frames.size() >= WRITE_BYTES)
+            write(open, frames);
+        }
       }
-      out.flush();
-      checkOpen(open);
+      write(open, frames);
+      requireOpen(open.tls, grace);
     } catch (IOException e) {
-      close();
+      connection = null;
+      open.tcp.close();
       throw e;
     }
   }
 
-  private static void checkOpen(SSLSocket open) throws IOException {
-    open.setSoTimeout(MOMENT_MILLIS);
+  private void write(Connection open, ByteArrayOutputStream frames) throws IOException {
+    withTimeout(open, () -> frames.writeTo(open.tls.getOutputStream()));
+    frames.reset();
+  }
+
+  private interface Write {
+    void run() throws IOException;
+  }
+
+  /** Sockets have no write timeout of their own. */
+  private void withTimeout(Connection open, Write write) throws IOException {
+    AtomicBoolean expired = new AtomicBoolean();
+    Future<?> watchdog = ForkJoinPool.commonPool().schedule(() -> {
+      expired.set(true);
+      open.tcp.close();
+      return true;
+    }, timeout.toMillis(), TimeUnit.MILLISECONDS);
     try {
-      if (open.getInputStream().read() < 0)
-        throw new IOException("it closed the connection");
-    } catch (SocketTimeoutException _) {
-      // Nothing to hear: the connection stands.
-      return;
+      write.run();
+    } catch (IOException e) {
+      throw expired.get() ? new IOException("the server read nothing for " + timeout.toSeconds() + " s", e) : e;
+    } finally {
+      watchdog.cancel(false);
     }
   }
 
-  private SSLSocket connect() throws IOException {
-    int port = server.getPort() < 0 ? USUAL_PORT : server.getPort();
-    SSLSocket fresh = (SSLSocket) trust.getSocketFactory().createSocket(server.getHost(), port);
-    SSLParameters parameters = fresh.getSSLParameters();
-    parameters.setEndpointIdentificationAlgorithm("HTTPS");
-    fresh.setSSLParameters(parameters);
-    fresh.setSoTimeout(PATIENCE_MILLIS);
-    fresh.startHandshake();
-    return fresh;
+  private static void requireOpen(SSLSocket socket, int millis) throws IOException {
+    socket.setSoTimeout(millis);
+    try {
+      if (socket.getInputStream().read() < 0)
+        throw new IOException("the server closed the connection");
+    } catch (SocketTimeoutException _) {
+      // Silence is all that a working server sends.
+    }
+  }
+
+  private Connection connect() throws IOException {
+    int port = server.getPort() < 0 ? DEFAULT_PORT : server.getPort();
+    Socket tcp = new Socket();
+    try {
+      tcp.connect(new InetSocketAddress(server.getHost(), port), (int) timeout.toMillis());
+      tcp.setKeepAlive(true);
+      SSLSocket socket = (SSLSocket) tls.load().getSocketFactory().createSocket(tcp, server.getHost(), port, true);
+      SSLParameters parameters = socket.getSSLParameters();
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      socket.setSSLParameters(parameters);
+      socket.setSoTimeout((int) timeout.toMillis());
+      socket.startHandshake();
+      return new Connection(tcp, socket);
+    } catch (IOException e) {
+      tcp.close();
+      throw new IOException("cannot connect to " + server.getHost() + ":" + port + ": " + e.getMessage(), e);
+    }
   }
 
   @Override
   public void close() throws IOException {
-    SSLSocket open = socket;
-    socket = null;
+    Connection open = connection;
+    connection = null;
     if (open != null)
-      open.close();
+      withTimeout(open, open.tls::close);
   }
 }

@@ -21,6 +21,7 @@ import io.spike.store.note.NoteEvent;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.SecretEvent;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSettings;
 import java.nio.ByteBuffer;
@@ -44,6 +45,34 @@ final class EntryDescriber {
   }
 
   LogEntry describe(Entry entry, byte[] stored) {
+    int tenant = entry.header().tenant();
+    // Checked before and after: keys that arrive in between must not make the entry look damaged.
+    boolean wasOpen = isOpen(tenant);
+    LogEntry described = opened(entry, stored);
+    return described.unopenedPart().map(part -> described.withWithheld(withheld(tenant, part, wasOpen)))
+        .orElse(described);
+  }
+
+  private String withheld(int tenant, LogEntry.Part part, boolean wasOpen) {
+    Tenant record = store.state().tenants().get(tenant);
+    if (record != null && record.state() == Tenant.State.ERASED) {
+      return LogEntry.ERASED;
+    }
+    if (!part.kept()) {
+      return LogEntry.REMOVED;
+    }
+    return wasOpen && isOpen(tenant) ? LogEntry.DAMAGED : LogEntry.SEALED;
+  }
+
+  private boolean isOpen(int tenant) {
+    try {
+      return store.isOpen(tenant);
+    } catch (SealedException _) {
+      return false;
+    }
+  }
+
+  private LogEntry opened(Entry entry, byte[] stored) {
     Header header = entry.header();
     return new LogEntry(new Position(header.clusterEpoch(), header.sequence()), Clocks.instant(header.logTime()),
         Clocks.instant(header.stamp()), Integer.toUnsignedLong(header.tenant()),
@@ -80,7 +109,7 @@ final class EntryDescriber {
   }
 
   private List<LogEntry.Access> accesses(Entry entry) {
-    if (!(entry.event() instanceof AuditEvent.AccessRecorded event) || !store.isUnsealed()) {
+    if (!(entry.event() instanceof AuditEvent.AccessRecorded event) || !isOpen(entry.header().tenant())) {
       return List.of();
     }
     try {

@@ -1,0 +1,112 @@
+package io.spike.cli.export;
+
+import io.spike.api.LogEntry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which entries wait because their tenant is sealed. From a tenant's first sealed entry on all of its entries wait, so that they
+ * stay in order and one sequence per tenant describes the backlog.
+ */
+final class Backlog {
+
+  private final SortedMap<Long, Long> pending;
+  /** Pending tenants whose entries can be read again. They catch up together, in one pass over the log. */
+  private final Set<Long> catchingUp = new HashSet<>();
+  private final Map<Long, String> names = new HashMap<>();
+  private final Consumer<String> notices;
+
+  Backlog(Map<Long, Long> pending, Consumer<String> notices) {
+    this.pending = new TreeMap<>(pending);
+    this.notices = notices;
+  }
+
+  /** As {@link Cursor#pending}; a copy. */
+  Map<Long, Long> pending() {
+    return new TreeMap<>(pending);
+  }
+
+  /** Those of a page of new entries that can be sent now. */
+  List<LogEntry> admit(List<LogEntry> page) {
+    List<LogEntry> ready = new ArrayList<>();
+    for (LogEntry entry : page) {
+      if (pending.containsKey(entry.tenant()))
+        continue;
+      if (Omissions.isSealed(entry)) {
+        hold(entry);
+      } else {
+        ready.add(entry);
+      }
+    }
+    return ready;
+  }
+
+  /** Takes what the log now shows at a tenant's pending sequence. */
+  void probed(long tenant, List<LogEntry> found) {
+    found.stream().filter(entry -> entry.tenant() == tenant && Omissions.isSealed(entry)).findFirst()
+        .ifPresentOrElse(this::hold, () -> catchingUp.add(tenant));
+  }
+
+  boolean isCatchingUp() {
+    return !catchingUp.isEmpty();
+  }
+
+  /** The first sequence of the next page for {@link #catchUp}. */
+  long catchUpFrom() {
+    return catchingUp.stream().mapToLong(this::from).min().orElseThrow();
+  }
+
+  /** Those of a page of earlier entries, which ends before {@code next}, that were pending and can be sent now. */
+  List<LogEntry> catchUp(List<LogEntry> page, long next) {
+    List<LogEntry> ready = new ArrayList<>();
+    for (LogEntry entry : page) {
+      if (!catchingUp.contains(entry.tenant()) || entry.position().sequence() < from(entry.tenant()))
+        continue;
+      if (Omissions.isSealed(entry)) {
+        catchingUp.remove(entry.tenant());
+        hold(entry);
+      } else {
+        ready.add(entry);
+      }
+    }
+    catchingUp.forEach(tenant -> pending.merge(tenant, next, Math::max));
+    return ready;
+  }
+
+  /** Drops the tenants that have nothing pending before {@code next}: they caught up, or a restore cut the log back. */
+  void settle(long next) {
+    pending.values().removeIf(from -> from >= next);
+    catchingUp.retainAll(pending.keySet());
+    for (long tenant : List.copyOf(names.keySet())) {
+      if (!pending.containsKey(tenant))
+        notices.accept("no entries of " + names.remove(tenant) + " are pending any more");
+    }
+  }
+
+  /** What is still pending, one clause; empty for nothing. */
+  String summary() {
+    return pending.entrySet().stream()
+        .map(each -> "entries of " + names.getOrDefault(each.getKey(), "tenant number " + each.getKey())
+            + " from sequence " + each.getValue() + " on are pending until it is unsealed")
+        .collect(Collectors.joining("; "));
+  }
+
+  private long from(long tenant) {
+    return pending.getOrDefault(tenant, Long.MAX_VALUE);
+  }
+
+  private void hold(LogEntry entry) {
+    pending.put(entry.tenant(), entry.position().sequence());
+    String name = Omissions.tenantOf(entry);
+    if (names.put(entry.tenant(), name) == null)
+      notices.accept(name + " is sealed: its entries from " + entry.position() + " on follow once it is unsealed");
+  }
+}

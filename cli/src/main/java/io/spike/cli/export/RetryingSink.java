@@ -1,0 +1,47 @@
+package io.spike.cli.export;
+
+import io.spike.api.LogEntry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Retries a sink with exponential backoff.
+ *
+ * @param attempts for one batch, after which its failure is thrown
+ */
+record RetryingSink(Sink sink, long attempts, Duration firstBackoff, Consumer<String> notices) implements Sink {
+
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+
+  @Override
+  public void take(List<LogEntry> entries) throws IOException, InterruptedException {
+    Duration backoff = firstBackoff;
+    String reported = "";
+    for (long attempt = 1;; attempt++) {
+      try {
+        sink.take(entries);
+        if (attempt > 1)
+          notices.accept("the sink accepts entries again");
+        return;
+      } catch (IOException e) {
+        String failure = "the sink does not accept entries from " + entries.getFirst().position() + " on: "
+            + Objects.requireNonNullElse(e.getMessage(), "cannot connect");
+        if (attempt >= attempts)
+          throw new IOException(failure, e);
+        if (!failure.equals(reported))
+          notices.accept(failure);
+        reported = failure;
+      }
+      Thread.sleep(backoff);
+      backoff = backoff.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? backoff.multipliedBy(2) : MAX_BACKOFF;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    sink.close();
+  }
+}

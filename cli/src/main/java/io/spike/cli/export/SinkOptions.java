@@ -1,0 +1,140 @@
+package io.spike.cli.export;
+
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import io.spike.identity.ExternalTls;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the sink that the command line describes, after checking its flags and files. */
+record SinkOptions(Parsed parsed, Console console) {
+
+  private static final String CA = "--ca";
+  private static final String CERT = "--cert";
+  private static final String KEY = "--key";
+  private static final String HEADERS = "--header-file";
+  private static final String ROTATE = "--rotate";
+  private static final String KEEP = "--keep";
+  private static final long MEGABYTE = 1 << 20;
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  static Command addTo(Command command) {
+    return command
+        .with(
+            Flag.value("FILE", "certificates (PEM) that the server is to be trusted by (default: this machine's)", CA))
+        .with(Flag.value("FILE", "client certificate (PEM) to authenticate to the server with", CERT))
+        .with(Flag.value("FILE", "its private key (PEM; default: in the certificate's file)", KEY))
+        .with(Flag.value("FILE", "HTTP headers to send, one 'Name: value' per line", HEADERS))
+        .with(Flag.value("MB", "begin a new file from this length on", ROTATE).withDefault(100))
+        .with(Flag.value("N", "how many older files stay", KEEP).withDefault(10));
+  }
+
+  Sink sink(String name) throws CommandException {
+    int longest = parsed.number(ROTATE);
+    int kept = parsed.number(KEEP);
+    if (longest < 1 || kept < 0)
+      throw CommandException.usage(longest < 1 ? ROTATE + " must be 1 or more." : KEEP + " must not be negative.");
+    if (!name.contains("://")) {
+      reject("a file", CERT, KEY, HEADERS);
+      return new FileSink(console.directory().resolve(name), longest * MEGABYTE, kept);
+    }
+    URI uri = url(name);
+    return switch (String.valueOf(uri.getScheme())) {
+      case "syslog+tls" -> {
+        reject("syslog", HEADERS);
+        yield new SyslogSink(uri, tls(), new SyslogMessages(hostname()), TIMEOUT);
+      }
+      case "https" -> new HttpSink(uri, tls(), headers(), TIMEOUT);
+      case "http" -> {
+        reject("plain HTTP", CERT, KEY);
+        if (parsed.has(HEADERS) && !isLoopback(uri))
+          throw CommandException.usage(HEADERS + " would send credentials unencrypted: use https://.");
+        yield new HttpSink(uri, null, headers(), TIMEOUT);
+      }
+      default -> throw CommandException.usage("a sink is a file, syslog+tls://... or https://..., not " + name + ".");
+    };
+  }
+
+  private static URI url(String name) throws CommandException {
+    if (name.matches("[^/]*//[^/]*@.*"))
+      throw CommandException.usage("credentials in the URL are not sent: use " + HEADERS + " or " + CERT + ".");
+    URI uri;
+    try {
+      uri = URI.create(name);
+    } catch (IllegalArgumentException _) {
+      throw CommandException.usage("'" + name + "' is not a URL.");
+    }
+    if (uri.getHost() == null || uri.getPort() > 65_535)
+      throw CommandException.usage("'" + name + "' names no valid host and port.");
+    return uri;
+  }
+
+  private void reject(String sink, String... flags) throws CommandException {
+    for (String flag : flags) {
+      if (parsed.has(flag))
+        throw CommandException.usage(flag + " does not apply to " + sink + ".");
+    }
+  }
+
+  private TlsSource tls() throws CommandException {
+    Path ca = file(CA);
+    Path chain = file(CERT);
+    Path key = file(KEY);
+    if (chain == null && key != null)
+      throw CommandException.usage(KEY + " requires " + CERT + ".");
+    TlsSource tls = () -> ExternalTls.context(ca,
+        chain == null ? null : new ExternalTls.ClientCertificate(chain, key == null ? chain : key),
+        console.environment());
+    try {
+      tls.load();
+      return tls;
+    } catch (IOException e) {
+      throw CommandException.usage(e.getMessage() + ".");
+    }
+  }
+
+  private @Nullable HeaderFile headers() throws CommandException {
+    Path file = file(HEADERS);
+    if (file == null)
+      return null;
+    try {
+      HeaderFile headers = new HeaderFile(file);
+      headers.addTo(HttpRequest.newBuilder());
+      return headers;
+    } catch (IOException e) {
+      throw CommandException.usage(e.getMessage() + ".");
+    }
+  }
+
+  private @Nullable Path file(String flag) {
+    return parsed.has(flag) ? console.directory().resolve(parsed.value(flag, "")) : null;
+  }
+
+  private static boolean isLoopback(URI uri) {
+    try {
+      return InetAddress.getByName(uri.getHost()).isLoopbackAddress();
+    } catch (UnknownHostException _) {
+      return false;
+    }
+  }
+
+  /** Shells set {@code HOSTNAME} without exporting it, and the JDK's own lookup depends on DNS. */
+  private String hostname() {
+    try {
+      String exported = console.variable("HOSTNAME");
+      return exported.isEmpty() ? Files.readString(Path.of("/proc/sys/kernel/hostname")).strip() : exported;
+    } catch (IOException _) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package io.spike.cli.export;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.LogEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class BacklogTest {
+
+  private static final int TENANTS = 4;
+  private static final int ENTRIES = 200;
+
+  @Test
+  void each_entry_is_sent_once_readable_and_in_its_tenants_order_across_seals_and_restarts() {
+    for (int seed = 0; seed < 50; seed++) {
+      Random random = new Random(seed);
+      List<LogEntry> log = IntStream.rangeClosed(1, ENTRIES).mapToObj(at -> Entries.of(at, random.nextInt(TENANTS)))
+          .toList();
+      boolean[] sealed = new boolean[TENANTS];
+      List<LogEntry> sent = new ArrayList<>();
+      Backlog backlog = new Backlog(Map.of(), _ -> {});
+      for (long next = 1; next <= ENTRIES || !backlog.pending().isEmpty();) {
+        // Tenant 0 is never sealed.
+        sealed[1 + random.nextInt(TENANTS - 1)] = next <= ENTRIES && random.nextBoolean();
+        Backlog current = random.nextInt(10) == 0 ? new Backlog(backlog.pending(), _ -> {}) : backlog;
+        long end = Math.min(ENTRIES + 1, next + random.nextInt(6));
+        sent.addAll(current.admit(page(log, sealed, next, end)));
+        next = end;
+        assertThat(ofTenant(sent, 0)).as("not stalled").isEqualTo(ofTenant(page(log, sealed, 1, next), 0));
+        if (!current.isCatchingUp())
+          current.pending().forEach((tenant, from) -> current.probed(tenant, page(log, sealed, from, from + 1)));
+        if (current.isCatchingUp()) {
+          long to = Math.min(next, current.catchUpFrom() + 1 + random.nextInt(12));
+          sent.addAll(current.catchUp(page(log, sealed, current.catchUpFrom(), to), to));
+          current.settle(next);
+        }
+        backlog = current;
+      }
+      for (int tenant = 0; tenant < TENANTS; tenant++) {
+        assertThat(ofTenant(sent, tenant)).as("seed " + seed).isEqualTo(ofTenant(log, tenant));
+      }
+    }
+  }
+
+  @Test
+  void what_a_restore_cut_off_is_no_longer_pending() {
+    Backlog backlog = new Backlog(Map.of(1L, 5L, 2L, 9L), _ -> {});
+    backlog.settle(7);
+    assertThat(backlog.pending()).isEqualTo(Map.of(1L, 5L));
+  }
+
+  private static List<LogEntry> page(List<LogEntry> log, boolean[] sealed, long from, long next) {
+    return log.subList((int) from - 1, (int) next - 1).stream()
+        .map(entry -> sealed[(int) entry.tenant()] ? entry.withWithheld(LogEntry.SEALED) : entry).toList();
+  }
+
+  private static List<LogEntry> ofTenant(List<LogEntry> entries, int tenant) {
+    return entries.stream().filter(entry -> entry.tenant() == tenant).toList();
+  }
+}
