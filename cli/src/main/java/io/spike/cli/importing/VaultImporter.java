@@ -7,6 +7,7 @@ import io.spike.api.PutPolicyRequest;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.Console;
+import io.spike.cli.Progress;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.io.IOException;
@@ -81,12 +82,18 @@ final class VaultImporter {
     if (wanted.isEmpty()) {
       namespaces();
     }
-    Map<String, List<String>> names = names(mounts);
-    try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
+    Map<String, List<String>> names;
+    try (Progress _ = Progress.start(console, "listing secrets")) {
+      names = names(mounts);
+    }
+    long total = names.values().stream().mapToLong(List::size).sum();
+    try (Progress progress = Progress.start(console, "importing", "secrets", total);
+        ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
       for (VaultMount mount : mounts) {
         List<Future<?>> under = names.getOrDefault(mount.path(), List.of()).stream()
             .<Future<?>>map(name -> threads.submit(() -> {
               secret(mount, name);
+              progress.advance(1);
               return null;
             })).toList();
         try {
