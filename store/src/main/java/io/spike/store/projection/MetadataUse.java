@@ -15,7 +15,9 @@ import io.spike.store.note.NoteHead;
 import io.spike.store.note.SecretTerms;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -157,10 +159,12 @@ public final class MetadataUse extends KeyedProjection {
 
     private void refresh() {
       if (!loaded) {
-        log.notes(tenant, stale::add);
+        List<Blinded> all = new ArrayList<>();
+        log.notes(tenant, all::add);
+        all.forEach(this::count);
         loaded = true;
       }
-      for (Blinded note : stale) {
+      for (Blinded note : List.copyOf(stale)) {
         // Removed first: a change during the count marks it again.
         stale.remove(note);
         try {
