@@ -20,11 +20,13 @@ import io.spike.api.wire.TenantCodecs;
 import io.spike.api.wire.TenantMoveCodecs;
 import io.spike.keeper.Shamir;
 import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.policy.PolicyDraft;
 import io.spike.store.EventStore;
 import io.spike.store.TenantParts;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.move.ImportKey;
+import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.Origin;
 import io.spike.store.move.TenantPart;
 import io.spike.store.tenant.Tenant;
@@ -390,5 +392,31 @@ class TenantMoveTest {
         .isEqualTo(401);
     assertThat(there.client(0, SCOPED + "sealed-up").post("/v1/tenants/import", request(part, "", false)).status())
         .isEqualTo(401);
+  }
+
+  @Test
+  void anImportLeavesTheOperatorNoWayIntoAClosedTenant(TestCluster here) throws Exception {
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    post(to, "/v1/tenants", "{\"name\":\"back-door\",\"closedToOperator\":true}");
+    post(to, "/v1/tenants/grants", "{\"name\":\"back-door\",\"reason\":\"import\",\"seconds\":600}");
+    PolicyDraft everything = new PolicyDraft("planted", "^" + TestCluster.STRANGER + "$", "^.*$", List.of("read"));
+    byte[] withPolicy = crafted(here, "back-door", List.of(new MovedPolicy("planted", everything.text("back-door"))),
+        TenantSettings.NONE);
+    byte[] withGrant = crafted(here, "side-door", List.of(), new TenantSettings(
+        Map.of(TenantSetting.CLOSED_TO_OPERATOR, 1L, TenantSetting.GRANTED_UNTIL, Long.MAX_VALUE)));
+
+    assertThat(take(to, List.of(withPolicy, withGrant), "", false).toString()).contains("cannot add policies",
+        "an import cannot set it");
+    assertThat(get(there.client(0, TestCluster.STRANGER), "tenants/back-door/db", 0)).contains("access_unauthorized");
+    assertThat(get(to, "tenants/side-door/db", 0)).contains("access_unauthorized");
+  }
+
+  /** A part as the operator of another cluster could write it. */
+  private static byte[] crafted(TestCluster here, String tenant, List<MovedPolicy> policies, TenantSettings settings) {
+    TenantParts parts = here.shown().tenantParts();
+    try (TenantPart part = new TenantPart(parts.origin(tenant, 1, new byte[Origin.FILE]), 1, true,
+        TenantDescription.NONE, new byte[0], List.of(), policies, settings, new TreeMap<>(), new byte[0])) {
+      return parts.encrypt(part, there.shown().tenantParts().importKey());
+    }
   }
 }

@@ -18,6 +18,7 @@ import io.spike.nexus.policy.PolicyDraft;
 import io.spike.nexus.secret.ImportedVersion;
 import io.spike.nexus.secret.SecretImport;
 import io.spike.nexus.secret.SecretPaths;
+import io.spike.nexus.tenant.OperatorClosure;
 import io.spike.nexus.tenant.PartLimits;
 import io.spike.nexus.tenant.TenantChange;
 import io.spike.nexus.tenant.TenantLife;
@@ -284,7 +285,9 @@ public final class TenantImport {
       Optional<ActivePolicy> here = tenant.flatMap(number -> store.policies(number).policy(policy.name()));
       PolicyDraft draft = new PolicyDraft(policy.name(), policy.text().spiffeIdPattern(), policy.text().pathPattern(),
           policy.text().permissions().stream().map(Permission::word).toList());
-      String fault = draft.fault();
+      String fault = tenant.filter(number -> OperatorClosure.isClosed(store.state(), number)).isPresent()
+          ? OperatorClosure.NO_POLICIES
+          : draft.fault();
       if (here.isPresent() && here.get().text().equals(policy.text())) {
         policyCount.add(false);
       } else if (here.isPresent() || fault != null) {
@@ -385,7 +388,11 @@ public final class TenantImport {
     private TenantSettings missing(TenantSettings here, TenantSettings wanted, String owner) {
       Map<TenantSetting, Long> missing = new EnumMap<>(TenantSetting.class);
       wanted.values().forEach((setting, value) -> {
-        if (here.get(setting) == 0) {
+        if (!LeftBehind.isCarried(setting)) {
+          // Anyone can sign a file. A grant from one would have no reason and no limit on its duration.
+          losses.add(new Loss("setting " + setting.name().toLowerCase(Locale.ROOT).replace('_', ' ') + owner,
+              "an import cannot set it"));
+        } else if (here.get(setting) == 0) {
           missing.put(setting, value);
         } else if (here.get(setting) != value) {
           losses.add(conflict("setting " + setting.name().toLowerCase(Locale.ROOT).replace('_', ' ') + owner,
