@@ -2,10 +2,10 @@
 """Verifies proof bundles, spans, findings and histories offline, written from verify.md alone: verify.py KEY|@FILE [--witness KEY|@FILE] [--removed] BUNDLE...
 
 KEY is the log's public key as `spike audit key` prints it, or that of a witness who must have signed, too. --removed
-accepts spans with entries that are without what they tell, since the log keeps it no more. Prints one line for each bundle; ends with 0 when all of them prove what they say, with 8 when one does not, with 1 without a bundle or a key. Python 3.8
+accepts entries whose records the log is proven to have removed. Prints one line for each bundle; ends with 0 when all of them prove what they say, with 8 when one does not, with 9 when a query's result cannot be fully recomputed, with 1 without a bundle or a key. Python 3.8
 or newer, standard library only.
 """
-import base64, bisect, datetime, hashlib, json, re, struct, sys
+import base64, bisect, collections, datetime, hashlib, json, math, re, struct, sys
 
 KINDS = {1: "Initialized", 2: "ShardsDistributed", 3: "FeatureLevelRaised", 4: "Sealed", 5: "Unsealed", 6: "RecoveryShardsGiven", 7: "RootRotationStarted",
          8: "KeysRewrapped", 9: "RootRotationClosed", 10: "MemberChanged", 12: "EpochStarted", 16: "TenantCreated", 17: "TenantKeyRotated", 18: "CipherKeyImported", 19: "PayloadsResealed",
@@ -106,8 +106,9 @@ def varint(data, at):
             return value, at
     raise Unproven("the descriptor is not a message of its kind")
 
-def descriptor(data):
-    texts, at = {}, 0
+def message(data):
+    """The fixed64 and length-delimited fields of a protobuf message, by number."""
+    fields, at = {}, 0
     while at < len(data):
         tag, at = varint(data, at)
         size = {1: 8, 5: 4}.get(tag & 7, 0)
@@ -115,13 +116,20 @@ def descriptor(data):
             _, at = varint(data, at)
         elif tag & 7 == 2:
             size, at = varint(data, at)
-            if tag >> 3 <= 6:
-                texts[tag >> 3] = data[at:at + size].decode()
         else:
             need(size, "the descriptor is not a message of its kind")
+        if tag & 7 in (1, 2):
+            fields[tag >> 3] = data[at:at + size]
         at += size
         need(at <= len(data), "the descriptor is not a message of its kind")
-    return [texts.get(field, "") for field in range(1, 7)]
+    return fields
+
+def descriptor(data):
+    fields = message(data)
+    return [fields.get(field, b"").decode() for field in range(1, 7)]
+
+def facts_of(data):
+    return data[struct.unpack_from(">H", data, 2)[0] + 4:]
 
 def entry(data):
     """Sequence, what the record says of the header, and the commitments of the parts."""
@@ -193,11 +201,12 @@ def opened(parts, commitments, text=False):
     return said
 
 def verify(data, key):
+    """What a file proves, and whether that is incomplete."""
     name, key_hash, public = key
     bundle = json.loads(data.decode("utf-8"), object_pairs_hook=once)
-    if isinstance(bundle, dict) and bundle.get("format") == "spike-audit-span/1":
-        return verify_span(bundle, key)
-    if isinstance(bundle, dict) and bundle.get("format") == "spike-audit-findings/1":
+    if isinstance(bundle, dict) and bundle.get("format") in ("spike-audit-span/1", "spike-audit-span/2"):
+        return verify_span(bundle, key), False
+    if isinstance(bundle, dict) and bundle.get("format") in ("spike-audit-findings/1", "spike-audit-findings/2"):
         return verify_findings(bundle, key)
     need(isinstance(bundle, dict) and set(bundle) == BUNDLE, "the bundle has other fields than a bundle has")
     need(bundle["format"] == "spike-audit-bundle/1", "the bundle is not of the form this verifier knows")
@@ -213,7 +222,7 @@ def verify(data, key):
     proven.update(zip(("actor", "path", "policy", "reason", "address", "operation"), said))
     record = bundle["record"]
     need(record == proven and whole(record["tenant"]) and whole(record["version"]), "the record is not the entry's")
-    return "entry %d of %s: %s" % (sequence, name, json.dumps(proven))
+    return "entry %d of %s: %s" % (sequence, name, json.dumps(proven)), False
 
 # ---- spans
 
@@ -230,7 +239,7 @@ def tree_root(leaves, begin, end, beside):
 
 def answers(stored, one):
     """What an AccessRecorded entry tells of, each as actor, operation, path, policy; refuses where any is missing."""
-    facts = stored[struct.unpack_from(">H", stored, 2)[0] + 4:]
+    facts = facts_of(stored)
     first, last, seed, found, leaves = *struct.unpack_from(">QQ", facts, 8), unbase64(one["seed"]), [], []
     for number, text in enumerate(one["answers"], first):
         record = unbase64(text)
@@ -245,29 +254,49 @@ class Told:
 
     def __init__(self, texts):
         self.texts, self.answers, self.missing, self.closed, self.known = texts, 0, 0, 0, {}
+        self.erased, self.removed, self.lacking = set(), {}, {}
+
+    def proven(self, data):
+        """Notes what an entry of the log removed."""
+        record, facts = entry(data)[1], facts_of(data)
+        if record["kind"] == "TenantErased":
+            self.erased.add(struct.unpack_from(">I", facts)[0])
+        if record["kind"] == "RecordsRemoved":
+            place = record["tenant"], facts[0]
+            self.removed[place] = max(self.removed.get(place, 0), int.from_bytes(facts[-8:], "big"))
 
     def add(self, one, data):
         need(set(one) == {"entry", "parts", "seed", "answers"}, "an entry has other fields")
-        _, record, commitments = entry(data)
+        sequence, record, commitments = entry(data)
         told, policy = record["kind"] == "AccessRecorded", self.texts and record["kind"] == "PolicyWritten"
         opened(one["parts"], commitments, policy)
         need(told or not one["answers"], "an entry that tells of no answers has some")
         self.answers += len(answers(data, one)) if one["answers"] else 0
-        self.closed += 1 in commitments and not one["parts"] or policy and len(one["parts"]) < 2 or told and not one["answers"]
+        no_parts, no_answers = 1 in commitments and not one["parts"] or policy and len(one["parts"]) < 2, told and not one["answers"]
+        self.closed += no_parts or no_answers
+        self.proven(data)
+        if no_parts:
+            self.lacking[record["tenant"], 2 if record["kind"] == "AccessDenied" else 0] = sequence
+        if no_answers:
+            self.lacking[record["tenant"], 1] = sequence
         if told:
-            facts = data[struct.unpack_from(">H", data, 2)[0] + 4:]
+            facts = facts_of(data)
             (start, begin, end), node = struct.unpack_from(">QQQ", facts), (record["tenant"], facts[58:])
             before = self.known.get(node, (start, begin - 1 if any(data[20:28]) else 0))
             self.missing += begin - 1 - (before[1] if before[0] == start else 0)
             self.known[node] = start, end
 
     def end(self):
+        for place, sequence in self.lacking.items():
+            need(place[0] in self.erased or self.removed.get(place, 0) >= sequence,
+                 "entry %d lacks its records, and nothing in the file shows that the log removed them" % sequence)
         need(not self.closed or "--removed" in sys.argv, "it lacks what is told by %d of its entries" % self.closed)
         return "%d answers%s" % (self.answers, ", %d are missing" % self.missing if self.missing else "")
 
 def verify_span(span, key):
     name, key_hash, public = key
-    need(set(span) == SPAN and span["format"] == "spike-audit-span/1" and span["logKey"] == name + "+" + key_hash.hex(), "the span is not one of this log")
+    form = "spike-audit-span/2" if span.get("support") else "spike-audit-span/1"
+    need(set(span) - {"support"} == SPAN and span["format"] == form and span["logKey"] == name + "+" + key_hash.hex(), "the span is not one of this log")
     root, size = checkpoint(span["checkpoint"], key)
     first, stored = span["first"], [unbase64(one["entry"]) for one in span["entries"]]
     need(whole(first) and first >= 1 and stored and first + len(stored) - 1 <= size, "the checkpoint does not cover the span")
@@ -275,21 +304,146 @@ def verify_span(span, key):
     leaves = [(index, sha256(b"\0", each)) for index, each in enumerate(stored, first - 1)]
     need(tree_root(leaves, 0, size, beside) == root and not beside, "an entry is missing, or was changed")
     told = Told(False)
+    for one in span.get("support", []):
+        need(set(one) == {"entry", "inclusion", "parts"}, "a supporting entry has other fields")
+        data, path = unbase64(one["entry"]), [unbase64(sibling) for sibling in one["inclusion"]]
+        sequence, _, commitments = entry(data)
+        need(1 <= sequence <= size and includes(root, size, sequence - 1, sha256(b"\0", data), path), "a supporting entry is not in the log")
+        opened(one["parts"], commitments)
+        told.proven(data)
     for sequence, (one, data) in enumerate(zip(span["entries"], stored), first):
         need(entry(data)[0] == sequence, "an entry is of another sequence")
         told.add(one, data)
     return "entries %d to %d of %s, all of them, with %s" % (first, first + len(stored) - 1, name, told.end())
 
+# ---- findings
+
+OPERATIONS = {1: "bootstrap verify", 4: "operator seal", 5: "operator unseal", 6: "operator recover", 7: "operator rotate", 10: "members change",
+              12: "backup restore", 16: "tenant create", 17: "operator rotate", 18: "cipher key import", 19: "payloads encrypted anew",
+              21: "operator rotate", 22: "tenant update", 23: "tenant erase", 32: "secret put", 33: "secret delete", 34: "secret undelete",
+              35: "secret destroy", 36: "secret import", 38: "secret destroy", 48: "policy put", 49: "policy delete", 76: "tenant update",
+              112: "tenant part update"}
+SETTINGS = {1: ("resume", "suspend"), 2: ("unseal", "seal"), 3: ("open", "close"), 8: ("break-glass", "break-glass")}
+FLAG = "--(actor|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) "
+FLAGS = {False: re.compile(FLAG + r"(?:'((?:[^']|'\\'')*)'|([0-9T:.Z-]+))(?: |\Z)"),
+         True: re.compile(FLAG + r"(?:'(.*?)'|([0-9T:.Z-]+))(?: (?=--[a-z]+ )|\Z)", re.DOTALL)}
+Record = collections.namedtuple("Record", "place tenant target actor operation path inner policy outcome node request time")
+
+def tenant_of(path):
+    named = re.match("tenants/([a-z0-9][a-z0-9-]{0,62})/", path)
+    return named[1] if named else ""
+
+def operation_of(kind, facts, path):
+    if kind == 22 and facts[4:6] == b"\0\1":
+        setting, value = struct.unpack_from(">HQ", facts, 6)
+        return "tenant " + SETTINGS.get(setting, ("update", "update"))[value != 0]
+    if kind == 27:
+        return "tenant hold-key" if facts[5] else "tenant return-key"
+    if kind == 39:
+        return "tenant terms" if path == "secrets" else "secret terms" if path.startswith("secret/") else "token change"
+    return OPERATIONS.get(kind) or re.sub(r"\B([A-Z])", r" \1", KINDS[kind]).lower()
+
+def records_of(one):
+    """The records of an entry as a query sees them."""
+    data = unbase64(one["entry"])
+    (sequence, _, commitments), facts = entry(data), facts_of(data)
+    tenant, subject, kind = struct.unpack_from(">IBH", data, 28)
+    target = lambda operation, path: tenant_of(path) if tenant == 0 and operation.startswith("secret ") else ""
+    if kind == 66:
+        for ordinal, answer in enumerate(map(unbase64, one["answers"])):
+            if answer:
+                (actor, operation, path, policy, _, request), fields = descriptor(answer), message(answer)
+                time = int.from_bytes(fields.get(11, b""), "little") or int.from_bytes(fields.get(7, b""), "little")
+                yield Record((sequence, ordinal), tenant, target(operation, path), actor, operation, path, False, policy,
+                             fields.get(8, b"").decode(), facts[58:].decode(), request or None, time)
+    elif one["parts"] and subject not in (7, 8):
+        actor, path, policy, reason, _, operation = opened(one["parts"], commitments)
+        if kind in (64, 65):
+            yield Record((sequence, 0), tenant, target(operation, path), actor, operation, path, True, policy, "denied",
+                         facts[22:].decode(), reason or None, struct.unpack_from(">Q", facts, 12)[0])
+            return
+        operation, inner = operation_of(kind, facts, path), subject in (3, 5)
+        if operation in ("tenant terms", "secret terms"):
+            path, inner = "spike/system/secret" if path == "secrets" else path[len("secret/"):], True
+        yield Record((sequence, 0), tenant, path if subject == 2 else "", actor, operation, path, inner, policy, "", "", None,
+                     struct.unpack_from(">Q", data, 87)[0])
+
+def nanos(time):
+    seconds, fraction = re.fullmatch(r"(.{19})(?:\.([0-9]{1,9}))?Z", time).groups("")
+    since = datetime.datetime.fromisoformat(seconds) - datetime.datetime(1970, 1, 1)
+    return (since.days * 86400 + since.seconds) * 10**9 + int(fraction.ljust(9, "0"))
+
+class Query:
+    """The query of findings; old for their first format."""
+
+    def __init__(self, text, old):
+        self.flags, self.old, at = {}, old, 0
+        while at < len(text):
+            flag = FLAGS[old].match(text, at)
+            need(flag and flag[1] not in self.flags, "the query of the findings cannot be read")
+            self.flags[flag[1]], at = flag[3] or (flag[2] if old else flag[2].replace("'\\''", "'")), flag.end()
+        self.first, self.last = (int(self[name].split(".", 1)[-1] or 0) for name in ("from", "to"))
+        self.since = nanos(self["since"]) if "since" in self.flags else -math.inf
+        self.until = nanos(self["until"]) if "until" in self.flags else math.inf
+
+    def __getitem__(self, name):
+        return self.flags.get(name, "")
+
+    def names(self):
+        policy = "" if self.old else tenant_of("tenants/" + re.sub("^policy ", "", self["policy"]))
+        return {self["tenant"], tenant_of(self["path"]), tenant_of(self["prefix"] + "/"), policy} - {""}
+
+    def is_rule(self, rule):
+        named = "policy " + self["policy"]
+        return self["policy"] in ("", rule) or not self.old and rule == named or rule.startswith(named + " version ")
+
+    def selects(self, record, tenant):
+        """Whether it selects a record whose tenant has this name; a blinded request id counts as matching."""
+        path = "tenants/%s/%s" % (tenant, record.path) if record.inner and record.tenant else record.path
+        target = "" if self.old else record.target
+        outcomes = {"done": not record.outcome, "failed": record.outcome, "lost": not self.old and record.outcome.startswith("lost")}
+        qualified = not self.old and (target or tenant) and record.policy.startswith("policy ")
+        return bool(("tenant" not in self.flags or self["tenant"] in (tenant, target or tenant))
+                    and self["actor"] in ("", record.actor) and self["path"] in ("", path) and path.startswith(self["prefix"])
+                    and (not self["operation"] or (record.operation + " ").startswith(self["operation"] + " "))
+                    and outcomes.get(self["outcome"], self["outcome"] in ("", record.outcome))
+                    and (self.is_rule(record.policy) or qualified and self.is_rule("policy %s/%s" % (target or tenant, record.policy[7:])))
+                    and (record.request is None or self["request"] in ("", record.request)) and self["node"] in ("", record.node)
+                    and self.first <= record.place[0] <= (self.last or math.inf) and self.since <= record.time <= self.until)
+
+def tenant_names(span, records):
+    names = {one.tenant: tenant_of(one.path) for one in records if one.operation == "secret get" and not one.outcome}
+    for one in span["entries"] + span.get("support", []):
+        data = unbase64(one["entry"])
+        _, record, commitments = entry(data)
+        if record["kind"] == "TenantCreated" and one["parts"]:
+            names[struct.unpack_from(">I", facts_of(data))[0]] = opened(one["parts"], commitments)[1]
+    return {**names, 0: ""}
+
 def verify_findings(findings, key):
     need(set(findings) == FINDINGS and isinstance(findings["query"], str), "the findings have other fields than findings have")
     span, said = findings["span"], verify_span(findings["span"], key)
-    told = [one["answers"] if entry(unbase64(one["entry"]))[1]["kind"] == "AccessRecorded" else ["itself"] for one in span["entries"]]
-    records = {(at, ordinal) for at, answers in enumerate(told, span["first"]) for ordinal, answer in enumerate(answers) if answer}
-    for one in findings["found"]:
-        need(set(one) == {"sequence", "ordinal"} and whole(one["sequence"]) and whole(one["ordinal"])
-             and (one["sequence"], one["ordinal"]) in records, "the span has no record that is said to be found, or it is named twice")
-        records.remove((one["sequence"], one["ordinal"]))
-    return "%s; said to be found: %d, by %s" % (said, len(findings["found"]), json.dumps(findings["query"]))
+    query = Query(findings["query"], findings["format"] == "spike-audit-findings/1")
+    begins = struct.unpack_from(">Q", unbase64(span["entries"][0]["entry"]), 87)[0]
+    need(span["first"] <= max(1, query.first) or begins < query.since, "the span begins after the query does")
+    need(query.old or 0 < query.last < span["first"] + len(span["entries"]), "the span ends before the query does")
+    need(all(set(one) == {"sequence", "ordinal"} and all(map(whole, one.values())) for one in findings["found"]), "what is found has other fields")
+    listed = {(one["sequence"], one["ordinal"]) for one in findings["found"]}
+    need(len(listed) == len(findings["found"]), "a record is said to be found twice")
+    records = [record for one in span["entries"] for record in records_of(one)]
+    names, undecided = tenant_names(span, records), []
+    unproven = query.names() - set(names.values()) | {"?"}
+    for record in records:
+        matches = [query.selects(record, name) for name in ([names[record.tenant]] if record.tenant in names else unproven)]
+        if any(matches) and record.place in listed:
+            listed.remove(record.place)
+        elif any(matches):
+            need(not all(matches) or query["request"] and record.request is None,
+                 "record %d of entry %d matches the query, but is not listed as found" % record.place[::-1])
+            undecided.append(str(record.place[0]))
+    need(not listed, "the query does not select a record that is said to be found")
+    said = "%s; found: %d, by %s" % (said, len(findings["found"]), json.dumps(findings["query"]))
+    return said + ("; undecided, in entries: " + ", ".join(undecided) if undecided else ""), bool(undecided) and not query.old
 
 # ---- histories
 
@@ -335,13 +489,14 @@ def main(arguments):
         try:
             with open(name, "rb") as file:
                 if b"spike-audit-history/1" in file.peek(100)[:100]:
-                    proven, head = verify_history(file, key)
+                    (proven, head), incomplete = verify_history(file, key), False
                 else:
                     data = file.read()
-                    proven, bundle = verify(data, key), json.loads(data)
+                    (proven, incomplete), bundle = verify(data, key), json.loads(data)
                     head = bundle.get("span", bundle)["checkpoint"]
-            print("proven", name, proven + (cosigned(head, witness) if witness else ""))
-        except (Unproven, ValueError, TypeError, LookupError, OverflowError, OSError, struct.error, RecursionError) as fault:
+            print("incomplete" if incomplete else "proven", name, proven + (cosigned(head, witness) if witness else ""))
+            code = code or 9 * incomplete
+        except (Unproven, ValueError, TypeError, AttributeError, LookupError, OverflowError, OSError, struct.error, RecursionError) as fault:
             print("not proven", name, fault)
             code = 8
     return code

@@ -71,9 +71,13 @@ echo "== It loses its access. What it knows is still in use."
 spike policy delete payments --yes
 expect "$payments" spike audit rotation-debt
 
-echo "== The secret is rotated, and nothing is owed any more."
+echo "== A change that keeps the password is no rotation."
+spike secret patch db/creds user=payments
+expect 'still in version 2: password' spike audit rotation-debt
+
+echo "== The secret is rotated, and nothing is owed any more: the user name is no secret."
 spike secret put db/creds user=app password=new
-expect '!db/creds' spike audit rotation-debt
+expect '!db/creds' spike audit rotation-debt --ignore-key user
 
 echo "== What was read is proven to whoever trusts neither the cluster nor us."
 spike audit key > log.key
@@ -89,7 +93,10 @@ answer = json.load(open("answer.json"))
 found, span = answer["found"].pop(), answer["span"]
 del span["entries"][found["sequence"] - span["first"]]["answers"][found["ordinal"]]
 json.dump(answer, open("less.json", "w"))
+json.dump({**json.load(open("answer.json")), "found": []}, open("empty.json", "w"))
 END
-exits=8 expect 'Not proven' spike audit verify less.json --log-key @log.key
-exits=8 expect 'not proven' python3 "$root/docs/verify.py" @log.key less.json
+for file in less.json empty.json; do
+  exits=8 expect 'Not proven' spike audit verify "$file" --log-key @log.key
+  exits=8 expect 'not proven' python3 "$root/docs/verify.py" @log.key "$file"
+done
 echo "done"

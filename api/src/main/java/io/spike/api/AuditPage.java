@@ -14,14 +14,22 @@ import org.jspecify.annotations.Nullable;
  * @param last where they end: the smaller of {@link AuditQuery#to()} and the first one behind {@link AuditQuery#until}; the newest without
  *        bounds, 0 where answers are counted. Records can lie behind it, since answers reach the log after they are given
  * @param err null on success
+ * @param gaps what the result leaves out; empty if it is complete
  */
 public record AuditPage(List<AuditRecord> records, List<Group> groups, String next, long first,
-    long last, @Nullable ErrorCode err) {
+    long last, @Nullable ErrorCode err, List<AuditGap> gaps) {
 
   /** Copies the lists. */
   public AuditPage {
     records = List.copyOf(records);
     groups = List.copyOf(groups);
+    gaps = List.copyOf(gaps);
+  }
+
+  /** A complete result. */
+  public AuditPage(List<AuditRecord> records, List<Group> groups, String next, long first,
+      long last, @Nullable ErrorCode err) {
+    this(records, groups, next, first, last, err, List.of());
   }
 
   /** How many answers have something in common. */

@@ -11,11 +11,19 @@ import org.jspecify.annotations.Nullable;
  * @param differences by what they are about, in the order of the log; a thing may come again on the next page
  * @param next where the next page goes on; 0 where this is the last
  * @param err null on success
+ * @param gaps what the result leaves out; empty if it is complete
  */
-public record DiffAnswer(Position from, Position to, List<Difference> differences, long next, @Nullable ErrorCode err) {
+public record DiffAnswer(Position from, Position to, List<Difference> differences, long next, @Nullable ErrorCode err,
+    List<AuditGap> gaps) {
 
-  /** Copies the list. */
+  /** Copies the lists. */
   public DiffAnswer {
     differences = List.copyOf(differences);
+    gaps = List.copyOf(gaps);
+  }
+
+  /** A complete result. */
+  public DiffAnswer(Position from, Position to, List<Difference> differences, long next, @Nullable ErrorCode err) {
+    this(from, to, differences, next, err, List.of());
   }
 }

@@ -1,6 +1,7 @@
 package io.spike.api;
 
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +13,23 @@ import org.jspecify.annotations.Nullable;
  * @param since time of the oldest use
  * @param until time behind the newest
  * @param after the {@code next} of the page before
+ * @param ignoreKeys keys that hold nothing secret, such as a user name: their values are not followed into other versions
  */
 public record SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until,
-    String after) {
+    String after, List<String> ignoreKeys) {
+
+  /** Copies the list. */
+  public SecretUsesRequest {
+    ignoreKeys = List.copyOf(ignoreKeys);
+  }
+
+  /** Follows the values of all keys. */
+  public SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until, String after) {
+    this(path, actor, since, until, after, List.of());
+  }
 
   /** The same from where a page ended. */
   public SecretUsesRequest after(String next) {
-    return new SecretUsesRequest(path, actor, since, until, next);
+    return new SecretUsesRequest(path, actor, since, until, next, ignoreKeys);
   }
 }

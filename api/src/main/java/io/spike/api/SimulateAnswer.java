@@ -11,12 +11,20 @@ import org.jspecify.annotations.Nullable;
  * @param accesses how many recorded accesses were looked at
  * @param next what the next page begins after; empty for the last
  * @param err null on success
+ * @param gaps what the result leaves out; empty if it is complete
  */
-public record SimulateAnswer(List<Effect> effects, long accesses, String next, @Nullable ErrorCode err) {
+public record SimulateAnswer(List<Effect> effects, long accesses, String next, @Nullable ErrorCode err,
+    List<AuditGap> gaps) {
 
-  /** Copies the list. */
+  /** Copies the lists. */
   public SimulateAnswer {
     effects = List.copyOf(effects);
+    gaps = List.copyOf(gaps);
+  }
+
+  /** A complete result. */
+  public SimulateAnswer(List<Effect> effects, long accesses, String next, @Nullable ErrorCode err) {
+    this(effects, accesses, next, err, List.of());
   }
 
   /**

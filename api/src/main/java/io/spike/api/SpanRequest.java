@@ -5,5 +5,12 @@ package io.spike.api;
  *
  * @param first sequence of the first entry, from 1
  * @param last sequence of the last one, at most {@link Limits#MAX_LOG_ENTRIES} entries in all
+ * @param support whether the response may have {@link AuditSpan#support()}, which older clients reject
  */
-public record SpanRequest(long first, long last) {}
+public record SpanRequest(long first, long last, boolean support) {
+
+  /** Without support. */
+  public SpanRequest(long first, long last) {
+    this(first, last, false);
+  }
+}

@@ -10,13 +10,21 @@ import org.jspecify.annotations.Nullable;
  * @param secrets that nobody read; policies that allowed nothing follow on the last page
  * @param next what the next page begins after, empty for the last; a page may be empty and not the last
  * @param err null on success
+ * @param gaps what the result leaves out; empty if it is complete
  */
-public record UnusedAnswer(List<Unused> secrets, List<Unused> policies, String next, @Nullable ErrorCode err) {
+public record UnusedAnswer(List<Unused> secrets, List<Unused> policies, String next, @Nullable ErrorCode err,
+    List<AuditGap> gaps) {
 
   /** Copies the lists. */
   public UnusedAnswer {
     secrets = List.copyOf(secrets);
     policies = List.copyOf(policies);
+    gaps = List.copyOf(gaps);
+  }
+
+  /** A complete result. */
+  public UnusedAnswer(List<Unused> secrets, List<Unused> policies, String next, @Nullable ErrorCode err) {
+    this(secrets, policies, next, err, List.of());
   }
 
   /**

@@ -10,13 +10,21 @@ import org.jspecify.annotations.Nullable;
  * @param identities those seen so far that may do it
  * @param patterns policies that admit others as well: whoever gets such an ID may do it
  * @param err null on success
+ * @param gaps what the result leaves out; empty if it is complete
  */
-public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nullable ErrorCode err) {
+public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nullable ErrorCode err,
+    List<AuditGap> gaps) {
 
   /** Copies the lists. */
   public WhoCanAnswer {
     identities = List.copyOf(identities);
     patterns = List.copyOf(patterns);
+    gaps = List.copyOf(gaps);
+  }
+
+  /** A complete result. */
+  public WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nullable ErrorCode err) {
+    this(identities, patterns, err, List.of());
   }
 
   /**

@@ -18,13 +18,22 @@ import org.jspecify.annotations.Nullable;
  * @param lost what took the access away; null where no policy ever gave it
  * @param allowedNow whether the same is allowed today
  * @param err null on success
+ * @param gaps what the result leaves out; empty if it is complete
  */
 public record WhyAnswer(Position position, Instant time, String actor, String operation, String path, String rule,
-    long count, List<Near> near, @Nullable Lost lost, boolean allowedNow, @Nullable ErrorCode err) {
+    long count, List<Near> near, @Nullable Lost lost, boolean allowedNow, @Nullable ErrorCode err,
+    List<AuditGap> gaps) {
 
-  /** Copies the list. */
+  /** Copies the lists. */
   public WhyAnswer {
     near = List.copyOf(near);
+    gaps = List.copyOf(gaps);
+  }
+
+  /** A complete result. */
+  public WhyAnswer(Position position, Instant time, String actor, String operation, String path, String rule,
+      long count, List<Near> near, @Nullable Lost lost, boolean allowedNow, @Nullable ErrorCode err) {
+    this(position, time, actor, operation, path, rule, count, near, lost, allowedNow, err, List.of());
   }
 
   /**

@@ -180,7 +180,7 @@ class AuditCommandsTest {
     assertThat(offline.run("audit verify /no/such --log-key " + log.key())).isEqualTo(
         new Result(ExitCode.USAGE, "", "Error: the file '/no/such' does not exist.\n"));
     assertThat(offline.run("audit prove 0")).isEqualTo(
-        new Result(ExitCode.USAGE, "", "Error: '0' is not the sequence of an entry, a number from 1.\n"));
+        new Result(ExitCode.USAGE, "", "Error: position: '0' is not a position such as 1.42, or a sequence from 1.\n"));
     nexus.answer("/v1/audit/prove", 404, "{'err':'api_not_found'}");
     assertThat(online("audit prove 99").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.cli.Shell.Result;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an auditor asks and reads, line for line. */
 @Timeout(60)
@@ -114,8 +116,61 @@ class AuditQuestionsTest {
     assertThat(radius.err()).isEqualTo(
         """
             spike: all that it asked for: tenant export 1
-            spike: it exported tenants/acme/, last at 2026-01-02T03:04:05Z: all secrets there that have no newer version must be rotated
+            spike: it exported tenants/acme/, last at 2026-01-02T03:04:05Z: all secrets there that still hold a value of that time must be rotated
             """);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"audit query", "audit query -f json", "audit query -f yaml", "audit query --csv",
+      "audit query --group-by actor", "audit who-read a", "audit who-can a", "audit blast-radius spiffe://a/b",
+      "audit rotation-debt", "audit unused", "audit diff --from 1.1", "audit diff --from 1.1 -f json", "why r",
+      "policy simulate --without p", "policy simulate --without p --format json"})
+  void anIncompleteResultSaysSoInItsOutputAndExitCode(String command) {
+    for (String route : List.of(QUERY, USES, "/v1/audit/who-can", "/v1/audit/unused", "/v1/audit/diff",
+        "/v1/acl/simulate")) {
+      nexus.answer(route, 200, "{'gaps':[{'reason':'tenant_sealed','tenant':'shut','message':'shut is sealed'}]}");
+    }
+    nexus.answer("/v1/audit/why", 404, "{'err':'api_not_found'}");
+    shell.terminal = true;
+    Result result = shell.run(command);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+    assertThat(result.err()).containsOnlyOnce("spike: incomplete: shut is sealed\n").doesNotContain("nothing", "nobody",
+        "no secret", "everything");
+    assertThat(result.out()).containsIgnoringCase("incomplete").contains("shut");
+    if (command.endsWith("json"))
+      assertThat(result.out())
+          .isEqualTo("{\"incomplete\":\"tenant_sealed\",\"tenant\":\"shut\",\"message\":\"shut is sealed\"}\n");
+    assertThat(shell.run("audit query --count"))
+        .isEqualTo(new Result(ExitCode.INCOMPLETE, "0\n", "spike: incomplete: shut is sealed\n"));
+  }
+
+  @Test
+  void aValueInAnotherVersionIsExplained() {
+    nexus.answer(USES + " {'ignoreKeys':['user','host']}", 200, """
+        {'uses':[{'path':'a','version':1,'state':'current','carried':{'version':2,'keyCount':1,'keys':['password']}},
+          {'path':'b','version':1,'state':'current','carried':{'version':3,'keyCount':2}},
+          {'path':'c','version':1,'state':'current','carried':{'version':4,'assumed':true}}]}""");
+    assertThat(shell.run("audit rotation-debt --ignore-key user --ignore-key host").out()).contains("  NOTE\n",
+        "still in version 2: password\n", "still in version 3: 2 keys\n",
+        "assumed in version 4: version 1 was destroyed or pruned, so values cannot be compared\n");
+  }
+
+  @Test
+  void positionsAreAcceptedAsPrintedUnlessTheyAreOfAnotherLog() {
+    nexus.answer("/v1/audit/key", 200, "key", "X-Spike-Position", "2.90").answer(QUERY, 200, "{}")
+        .answer("/v1/audit/log", 200, "{'entries':[],'next':99,'newest':90}")
+        .answer("/v1/audit/log {'from':80,'to':80,'kind':''}", 200,
+            "{'entries':[{'position':'2.80'}],'next':81,'newest':90}");
+    assertThat(shell.run("operator log --from 1.14 --to 2.85").exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(nexus.requests.getLast()).isEqualTo("/v1/audit/log {'from':14,'to':85,'kind':''}");
+    shell.run("audit prove 1.14");
+    assertThat(nexus.requests.getLast()).isEqualTo("/v1/audit/prove {'sequence':14}");
+    for (String command : List.of("audit prove 1.80", "audit prove 2.14 3.15", "operator log --from 1.80",
+        "audit query --to 3.1")) {
+      Result result = shell.run(command);
+      assertThat(result.exitCode()).as(command).isEqualTo(ExitCode.CONFLICT);
+      assertThat(result.err()).contains("is not in this log");
+    }
   }
 
   @Test
@@ -130,7 +185,9 @@ class AuditQuestionsTest {
       audit query --limit -1       | --limit must be 0 or more.
       audit query --actor web      | this is not a SPIFFE ID: 'web' does not begin with spiffe://.
       audit blast-radius web       | this is not a SPIFFE ID: 'web' does not begin with spiffe://.
-      audit query --from x         | --from: 'x' is not a position such as 1.42.
+      audit query --from x         | --from: 'x' is not a position such as 1.42, or a sequence from 1.
+      audit query --from 9 --to 8  | the last entry, 8, is before the first.
+      audit query --count --limit 5 | --limit does not go with --count or --group-by, which count all records.
       audit query --csv -f json    | --csv does not go with another format.
       """)
   void aMistakeIsOneSentence(String command, String sentence) {

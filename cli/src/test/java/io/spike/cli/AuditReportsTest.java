@@ -92,7 +92,7 @@ class AuditReportsTest {
 
   @Test
   void aReferenceThatNoDenialHasIsSaidToBeOne() {
-    nexus.answer("/v1/audit/why", 404, "{'err':'api_not_found'}");
+    nexus.answer("/v1/audit/why", 404, "{'err':'api_not_found'}").answer("/v1/audit/query", 200, "{}");
     assertThat(shell.run("why x"))
         .isEqualTo(new Result(ExitCode.NOT_FOUND, "", "Error: No denial with the reference 'x' is"
             + " on record by itself: above ten a second of one caller, the last one stands for the others.\n"));

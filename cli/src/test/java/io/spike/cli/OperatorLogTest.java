@@ -108,8 +108,8 @@ class OperatorLogTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      operator log --from 0        | --from: '0' is not the number of an entry, 1 or greater.
-      operator log --to x          | --to: 'x' is not the number of an entry, 1 or greater.
+      operator log --from 0        | --from: '0' is not a position such as 1.42, or a sequence from 1.
+      operator log --to x          | --to: 'x' is not a position such as 1.42, or a sequence from 1.
       operator log -f yaml         | the log is not available as YAML; -f json gives one object a line.
       operator log --follow --to 3 | --follow does not go with --to.
       """)

@@ -38,6 +38,7 @@ class ProvenQueryTest {
     log = Bundles.in(directory.resolve("store"));
     shell = Shell.connectedTo(nexus.address());
     file = directory.resolve("answer.json").toString();
+    nexus.answer("/v1/audit/key", 200, log.key());
   }
 
   @AfterEach
@@ -81,27 +82,28 @@ class ProvenQueryTest {
       entries.add(entry, new AuditSpan.Entry(old.entry(), old.parts(), old.seed(), answers));
     }
     Files.write(Path.of(file), AuditCodecs.FINDINGS.encode(new AuditFindings(whole.format(), whole.query(), List.of(),
-        new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries))));
+        new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries,
+            span.support()))));
   }
 
   @Test
   void theFileHasTheBoundsWhatWasFoundAndAllElseAndNothingCanBeLeftOut() throws Exception {
     long answers = log.answered();
-    nexus.answer(QUERY, 200, page(record(answers, 1), "n", 4, answers - 1))
-        .answer(QUERY + " {'path':'db/other','since':'2026-01-01T00:00:00Z','after':'n','limit':100}", 200,
-            page(record(5, 0), "", 4, answers + 100))
-        .answer("/v1/audit/span {'first':4,'last':" + answers + "}", 200, log.span(4, answers));
-    Result found = shell.run("audit", "query", "--path", "db/other", "--since", "2026-01-01", "--prove", file);
+    nexus.answer(QUERY, 200, page(record(answers, 0), "n", 4, answers))
+        .answer(QUERY + " {'path':'db/creds','from':4,'after':'n','limit':100}", 200,
+            page(record(6, 0), "", 4, answers + 100))
+        .answer("/v1/audit/span {'first':4,'last':" + answers + ",'support':true}", 200, log.span(4, answers));
+    Result found = shell.run("audit", "query", "--path", "db/creds", "--from", "4", "--prove", file);
     assertThat(found.err()).isEmpty();
-    assertThat(found.out()).hasLineCount(3).contains("1." + answers, "1.5");
+    assertThat(found.out()).hasLineCount(3).contains("1." + answers, "1.6");
 
-    assertThat(verify().out()).contains("Query      --path 'db/other' --since 2026-01-01T00:00:00Z\n",
+    String query = "--path 'db/creds' --from 4 --to " + answers;
+    assertThat(verify().out()).contains("Query      " + query + "\n",
         "Found      2, marked * among all that the log tells there\n",
-        "Entries    4 to " + answers + ", all of them", "\n5 *        ", "\n4          ")
-        .containsPattern("\n" + answers + " +[^*\n]* db/creds ")
-        .containsPattern("\n" + answers + " \\* +[^\n]* db/other ");
-    assertThat(python()).startsWith("0 proven")
-        .contains("said to be found: 2, by \"--path 'db/other' --since 2026-01-01T00:00:00Z\"");
+        "Entries    4 to " + answers + ", all of them", "\n6 *        ", "\n4          ")
+        .containsPattern("\n" + answers + " +[^*\n]* db/other ")
+        .containsPattern("\n" + answers + " \\* +[^\n]* db/creds ");
+    assertThat(python()).startsWith("0 proven").contains("found: 2, by \"" + query + "\"");
 
     AuditFindings whole = AuditCodecs.FINDINGS.decode(Files.readAllBytes(Path.of(file)));
     for (int entry = 0; entry < whole.span().entries().size(); entry++) {
@@ -123,7 +125,10 @@ class ProvenQueryTest {
     assertThat(Path.of(file)).hasContent("earlier");
 
     nexus.answer("/v1/audit/span", 200, log.span(4, 5));
-    assertThat(shell.run("audit", "query", "--until", "2026-01-01", "--prove", file).err())
+    assertThat(shell.run("audit", "query", "--from", "4", "--prove", file).err())
+        .startsWith("Error: The result cannot be proven: record 0 of entry 4 matches the query");
+    assertThat(Path.of(file)).hasContent("earlier");
+    assertThat(shell.run("audit", "query", "--from", "4", "--until", "2026-01-01", "--prove", file).err())
         .contains("spike: what a node answered right before --until may be on record behind the entries in the file");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(Path.of(file)))).isEqualTo("rw-------");
     assertThat(verify().exitCode()).isEqualTo(ExitCode.OK);
@@ -142,18 +147,13 @@ class ProvenQueryTest {
   @Test
   void anEntryWithoutWhatItTellsIsAcceptedOnlyWhereOneSaysSo() throws Exception {
     long answers = log.answered();
-    AuditSpan span = AuditCodecs.SPAN.decode(log.span(answers, answers).getBytes(UTF_8));
-    AuditSpan.Entry told = span.entries().getFirst();
-    for (AuditSpan.Entry less : List.of(new AuditSpan.Entry(told.entry(), told.parts(), told.seed(), List.of()),
-        new AuditSpan.Entry(told.entry(), List.of(), told.seed(), told.answers()))) {
-      Files.write(Path.of(file), AuditCodecs.SPAN.encode(new AuditSpan(span.format(), span.logKey(), span.checkpoint(),
-          span.first(), span.beside(), List.of(less))));
-      assertThat(verify()).isEqualTo(new Result(ExitCode.VERIFICATION_FAILED, "", "Error: Not proven: the span lacks "
-          + "what is told by 1 of its entries; where records are not kept for ever, --removed accepts that.\n"));
-      assertThat(verify("--removed").out()).contains("Closed     1 of them are without what they tell\n");
-      assertThat(python()).startsWith("8 not proven").contains("lacks what is told by 1 of its entries");
-      assertThat(python("--removed")).startsWith("0 proven");
-    }
+    log.expire(answers);
+    Files.writeString(Path.of(file), log.span(answers, answers));
+    assertThat(verify()).isEqualTo(new Result(ExitCode.VERIFICATION_FAILED, "", "Error: Not proven: the span lacks "
+        + "what is told by 1 of its entries; where records are not kept for ever, --removed accepts that.\n"));
+    assertThat(verify("--removed").out()).contains("Closed     1 of them are without what they tell\n");
+    assertThat(python()).startsWith("8 not proven").contains("lacks what is told by 1 of its entries");
+    assertThat(python("--removed")).startsWith("0 proven");
   }
 
   @Test
@@ -162,7 +162,7 @@ class ProvenQueryTest {
     AuditSpan span = AuditCodecs.SPAN.decode(log.span(3, answers).getBytes(UTF_8));
     for (AuditFindings.Found wrong : List.of(new AuditFindings.Found(2, 0), new AuditFindings.Found(answers + 1, 0),
         new AuditFindings.Found(4, 1), new AuditFindings.Found(4, -1), new AuditFindings.Found(answers, 2))) {
-      write(List.of(wrong), span);
+      write(List.of(new AuditFindings.Found(answers, 1), wrong), span);
       assertThat(verify().err()).contains("which is said to be found");
       assertThat(python()).startsWith("8 not proven");
     }
@@ -177,7 +177,8 @@ class ProvenQueryTest {
 
   private void write(List<AuditFindings.Found> found, AuditSpan span) throws IOException {
     Files.write(Path.of(file),
-        AuditCodecs.FINDINGS.encode(new AuditFindings(AuditFindings.FORMAT, "", found, span)));
+        AuditCodecs.FINDINGS
+            .encode(new AuditFindings(AuditFindings.FORMAT, "--path 'db/other' --from '3'", found, span)));
   }
 
   @Test

@@ -144,7 +144,9 @@ class TenantHistoryTest {
         List.of(policy.parts().getFirst()))) {
       AuditSpan.Entry changed = new AuditSpan.Entry(policy.entry(), parts, policy.seed(), policy.answers());
       refused(List.of(with(whole, replaced(whole.entries(), at, List.of(changed)))),
-          parts.size() == 2 ? "the text is not what the entry committed to" : "lacks what is told by 1 of its entries");
+          parts.size() == 2
+              ? "the text is not what the entry committed to"
+              : "nothing in the file shows that the log removed them");
     }
   }
 }

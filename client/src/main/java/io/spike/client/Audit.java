@@ -1,5 +1,6 @@
 package io.spike.client;
 
+import io.spike.api.AuditGap;
 import io.spike.api.AuditPage;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
@@ -20,27 +21,48 @@ import io.spike.api.wire.Codec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Who did what, who could, and what that means for secrets; from {@link SpikeClient#audit()}, and fails as that does. While the index of
  * all nodes is being built, calls fail as those of a cluster that is not ready.
+ *
+ * <p>A result is incomplete where a tenant is sealed or erased, or records have expired or are missing. {@link #onGap} reports that;
+ * without it each gap is logged as a warning.
  */
 public final class Audit {
 
   private final SpikeClient client;
+  private final Consumer<AuditGap> gaps;
 
   Audit(SpikeClient client) {
+    this(client, gap -> LoggerFactory.getLogger(Audit.class).warn("an audit result is incomplete: {}", gap.message()));
+  }
+
+  private Audit(SpikeClient client, Consumer<AuditGap> gaps) {
     this.client = client;
+    this.gaps = gaps;
+  }
+
+  /** The same, giving {@code listener} what results leave out; each page of a result repeats its gaps. */
+  public Audit onGap(Consumer<AuditGap> listener) {
+    return new Audit(client, listener);
   }
 
   /** One page of records, newest first. */
   public AuditPage page(AuditQuery query) {
-    return post(Routes.AUDIT_QUERY, AuditQueryCodecs.QUERY.encode(query), AuditQueryCodecs.PAGE, AuditPage::err);
+    AuditPage page = post(Routes.AUDIT_QUERY, AuditQueryCodecs.QUERY.encode(query), AuditQueryCodecs.PAGE,
+        AuditPage::err);
+    page.gaps().forEach(gaps);
+    return page;
   }
 
   /** Gives all records, newest first, page by page, to {@code taker} until it says no. */
@@ -83,13 +105,15 @@ public final class Audit {
     return uses(new SecretUsesRequest("", "", null, null, ""));
   }
 
-  private List<SecretUse> uses(SecretUsesRequest request) {
+  /** All pages of a question about uses, added up, newest first. */
+  public List<SecretUse> uses(SecretUsesRequest request) {
     record Kind(String path, String actor, boolean read, boolean exported, long version) {}
     Map<Kind, SecretUse> uses = new LinkedHashMap<>();
     String next = "";
     do {
       SecretUsesAnswer page = post(Routes.AUDIT_USES, AuditUseCodecs.USES_REQUEST.encode(request.after(next)),
           AuditUseCodecs.USES_ANSWER, SecretUsesAnswer::err);
+      page.gaps().forEach(gaps);
       page.uses()
           .forEach(use -> uses.merge(new Kind(use.path(), use.actor(), use.read(), use.exported(), use.version()),
               use, SecretUse::and));
@@ -104,14 +128,18 @@ public final class Audit {
    * @param action {@code read}, {@code write} or {@code list}
    */
   public WhoCanAnswer whoCan(String path, String action) {
-    return post(Routes.AUDIT_WHO_CAN, AuditUseCodecs.WHO_CAN_REQUEST.encode(new WhoCanRequest(path, action)),
+    WhoCanAnswer answer = post(Routes.AUDIT_WHO_CAN,
+        AuditUseCodecs.WHO_CAN_REQUEST.encode(new WhoCanRequest(path, action)),
         AuditUseCodecs.WHO_CAN_ANSWER, WhoCanAnswer::err);
+    answer.gaps().forEach(gaps);
+    return answer;
   }
 
   /** Secrets that nobody read, and policies that allowed nothing, since then; ever, where that is null. */
   public UnusedAnswer unused(@Nullable Instant since) {
     List<UnusedAnswer.Unused> secrets = new ArrayList<>();
     List<UnusedAnswer.Unused> policies = new ArrayList<>();
+    Set<AuditGap> leftOut = new LinkedHashSet<>();
     String next = "";
     do {
       UnusedAnswer page = post(Routes.AUDIT_UNUSED,
@@ -119,9 +147,11 @@ public final class Audit {
           AuditUseCodecs.UNUSED_ANSWER, UnusedAnswer::err);
       secrets.addAll(page.secrets());
       policies.addAll(page.policies());
+      leftOut.addAll(page.gaps());
       next = page.next();
     } while (!next.isEmpty());
-    return new UnusedAnswer(secrets, policies, "", null);
+    leftOut.forEach(gaps);
+    return new UnusedAnswer(secrets, policies, "", null, List.copyOf(leftOut));
   }
 
   /**

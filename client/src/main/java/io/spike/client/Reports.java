@@ -47,7 +47,7 @@ public final class Reports {
   /** What proves a span of the log, not verified here: {@link io.spike.client.audit.SpanVerifier} does that. */
   public AuditSpan span(long first, long last) {
     return client.post(Routes.AUDIT_SPAN, Routes.ACTION_NONE,
-        AuditCodecs.SPAN_REQUEST.encode(new SpanRequest(first, last)),
+        AuditCodecs.SPAN_REQUEST.encode(new SpanRequest(first, last, true)),
         AuditCodecs.SPAN);
   }
 }

@@ -1,11 +1,5 @@
 package io.spike.nexus;
 
-import io.spike.nexus.tenant.OperatorGrants;
-import io.spike.nexus.tenant.PartCounting;
-import io.spike.nexus.tenant.PartLimits;
-import io.spike.nexus.tenant.RecordRetention;
-import io.spike.nexus.tenant.TenantErasing;
-import io.spike.nexus.tenant.TenantLife;
 import io.spike.api.BuildVersion;
 import io.spike.api.Limits;
 import io.spike.api.wire.AuditCodecs;
@@ -39,6 +33,7 @@ import io.spike.nexus.comparison.Comparisons;
 import io.spike.nexus.config.ClusterMember;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.erasure.ErasureDuty;
+import io.spike.nexus.erasure.IndexCompactionDuty;
 import io.spike.nexus.erasure.PruningDuty;
 import io.spike.nexus.erasure.RetentionDuty;
 import io.spike.nexus.face.Services;
@@ -49,11 +44,12 @@ import io.spike.nexus.http.Router;
 import io.spike.nexus.inspect.AuditTrail;
 import io.spike.nexus.inspect.Differences;
 import io.spike.nexus.inspect.Entries;
-import io.spike.nexus.inspect.SecretUses;
-import io.spike.nexus.inspect.Unused;
+import io.spike.nexus.inspect.Grants;
 import io.spike.nexus.inspect.Reasons;
 import io.spike.nexus.inspect.Reports;
+import io.spike.nexus.inspect.SecretUses;
 import io.spike.nexus.inspect.Simulation;
+import io.spike.nexus.inspect.Unused;
 import io.spike.nexus.journal.Journal;
 import io.spike.nexus.journal.JournalDuty;
 import io.spike.nexus.journal.KeptAnswers;
@@ -62,6 +58,7 @@ import io.spike.nexus.kv.KvNames;
 import io.spike.nexus.kv.KvSecrets;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
+import io.spike.nexus.metrics.Metrics;
 import io.spike.nexus.move.TenantExport;
 import io.spike.nexus.move.TenantImport;
 import io.spike.nexus.move.TenantRestore;
@@ -84,8 +81,13 @@ import io.spike.nexus.secret.SecretImport;
 import io.spike.nexus.secret.SecretNames;
 import io.spike.nexus.secret.SecretVersions;
 import io.spike.nexus.secret.Secrets;
+import io.spike.nexus.tenant.OperatorGrants;
+import io.spike.nexus.tenant.PartCounting;
+import io.spike.nexus.tenant.PartLimits;
+import io.spike.nexus.tenant.RecordRetention;
+import io.spike.nexus.tenant.TenantErasing;
+import io.spike.nexus.tenant.TenantLife;
 import io.spike.nexus.tenant.Tenants;
-import io.spike.nexus.metrics.Metrics;
 import io.spike.nexus.token.JwtDoor;
 import io.spike.nexus.token.Tokens;
 import io.spike.nexus.watch.Watches;
@@ -177,7 +179,7 @@ public final class NexusNode implements AutoCloseable {
     InstantSource clock = InstantSource.system();
     state = new NodeState(self, config.members(), store, clock, BuildVersion.CURRENT, config.zones().own());
 
-    AuditIndex index = parts.add(store.auditIndex(directory(config, "audit")));
+    AuditIndex index = parts.add(store.auditIndex(directory(config, "audit"), Grants.owners(store)));
 
     // Raft, and what reads and writes through it.
     Comparisons comparisons = new Comparisons(self.name(), () -> raft().members(),
@@ -225,6 +227,7 @@ public final class NexusNode implements AutoCloseable {
     PartCounting partCounting = parts.add(new PartCounting(store, raft, writer, id));
     parts.add(new PruningDuty(store, raft, writer, config.pruningDelay(), id));
     parts.add(new RetentionDuty(store, raft, writer, config.pruningDelay(), id));
+    parts.add(new IndexCompactionDuty(index, config.erasureInterval()));
     parts.add(new ComparisonDuty(store, raft, comparisons, clock, pace(config.comparison())));
 
     // What it tells of itself.
@@ -245,7 +248,7 @@ public final class NexusNode implements AutoCloseable {
     Tenants tenants = new Tenants(store, reader, writer, config.autoCreateTenants());
     SecretNames secretNames = new SecretNames(store, reader);
     Watches watches = new Watches(store, reader);
-    AuditTrail trail = new AuditTrail(store, index, reader);
+    AuditTrail trail = new AuditTrail(store, index, reader, () -> raft().members());
     SecretImport secretImport = new SecretImport(store, tenants, reader, writer, config.maxSecretVersions());
     Policies policies = new Policies(store, tenants, reader, writer);
     TenantLife tenantLife = new TenantLife(store, tenants, reader, writer);
@@ -262,7 +265,7 @@ public final class NexusNode implements AutoCloseable {
         new TenantCipher(store, tenants, reader, config.maxCipherBytes(), config.dataDirectory().resolve("spool")),
         new CipherKeyImport(store, tenants, reader, writer),
         new Entries(store, reader),
-        trail, new SecretUses(store, trail, authorizer), new Unused(store, trail),
+        trail, new SecretUses(store, trail, authorizer, ValuesJson::forEachScalar), new Unused(store, trail),
         new LogProofs(store, reader),
         watches, new Reports(new Differences(store, reader), new Reasons(store, trail, authorizer),
             new Simulation(store, trail, authorizer)),

@@ -21,6 +21,7 @@ import io.spike.store.EventStore;
 import io.spike.store.index.AuditIndex;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -64,7 +65,7 @@ class AuditIndexBuiltAnewTest {
     EventStore store = cluster.shown();
     Reader reader = new Reader(store, _ -> CompletableFuture.completedFuture(null), InstantSource.system());
     try (AuditIndex index = store.auditIndex(directory)) {
-      AuditTrail trail = new AuditTrail(store, index, reader);
+      AuditTrail trail = new AuditTrail(store, index, reader, List::of);
       for (int i = 0; i < 2; i++) {
         assertThatThrownBy(() -> ask(trail, cluster)).isInstanceOfSatisfying(Failure.class,
             e -> assertThat(e.reason()).isEqualTo(Reason.LAGGING))

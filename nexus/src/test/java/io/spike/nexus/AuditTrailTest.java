@@ -27,6 +27,7 @@ class AuditTrailTest {
   private static final String QUERY = "/v1/audit/query";
 
   private RawHttps node;
+  private int written;
 
   @BeforeEach
   void client(TestCluster cluster) {
@@ -40,7 +41,9 @@ class AuditTrailTest {
   }
 
   private void put(String path) throws Exception {
-    assertThat(node.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"canary\"}}").status()).isEqualTo(200);
+    assertThat(
+        node.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"canary-" + ++written + "\"}}").status())
+        .isEqualTo(200);
   }
 
   @Test

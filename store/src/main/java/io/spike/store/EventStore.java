@@ -186,8 +186,13 @@ public final class EventStore implements AutoCloseable {
    * An index of who did what, in a directory of its own. It is told of the log once it is given to {@link #projections()}, and stays
    * with the caller, who closes it after this.
    */
+  public AuditIndex auditIndex(Path directory, AuditIndex.PolicyOwners owners) throws IOException {
+    return AuditIndex.open(directory, log, unsealing::open, owners);
+  }
+
+  /** The same with {@link AuditIndex.PolicyOwners#RECORDS_TENANT}. */
   public AuditIndex auditIndex(Path directory) throws IOException {
-    return AuditIndex.open(directory, log, unsealing::open);
+    return auditIndex(directory, AuditIndex.PolicyOwners.RECORDS_TENANT);
   }
 
   /** The newest view. */

@@ -116,10 +116,11 @@ public final class AuditCodecs {
   public static final Codec<SpanRequest> SPAN_REQUEST = new Message<>() {
     final Field<Long> first = number("first", SpanRequest::first);
     final Field<Long> last = number("last", SpanRequest::last);
+    final Field<Boolean> support = bool("support", SpanRequest::support).optional();
 
     @Override
     SpanRequest make(Found found) {
-      return new SpanRequest(found.get(first), found.get(last));
+      return new SpanRequest(found.get(first), found.get(last), found.get(support));
     }
   };
   private static final Message<AuditSpan.Entry> SPAN_ENTRY = new Message<>(SPAN_NAME) {
@@ -133,6 +134,16 @@ public final class AuditCodecs {
       return new AuditSpan.Entry(found.get(entry), found.get(parts), found.get(seed), found.get(answers));
     }
   };
+  private static final Message<AuditSpan.Support> SUPPORT = new Message<>(SPAN_NAME) {
+    final Field<byte[]> entry = field("entry", BASE64, AuditSpan.Support::entry);
+    final Field<List<byte[]>> inclusion = field("inclusion", HASHES, AuditSpan.Support::inclusion);
+    final Field<List<OpenedPart>> parts = field("parts", array(PART.kind()), AuditSpan.Support::parts);
+
+    @Override
+    AuditSpan.Support make(Found found) {
+      return new AuditSpan.Support(found.get(entry), found.get(inclusion), found.get(parts));
+    }
+  };
   private static final Message<AuditSpan> WHOLE_SPAN = new Message<>(SPAN_NAME) {
     final Field<String> format = text("format", AuditSpan::format);
     final Field<String> logKey = text("logKey", AuditSpan::logKey);
@@ -140,11 +151,13 @@ public final class AuditCodecs {
     final Field<Long> first = number("first", AuditSpan::first);
     final Field<List<byte[]>> beside = field("beside", HASHES, AuditSpan::beside);
     final Field<List<AuditSpan.Entry>> entries = field("entries", array(SPAN_ENTRY.kind()), AuditSpan::entries);
+    final Field<List<AuditSpan.Support>> support = field("support", array(SUPPORT.kind()), AuditSpan::support)
+        .optional();
 
     @Override
     AuditSpan make(Found found) {
       return new AuditSpan(found.get(format), found.get(logKey), found.get(checkpoint), found.get(first),
-          found.get(beside), found.get(entries));
+          found.get(beside), found.get(entries), found.get(support));
     }
   };
 

@@ -1,5 +1,6 @@
 package io.spike.api.wire;
 
+import io.spike.api.AuditGap;
 import io.spike.api.AuditPage;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
@@ -81,12 +82,13 @@ public final class AuditQueryCodecs {
     final Field<String> next = text("next", AuditPage::next);
     final Field<Long> first = number("first", AuditPage::first);
     final Field<Long> last = number("last", AuditPage::last);
+    final Field<List<AuditGap>> gaps = list("gaps", AuditGapCodec.GAP, AuditPage::gaps).optional();
     final Field<@Nullable ErrorCode> err = err(AuditPage::err);
 
     @Override
     AuditPage make(Found found) {
       return new AuditPage(found.get(records), found.get(groups), found.get(next), found.get(first),
-          found.get(last), found.get(err));
+          found.get(last), found.get(err), found.get(gaps));
     }
   };
 

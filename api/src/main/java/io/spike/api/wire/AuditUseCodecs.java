@@ -1,5 +1,6 @@
 package io.spike.api.wire;
 
+import io.spike.api.AuditGap;
 import io.spike.api.ErrorCode;
 import io.spike.api.Position;
 import io.spike.api.Recording;
@@ -25,11 +26,23 @@ public final class AuditUseCodecs {
     final Field<@Nullable Instant> since = field("since", Kind.orNull(Kind.TIME), SecretUsesRequest::since).optional();
     final Field<@Nullable Instant> until = field("until", Kind.orNull(Kind.TIME), SecretUsesRequest::until).optional();
     final Field<String> after = text("after", SecretUsesRequest::after).optional();
+    final Field<List<String>> ignoreKeys = list("ignoreKeys", Kind.TEXT, SecretUsesRequest::ignoreKeys).optional();
 
     @Override
     SecretUsesRequest make(Found found) {
       return new SecretUsesRequest(found.get(path), found.get(actor), found.get(since), found.get(until),
-          found.get(after));
+          found.get(after), found.get(ignoreKeys));
+    }
+  };
+  private static final Message<SecretUse.Carried> CARRIED = new Message<>() {
+    final Field<Long> version = number("version", SecretUse.Carried::version);
+    final Field<Long> keyCount = number("keyCount", SecretUse.Carried::keyCount);
+    final Field<List<String>> keys = list("keys", Kind.TEXT, SecretUse.Carried::keys).optional();
+    final Field<Boolean> assumed = bool("assumed", SecretUse.Carried::assumed);
+
+    @Override
+    SecretUse.Carried make(Found found) {
+      return new SecretUse.Carried(found.get(version), found.get(keyCount), found.get(keys), found.get(assumed));
     }
   };
   private static final Message<SecretUse> USE = new Message<>() {
@@ -46,24 +59,27 @@ public final class AuditUseCodecs {
     final Field<SecretUse.State> state = field("state",
         Kind.word(SecretUse.State.GONE, SecretUse.State::wire, SecretUse.State::fromWire), SecretUse::state);
     final Field<Boolean> allowed = bool("allowed", SecretUse::allowed);
+    final Field<SecretUse.@Nullable Carried> carried = field("carried", Kind.orNull(CARRIED.kind()), SecretUse::carried)
+        .optional();
 
     @Override
     SecretUse make(Found found) {
       return new SecretUse(found.get(path), found.get(actor), found.get(read), found.get(exported), found.get(version),
           found.get(count),
           found.get(first), found.get(last), found.get(policy), found.get(grant), found.get(state),
-          found.get(allowed));
+          found.get(allowed), found.get(carried));
     }
   };
   /** See {@link SecretUsesAnswer}. */
   public static final Codec<SecretUsesAnswer> USES_ANSWER = new Message<>() {
     final Field<List<SecretUse>> uses = list("uses", USE.kind(), SecretUsesAnswer::uses);
     final Field<String> next = text("next", SecretUsesAnswer::next);
+    final Field<List<AuditGap>> gaps = list("gaps", AuditGapCodec.GAP, SecretUsesAnswer::gaps).optional();
     final Field<@Nullable ErrorCode> err = err(SecretUsesAnswer::err);
 
     @Override
     SecretUsesAnswer make(Found found) {
-      return new SecretUsesAnswer(found.get(uses), found.get(next), found.get(err));
+      return new SecretUsesAnswer(found.get(uses), found.get(next), found.get(err), found.get(gaps));
     }
   };
 
@@ -103,11 +119,12 @@ public final class AuditUseCodecs {
   public static final Codec<WhoCanAnswer> WHO_CAN_ANSWER = new Message<>() {
     final Field<List<WhoCanAnswer.Able>> identities = list("identities", ABLE.kind(), WhoCanAnswer::identities);
     final Field<List<WhoCanAnswer.Admitting>> patterns = list("patterns", ADMITTING.kind(), WhoCanAnswer::patterns);
+    final Field<List<AuditGap>> gaps = list("gaps", AuditGapCodec.GAP, WhoCanAnswer::gaps).optional();
     final Field<@Nullable ErrorCode> err = err(WhoCanAnswer::err);
 
     @Override
     WhoCanAnswer make(Found found) {
-      return new WhoCanAnswer(found.get(identities), found.get(patterns), found.get(err));
+      return new WhoCanAnswer(found.get(identities), found.get(patterns), found.get(err), found.get(gaps));
     }
   };
 
@@ -136,11 +153,13 @@ public final class AuditUseCodecs {
     final Field<List<UnusedAnswer.Unused>> secrets = list("secrets", UNUSED.kind(), UnusedAnswer::secrets);
     final Field<List<UnusedAnswer.Unused>> policies = list("policies", UNUSED.kind(), UnusedAnswer::policies);
     final Field<String> next = text("next", UnusedAnswer::next);
+    final Field<List<AuditGap>> gaps = list("gaps", AuditGapCodec.GAP, UnusedAnswer::gaps).optional();
     final Field<@Nullable ErrorCode> err = err(UnusedAnswer::err);
 
     @Override
     UnusedAnswer make(Found found) {
-      return new UnusedAnswer(found.get(secrets), found.get(policies), found.get(next), found.get(err));
+      return new UnusedAnswer(found.get(secrets), found.get(policies), found.get(next), found.get(err),
+          found.get(gaps));
     }
   };
 

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -301,5 +302,26 @@ final class JsonInput implements AutoCloseable {
       folded = folded.replace('\u212a', 'k').replace('\u017f', 's');
     }
     return folded.toLowerCase(Locale.ROOT);
+  }
+
+  /** Gives the UTF-8 text of each string and number in the current value, at any depth, and wipes it afterwards. */
+  void scalars(Consumer<byte[]> each) throws BadMessageException {
+    int depth = 0;
+    for (JsonToken token = parser.currentToken(); token != null; token = depth == 0 ? null : next()) {
+      if (token.isStructStart()) {
+        depth++;
+      } else if (token.isStructEnd()) {
+        depth--;
+      } else if (token == JsonToken.VALUE_STRING || token.isNumeric()) {
+        byte[] utf8 = token.isNumeric()
+            ? Utf8.encode(parser.getStringCharacters(), parser.getStringOffset(), parser.getStringLength())
+            : utf8("");
+        try {
+          each.accept(utf8);
+        } finally {
+          Arrays.fill(utf8, (byte) 0);
+        }
+      }
+    }
   }
 }

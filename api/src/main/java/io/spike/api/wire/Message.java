@@ -209,7 +209,7 @@ abstract class Message<T> implements Codec<T> {
         throw new BadMessageException(what + " has no field '" + key + "'");
       field.read(in, found);
     }
-    if (seen.size() < fields.size())
+    if (fields.stream().anyMatch(field -> !field.optional && !seen.contains(field.key)))
       throw new BadMessageException(what + " has more fields than these: " + String.join(", ", seen));
   }
 

@@ -1,5 +1,6 @@
 package io.spike.api.wire;
 
+import io.spike.api.AuditGap;
 import io.spike.api.DiffAnswer;
 import io.spike.api.DiffRequest;
 import io.spike.api.Difference;
@@ -50,11 +51,13 @@ public final class ReportCodecs {
     final Field<Position> to = field("to", Kind.POSITION, DiffAnswer::to);
     final Field<List<Difference>> differences = list("differences", DIFFERENCE.kind(), DiffAnswer::differences);
     final Field<Long> next = number("next", DiffAnswer::next).optional();
+    final Field<List<AuditGap>> gaps = list("gaps", AuditGapCodec.GAP, DiffAnswer::gaps).optional();
     final Field<@Nullable ErrorCode> err = err(DiffAnswer::err);
 
     @Override
     DiffAnswer make(Found found) {
-      return new DiffAnswer(found.get(from), found.get(to), found.get(differences), found.get(next), found.get(err));
+      return new DiffAnswer(found.get(from), found.get(to), found.get(differences), found.get(next), found.get(err),
+          found.get(gaps));
     }
   };
 
@@ -108,13 +111,14 @@ public final class ReportCodecs {
     final Field<List<WhyAnswer.Near>> near = list("near", NEAR.kind(), WhyAnswer::near);
     final Field<WhyAnswer.@Nullable Lost> lost = field("lost", Kind.orNull(LOST.kind()), WhyAnswer::lost);
     final Field<Boolean> allowedNow = bool("allowedNow", WhyAnswer::allowedNow);
+    final Field<List<AuditGap>> gaps = list("gaps", AuditGapCodec.GAP, WhyAnswer::gaps).optional();
     final Field<@Nullable ErrorCode> err = err(WhyAnswer::err);
 
     @Override
     WhyAnswer make(Found found) {
       return new WhyAnswer(found.get(position), found.get(time), found.get(actor), found.get(operation),
           found.get(path), found.get(rule), found.get(count), found.get(near), found.get(lost), found.get(allowedNow),
-          found.get(err));
+          found.get(err), found.get(gaps));
     }
   };
 

@@ -1,5 +1,6 @@
 package io.spike.api.wire;
 
+import io.spike.api.AuditGap;
 import io.spike.api.ErrorCode;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SimulateAnswer;
@@ -45,11 +46,13 @@ public final class SimulateCodecs {
     final Field<List<Effect>> effects = list("effects", EFFECT.kind(), SimulateAnswer::effects);
     final Field<Long> accesses = number("accesses", SimulateAnswer::accesses);
     final Field<String> next = text("next", SimulateAnswer::next).optional();
+    final Field<List<AuditGap>> gaps = list("gaps", AuditGapCodec.GAP, SimulateAnswer::gaps).optional();
     final Field<@Nullable ErrorCode> err = err(SimulateAnswer::err);
 
     @Override
     SimulateAnswer make(Found found) {
-      return new SimulateAnswer(found.get(effects), found.get(accesses), found.get(next), found.get(err));
+      return new SimulateAnswer(found.get(effects), found.get(accesses), found.get(next), found.get(err),
+          found.get(gaps));
     }
   };
 

@@ -4,6 +4,7 @@ import io.spike.api.SecretValues;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,21 @@ public final class ValuesJson {
     } finally {
       if (strings != json)
         Arrays.fill(strings, (byte) 0);
+    }
+  }
+
+  /** Gives each string and number of a stored form, at any depth, as UTF-8 text with its top-level key; wipes the text afterwards. */
+  public static void forEachScalar(byte[] json, BiConsumer<String, byte[]> each) {
+    try (JsonInput in = JsonInput.of(json)) {
+      if (!in.beginObject("values"))
+        return;
+      for (String next; (next = in.nextKey()) != null;) {
+        String key = next;
+        in.scalars(text -> each.accept(key, text));
+      }
+    } catch (BadMessageException _) {
+      // Without the cause, which may quote the value.
+      throw new IllegalArgumentException("a stored value is not a JSON object");
     }
   }
 

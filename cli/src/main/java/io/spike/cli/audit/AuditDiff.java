@@ -8,7 +8,6 @@ import io.spike.api.wire.ReportCodecs;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
 import io.spike.cli.ReadArguments;
 import io.spike.cli.line.Command;
@@ -55,23 +54,25 @@ public final class AuditDiff extends ClusterVerb {
     AsOf from = ReadArguments.beginning(parsed, FROM);
     String to = parsed.has(TO) ? ReadArguments.moment(parsed, TO).toString() : "";
     return client -> {
-      Collection<Difference> all = all(client, from.toString(), to);
+      Gaps gaps = new Gaps();
+      Collection<Difference> all = all(client, from.toString(), to, gaps);
       all.forEach(difference -> print(console.out(), format, difference));
-      if (all.isEmpty())
+      if (all.isEmpty() && gaps.isEmpty())
         console.hint("nothing changed");
-      return ExitCode.OK;
+      return gaps.end(console, format);
     };
   }
 
   private record Thing(String subject, String name, String tenant) {}
 
-  private static Collection<Difference> all(SpikeClient client, String from, String to) {
+  private static Collection<Difference> all(SpikeClient client, String from, String to, Gaps gaps) {
     Map<Thing, Difference> all = new LinkedHashMap<>();
     DiffRequest request = new DiffRequest(from, to, 0);
     while (true) {
       DiffAnswer page = client.reports().diff(request);
       page.differences().forEach(each -> all.merge(new Thing(each.subject(), each.name(), each.tenant()), each,
           AuditDiff::and));
+      page.gaps().forEach(gaps);
       if (page.next() == 0)
         return all.values();
       // The same end for all pages, whatever comes meanwhile.

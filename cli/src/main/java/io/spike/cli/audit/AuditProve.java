@@ -7,6 +7,7 @@ import io.spike.api.wire.JsonText;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.EntryPosition;
 import io.spike.cli.ExitCode;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -26,9 +27,9 @@ public final class AuditProve extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Cosigning.addTo(Command.named("prove", "<sequence> [last]",
+    return Cosigning.addTo(Command.named("prove", "<position> [last]",
         "Gets what proves one entry of the log: who, what and why, never the value.",
-        "The sequence is the number behind the dot of a position. With a last one, all entries from one to the other are proven,",
+        "A position is written as 1.42, or as 42. With a last one, all entries from one to the other are proven,",
         "with every answer on record there, so that nothing can be left out. 'spike audit verify' checks the result offline.")
         .with(Flag.value("FILE", "write it there instead of to standard output", "-o", OUTPUT)));
   }
@@ -36,13 +37,17 @@ public final class AuditProve extends ClusterVerb {
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     List<String> sequences = parsed.arguments(1, 2);
-    long sequence = sequence(sequences.getFirst());
-    long last = sequence(sequences.getLast());
-    if (last < sequence)
-      throw CommandException.usage("the last entry, " + last + ", is before the first.");
+    EntryPosition from = EntryPosition.parse("position", sequences.getFirst());
+    EntryPosition to = EntryPosition.parse("last", sequences.getLast());
+    from.requireNotAfter(to);
+    long sequence = from.sequence();
+    long last = to.sequence();
     String file = parsed.value(OUTPUT, "");
     Cosigning witness = Cosigning.of(parsed, console);
     return client -> {
+      from.requireInLog(client);
+      if (!to.equals(from))
+        to.requireInLog(client);
       byte[] json = sequences.size() == 1
           ? JsonText.indented(AuditCodecs.BUNDLE.encode(witness.signed(client, () -> client.prove(sequence),
               AuditBundle::checkpoint, AuditBundle::withCheckpoint)), INDENT)
@@ -51,16 +56,5 @@ public final class AuditProve extends ClusterVerb {
       Evidence.write(file, json, console);
       return ExitCode.OK;
     };
-  }
-
-  private static long sequence(String text) throws CommandException {
-    try {
-      long sequence = Long.parseLong(text);
-      if (sequence > 0)
-        return sequence;
-    } catch (NumberFormatException _) {
-      // falls through to the one sentence
-    }
-    throw CommandException.usage("'" + text + "' is not the sequence of an entry, a number from 1.");
   }
 }

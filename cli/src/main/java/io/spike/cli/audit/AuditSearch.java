@@ -2,11 +2,10 @@ package io.spike.cli.audit;
 
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
-import io.spike.api.Position;
-import io.spike.api.wire.GoTime;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.EntryPosition;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Span;
 import io.spike.cli.line.Command;
@@ -14,7 +13,6 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +35,6 @@ public final class AuditSearch extends ClusterVerb {
   private static final String COUNT = "--count";
   private static final String GROUP_BY = "--group-by";
   private static final String PROVE = "--prove";
-  /** What narrows a query, in the order of its help. */
-  private static final List<String> BOUNDS = List.of(ACTOR, PATH, PREFIX, TENANT, OPERATION, OUTCOME, POLICY, REQUEST,
-      NODE, FROM, TO);
   private static final String NOTHING = "nothing like that is on record";
   private static final int LIMIT_DEFAULT = 100;
   private static final int SHOWN = 9;
@@ -64,7 +59,7 @@ public final class AuditSearch extends ClusterVerb {
         .with(Flag.value("NAME", "in this tenant; '' for the system tenant", TENANT).orEmpty())
         .with(Flag.value("WORDS", "such as 'secret get', or 'secret' for all of those", OPERATION))
         .with(Flag.value("OUTCOME", "done, failed, denied or another error code", OUTCOME))
-        .with(Flag.value("NAME", "allowed or denied by this policy", POLICY))
+        .with(Flag.value("NAME", "allowed by this policy; TENANT/NAME for that of one tenant", POLICY))
         .with(Flag.value("ID", "of this request", REQUEST))
         .with(Flag.value("NODE", "answered by this node; finds no writes that were done", NODE))
         .with(Flag.value("POSITION", "from this entry of the log on", FROM))
@@ -91,10 +86,16 @@ public final class AuditSearch extends ClusterVerb {
     if (!group.isEmpty() && !AuditQuery.GROUPS.contains(group))
       throw CommandException.usage(GROUP_BY + " must be one of " + String.join(", ", AuditQuery.GROUPS) + ".");
     String actor = parsed.has(ACTOR) ? AuditUses.spiffeId(parsed.value(ACTOR, "")) : "";
+    if (parsed.has(LIMIT) && !group.isEmpty())
+      throw CommandException
+          .usage(LIMIT + " does not go with " + COUNT + " or " + GROUP_BY + ", which count all records.");
+    EntryPosition from = EntryPosition.of(parsed, FROM);
+    EntryPosition to = EntryPosition.of(parsed, TO);
+    from.requireNotAfter(to);
     AuditQuery query = new AuditQuery(parsed.has(TENANT) ? parsed.value(TENANT, "") : null, actor,
         parsed.value(PATH, ""), parsed.value(PREFIX, ""), parsed.value(OPERATION, ""), parsed.value(OUTCOME, ""),
         parsed.value(POLICY, ""), parsed.value(REQUEST, ""), parsed.value(NODE, ""), span.since(), span.until(),
-        sequence(parsed, FROM), sequence(parsed, TO), "", group.isEmpty() && limit < 1000 ? limit : 0, group);
+        from.sequence(), to.sequence(), "", group.isEmpty() && limit < 1000 ? limit : 0, group);
     String file = parsed.value(PROVE, "");
     Cosigning witness = Cosigning.of(parsed, console);
     if (file.isEmpty() && witness != Cosigning.NONE)
@@ -103,9 +104,11 @@ public final class AuditSearch extends ClusterVerb {
       throw CommandException.usage(PROVE + " is for all records: it does not go with " + LIMIT + ", " + COUNT + " or "
           + GROUP_BY + ".");
     return client -> {
+      from.requireInLog(client);
+      to.requireInLog(client);
       try {
         if (!file.isEmpty())
-          return prove(client, console, form, query, words(parsed, span), witness, file);
+          return prove(client, console, form, query, witness, file);
         return group.isEmpty() ? list(client, console, form, query, limit) : count(client, console, form, query);
       } catch (SpikeException e) {
         // Nothing else can be missing.
@@ -118,33 +121,13 @@ public final class AuditSearch extends ClusterVerb {
     };
   }
 
-  private static long sequence(Parsed parsed, String flag) throws CommandException {
-    String text = parsed.value(flag, "");
-    try {
-      return text.isEmpty() ? 0 : text.contains(".") ? Position.parse(text).sequence() : Long.parseLong(text);
-    } catch (IllegalArgumentException _) {
-      throw CommandException.usage(flag + ": '" + text + "' is not a position such as 1.42.");
-    }
-  }
-
-  /** With its times as they are for everybody, whenever that is read. */
-  private static String words(Parsed parsed, Span span) {
-    List<String> words = new ArrayList<>();
-    BOUNDS.stream().filter(parsed::has).forEach(flag -> words.add(flag + " '" + parsed.value(flag, "") + "'"));
-    if (span.since() != null)
-      words.add("--since " + GoTime.format(span.since()));
-    if (span.until() != null)
-      words.add("--until " + GoTime.format(span.until().minusNanos(1)));
-    return String.join(" ", words);
-  }
-
-  private static int prove(SpikeClient client, Console console, Rows.Form form, AuditQuery query, String words,
-      Cosigning witness, String file) throws CommandException {
-    List<AuditRecord> records = ProvenSearch.write(client, query, words, witness, file, console);
+  private static int prove(SpikeClient client, Console console, Rows.Form form, AuditQuery query, Cosigning witness,
+      String file) throws CommandException {
+    Gaps gaps = new Gaps();
+    List<AuditRecord> records = ProvenSearch.write(client, query, gaps, witness, file, console);
     Rows rows = rows(console, form);
     records.forEach(record -> print(rows, record));
-    rows.end(console, NOTHING);
-    return ExitCode.OK;
+    return rows.end(console, NOTHING, gaps);
   }
 
   private static Rows rows(Console console, Rows.Form form) {
@@ -156,7 +139,8 @@ public final class AuditSearch extends ClusterVerb {
       throws CommandException {
     Rows rows = rows(console, form);
     int[] printed = {0};
-    client.audit().query(query, record -> {
+    Gaps gaps = new Gaps();
+    client.audit().onGap(gaps).query(query, record -> {
       if (limit > 0 && printed[0] == limit) {
         console.notice("these are the newest " + limit + "; " + LIMIT + " 0 prints all");
         return false;
@@ -165,9 +149,9 @@ public final class AuditSearch extends ClusterVerb {
       print(rows, record);
       return printed[0] % RECORDS_BETWEEN_LOOKS != 0 || !console.out().checkError();
     });
-    rows.end(console, NOTHING);
+    int exitCode = rows.end(console, NOTHING, gaps);
     console.flush();
-    return ExitCode.OK;
+    return exitCode;
   }
 
   private static void print(Rows rows, AuditRecord record) {
@@ -181,12 +165,13 @@ public final class AuditSearch extends ClusterVerb {
   }
 
   private static int count(SpikeClient client, Console console, Rows.Form form, AuditQuery query) {
-    Map<String, Long> counts = client.audit().count(query);
+    Gaps gaps = new Gaps();
+    Map<String, Long> counts = client.audit().onGap(gaps).count(query);
     if (query.groupBy().equals(AuditQuery.ALL)) {
       long total = counts.getOrDefault(AuditQuery.ALL, 0L);
       if (form == Rows.Form.TABLE) {
         console.out().println(total);
-        return ExitCode.OK;
+        return gaps.report(console);
       }
       counts = Map.of(AuditQuery.ALL, total);
     }
@@ -194,7 +179,6 @@ public final class AuditSearch extends ClusterVerb {
         query.groupBy().equals(AuditQuery.ALL) ? "of" : query.groupBy());
     counts.entrySet().stream().sorted((a, b) -> Long.compare(b.getValue(), a.getValue()))
         .forEach(each -> rows.row(each.getValue(), each.getKey()));
-    rows.end(console, NOTHING);
-    return ExitCode.OK;
+    return rows.end(console, NOTHING, gaps);
   }
 }

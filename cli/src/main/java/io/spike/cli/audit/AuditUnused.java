@@ -4,7 +4,6 @@ import io.spike.api.UnusedAnswer;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
 import io.spike.cli.Span;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
@@ -32,12 +31,12 @@ public final class AuditUnused extends ClusterVerb {
     Rows.Form form = Rows.form(parsed);
     Span span = Span.of(parsed);
     return client -> {
-      UnusedAnswer unused = client.audit().unused(span.since());
+      Gaps gaps = new Gaps();
+      UnusedAnswer unused = client.audit().onGap(gaps).unused(span.since());
       Rows rows = new Rows(console.out(), form, SHOWN, "what", "name", "written", "used");
       unused.secrets().forEach(each -> rows.row("secret", each.name(), each.written(), each.used()));
       unused.policies().forEach(each -> rows.row("policy", each.name(), each.written(), each.used()));
-      rows.end(console, "everything is used");
-      return ExitCode.OK;
+      return rows.end(console, "everything is used", gaps);
     };
   }
 }

@@ -3,24 +3,27 @@ package io.spike.cli.audit;
 import io.spike.api.AuditQuery;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUse.State;
+import io.spike.api.SecretUsesRequest;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
 import io.spike.cli.Span;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
-import io.spike.client.SpikeClient;
+import io.spike.client.Audit;
 import io.spike.identity.SpiffeId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** {@code spike audit who-read}, {@code blast-radius} and {@code rotation-debt}: who knows which version of which secret. */
 public final class AuditUses extends ClusterVerb {
 
+  private static final String IGNORE_KEY = "--ignore-key";
   private static final int SHOWN = 9;
 
   private final Supplier<Command> command;
@@ -30,7 +33,16 @@ public final class AuditUses extends ClusterVerb {
 
   /** What is asked of the cluster. */
   private interface Question {
-    List<SecretUse> ask(SpikeClient client, Console console, List<String> arguments, Span span) throws CommandException;
+    List<SecretUse> ask(Asked asked) throws CommandException;
+  }
+
+  /** @param audit reports to {@code gaps} */
+  private record Asked(Audit audit, Gaps gaps, Console console, List<String> arguments, Span span,
+      List<String> ignoredKeys) {
+
+    List<SecretUse> uses(String path, String actor) {
+      return audit.uses(new SecretUsesRequest(path, actor, span.since(), span.until(), "", ignoredKeys));
+    }
   }
 
   private AuditUses(Supplier<Command> command, int arguments, String none, Question question) {
@@ -47,25 +59,31 @@ public final class AuditUses extends ClusterVerb {
         "Tells who read a secret: which version, how often, and by which policy.",
         "GRANT is the position of the entry that brought the policy; 'spike operator log' shows who wrote it.")), 1,
         "nobody is on record to have read it",
-        (client, _, arguments, span) -> client.audit().usesOf(arguments.getFirst(), span.since(), span.until()).stream()
-            .filter(SecretUse::read).toList());
+        AuditUses::readers);
   }
 
   /** {@code blast-radius}. */
   public static AuditUses byIdentity() {
     return new AuditUses(() -> Span.addTo(Command.named("blast-radius", "<spiffe-id>",
         "Tells which secrets an identity knows, and which of them must be rotated.",
-        "A current version must be replaced by a new one. An older one that is live is still given to who asks for its",
-        "number.")),
+        "STATE is current while the current version holds any value of the known one, and live while an older version",
+        "that can still be read does.")),
         1, "no secret is on record to be known to it", AuditUses::radius);
   }
 
   /** {@code rotation-debt}. */
   public static AuditUses debt() {
-    return new AuditUses(() -> Command.named("rotation-debt", "",
-        "Lists current versions that identities know which may not read them any more.",
-        "A new version of the secret takes it off the list."), 0, "no secret has to be rotated",
-        (client, _, _, _) -> client.audit().rotationDebt());
+    return new AuditUses(() -> Span.addSinceTo(Command.named("rotation-debt", "",
+        "Lists secrets that still serve values known to an identity that may no longer read them.",
+        "A new version in which all of these values differ takes the secret off the list.")), 0,
+        "no secret has to be rotated", asked -> asked.uses("", ""));
+  }
+
+  private static List<SecretUse> readers(Asked asked) throws CommandException {
+    String path = asked.arguments.getFirst();
+    if (path.isEmpty())
+      throw CommandException.usage("the path is empty.");
+    return asked.uses(path, "").stream().filter(SecretUse::read).toList();
   }
 
   /** Refuses what no caller can be called: that nothing is on record of it would be no comfort. */
@@ -77,30 +95,52 @@ public final class AuditUses extends ClusterVerb {
     }
   }
 
-  private static List<SecretUse> radius(SpikeClient client, Console console, List<String> arguments, Span span)
-      throws CommandException {
-    String id = spiffeId(arguments.getFirst());
-    List<SecretUse> uses = client.audit().usesBy(id, span.since(), span.until());
-    Map<String, Long> operations = client.audit().count(new AuditQuery(null, id, "", "", "", "", "", "", "",
+  private static List<SecretUse> radius(Asked asked) throws CommandException {
+    String id = spiffeId(asked.arguments.getFirst());
+    Console console = asked.console;
+    Span span = asked.span;
+    List<SecretUse> uses = asked.uses("", id);
+    Map<String, Long> operations = asked.audit.count(new AuditQuery(null, id, "", "", "", "", "", "", "",
         span.since(), span.until(), 0, 0, "", 0, "operation"));
-    console.notice(operations.isEmpty()
-        ? "nothing that " + id + " asked for is on record"
-        : "all that it asked for: " + operations.entrySet().stream()
-            .map(each -> each.getKey() + " " + each.getValue()).collect(Collectors.joining(", ")));
+    boolean complete = asked.gaps.isEmpty();
+    if (!operations.isEmpty()) {
+      console.notice((complete ? "all that it asked for: " : "it asked for at least: ") + operations.entrySet().stream()
+          .map(each -> each.getKey() + " " + each.getValue()).collect(Collectors.joining(", ")));
+    } else if (complete) {
+      console.notice("nothing that " + id + " asked for is on record");
+    }
     List<SecretUse> rotate = uses.stream().filter(use -> use.state() == State.CURRENT).toList();
     List<SecretUse> tenants = rotate.stream().filter(use -> use.exported() && use.version() == 0).toList();
     tenants.forEach(use -> console.notice("it exported " + use.path() + ", last at "
         + use.last().truncatedTo(ChronoUnit.SECONDS)
-        + ": all secrets there that have no newer version must be rotated"));
+        + ": all secrets there that still hold a value of that time must be rotated"));
     long secrets = rotate.stream().filter(use -> !tenants.contains(use)).map(SecretUse::path).distinct().count();
-    if (secrets > 0 || tenants.isEmpty())
-      console.notice(secrets == 0 ? "nothing has to be rotated" : "secrets to rotate: " + secrets);
+    if (secrets > 0) {
+      console.notice("secrets to rotate: " + (complete ? "" : "at least ") + secrets);
+    } else if (tenants.isEmpty()) {
+      console.notice(complete ? "nothing has to be rotated" : "it is not known whether secrets have to be rotated");
+    }
     return uses;
+  }
+
+  /** Why a version has the state of another one. */
+  private static @Nullable String note(SecretUse use) {
+    SecretUse.Carried carried = use.carried();
+    if (carried == null)
+      return null;
+    if (carried.assumed())
+      return "assumed in version " + carried.version() + ": version " + use.version()
+          + " was destroyed or pruned, so values cannot be compared";
+    return "still in version " + carried.version() + ": " + (carried.keys().isEmpty()
+        ? carried.keyCount() + (carried.keyCount() == 1 ? " key" : " keys")
+        : String.join(", ", carried.keys()));
   }
 
   @Override
   protected Command declare() {
-    return Rows.addTo(command.get());
+    return Rows.addTo(command.get()
+        .with(Flag.value("KEY", "a key that holds nothing secret, such as user; may be given again", IGNORE_KEY)
+            .repeatable()));
   }
 
   @Override
@@ -109,15 +149,20 @@ public final class AuditUses extends ClusterVerb {
     Rows.Form form = Rows.form(parsed);
     Span span = Span.of(parsed);
     return client -> {
+      Gaps gaps = new Gaps();
+      List<SecretUse> uses = question
+          .ask(new Asked(client.audit().onGap(gaps), gaps, console, given, span, parsed.values(IGNORE_KEY)));
       Rows rows = new Rows(console.out(), form, SHOWN, "path", "version", "state", "how", "count", "last", "actor",
-          "policy", "grant", "first", "allowed");
-      for (SecretUse use : question.ask(client, console, given, span)) {
+          "policy", "grant", "first", "allowed", "note");
+      if (uses.stream().anyMatch(use -> use.carried() != null))
+        rows.showLastColumn();
+      for (SecretUse use : uses) {
         rows.row(use.path(), use.version(), use.state().wire(),
             use.exported() ? "exported" : use.read() ? "read" : "wrote", use.count(), use.last(),
-            use.actor(), use.policy(), use.grant().sequence() == 0 ? null : use.grant(), use.first(), use.allowed());
+            use.actor(), use.policy(), use.grant().sequence() == 0 ? null : use.grant(), use.first(), use.allowed(),
+            note(use));
       }
-      rows.end(console, none);
-      return ExitCode.OK;
+      return rows.end(console, none, gaps);
     };
   }
 }

@@ -21,8 +21,8 @@ import io.spike.client.audit.UnprovenException;
 import io.spike.client.audit.VerifierKey;
 import io.spike.client.audit.Witness;
 import java.io.PrintStream;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public final class AuditVerify implements Verb {
         "Verifies offline what 'audit prove', 'query --prove' or 'tenant import --history' wrote, and prints it.",
         "Needs the file and the log's public key alone. Ends with 8 when the bundle does not prove what it says, or when the",
         "witness whose key is given has not signed its head.")
-        .with(Flag.toggle("accept entries without what they tell, where records are not kept for ever", REMOVED))));
+        .with(Flag.toggle("accept entries whose records the log is proven to have removed", REMOVED))));
   }
 
   @Override
@@ -56,19 +56,28 @@ public final class AuditVerify implements Verb {
       if (Evidence.is(AuditHistory.FORMAT, bundle))
         throw CommandException.usage("a history is read twice, so it must be in a regular file, and '" + file
             + "' is none.");
-      if (Evidence.is(AuditFindings.FORMAT, bundle)) {
+      boolean oldFindings = Evidence.is(AuditFindings.FORMAT, bundle);
+      if (oldFindings || Evidence.is(AuditFindings.FORMAT_2, bundle)) {
         FindingsVerifier.Proven findings = FindingsVerifier.verify(bundle, key);
         requireWhole("span", findings.span().closed(), parsed);
         String signed = signed(witness, findings.span().head());
         line(out, "Query", findings.query().isEmpty() ? "all" : findings.query());
         line(out, "Found", findings.found().size() + ", marked * among all that the log tells there");
-        print(out, findings.span(), findings.found());
+        print(out, findings.span(), found -> findings.found().contains(found)
+            ? " *"
+            : findings.undecided().contains(found) ? " ?" : "");
         line(out, "Witness", signed);
-      } else if (Evidence.is(AuditSpan.FORMAT, bundle)) {
+        if (!findings.undecided().isEmpty()) {
+          line(out, "Undecided", findings.undecided().size()
+              + ", marked ?: they may match too, but the file lacks their request id or their tenant's name");
+          // Older versions could not put the names of tenants into the file.
+          return oldFindings ? ExitCode.OK : ExitCode.INCOMPLETE;
+        }
+      } else if (Evidence.is(AuditSpan.FORMAT, bundle) || Evidence.is(AuditSpan.FORMAT_WITH_SUPPORT, bundle)) {
         SpanVerifier.Proven span = SpanVerifier.verify(bundle, key);
         requireWhole("span", span.closed(), parsed);
         String signed = signed(witness, span.head());
-        print(out, span, Set.of());
+        print(out, span, _ -> "");
         line(out, "Witness", signed);
       } else {
         Proven entry = BundleVerifier.verify(bundle, key);
@@ -82,7 +91,7 @@ public final class AuditVerify implements Verb {
     }
   }
 
-  /** Nothing tells what the log keeps no more from what somebody left out. */
+  /** The verifier has checked that the log removed them, but the proof is no longer complete. */
   private static void requireWhole(String what, long closed, Parsed parsed) throws CommandException {
     if (closed > 0 && !parsed.has(REMOVED))
       throw new CommandException(ExitCode.VERIFICATION_FAILED, "Not proven: the " + what + " lacks what is told by "
@@ -105,7 +114,7 @@ public final class AuditVerify implements Verb {
         "number " + proven.tenant() + ", all its " + proven.entries() + " entries, under the signed head of "
             + proven.size() + " entries");
     closed(out, proven.closed());
-    history(file, key, each -> print(out, each, Set.of()));
+    history(file, key, each -> print(out, each, _ -> ""));
     line(out, "Witness", signed);
   }
 
@@ -114,12 +123,12 @@ public final class AuditVerify implements Verb {
     return Evidence.reading(file, in -> HistoryVerifier.verify(in, key, each));
   }
 
-  private static void print(PrintStream out, SpanVerifier.Proven span, Set<Found> found) {
+  private static void print(PrintStream out, SpanVerifier.Proven span, Function<Found, String> marks) {
     line(out, "Log", span.log());
     line(out, "Entries", span.first() + " to " + span.last() + ", all of them, under the signed head of " + span.size()
         + " entries");
     closed(out, span.closed());
-    span.records().forEach(each -> print(out, each, found));
+    span.records().forEach(each -> print(out, each, marks));
   }
 
   private static void closed(PrintStream out, long closed) {
@@ -127,9 +136,9 @@ public final class AuditVerify implements Verb {
       line(out, "Closed", closed + " of them are without what they tell");
   }
 
-  private static void print(PrintStream out, SpanVerifier.Numbered each, Set<Found> found) {
+  private static void print(PrintStream out, SpanVerifier.Numbered each, Function<Found, String> marks) {
     AuditRecord record = each.record();
-    String mark = found.contains(new Found(each.sequence(), each.ordinal())) ? " *" : "";
+    String mark = marks.apply(new Found(each.sequence(), each.ordinal()));
     line(out, each.sequence() + mark, Stream
         .of(record.time(), record.kind(), record.operation(), record.path(),
             record.version() == 0 ? "" : "v" + record.version(), each.policyText(), record.actor(), record.policy(),

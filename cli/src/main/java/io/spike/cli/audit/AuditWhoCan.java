@@ -4,7 +4,6 @@ import io.spike.api.WhoCanAnswer;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
 import io.spike.cli.ReadArguments;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -42,15 +41,15 @@ public final class AuditWhoCan extends ClusterVerb {
     Rows.Form form = Rows.form(parsed);
     String action = parsed.value(ACTION, "read");
     return client -> {
-      WhoCanAnswer answer = client.audit().whoCan(path, action);
+      Gaps gaps = new Gaps();
+      WhoCanAnswer answer = client.audit().onGap(gaps).whoCan(path, action);
       Rows rows = new Rows(console.out(), form, SHOWN, "who", "identity", "policy", "grant", "seen");
       answer.identities().forEach(able -> rows.row("identity", able.actor(), able.policy(),
           able.grant().sequence() == 0 ? null : able.grant(), able.seen()));
       answer.patterns().forEach(pattern -> rows.row("pattern", pattern.pattern(),
           "policy " + (pattern.tenant().isEmpty() ? "" : pattern.tenant() + "/") + pattern.policy(), pattern.grant(),
           null));
-      rows.end(console, "nobody may");
-      return ExitCode.OK;
+      return rows.end(console, "nobody may", gaps);
     };
   }
 }

@@ -8,7 +8,13 @@ import io.spike.api.AuditSpan;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.client.Audit;
 import io.spike.client.SpikeClient;
+import io.spike.client.audit.FindingsVerifier;
+import io.spike.client.audit.ProvenQuery;
+import io.spike.client.audit.UnprovenException;
+import io.spike.client.audit.VerifierKey;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,41 +31,72 @@ final class ProvenSearch {
   /**
    * Finds all records, and proves them.
    *
-   * @param words of the query, for whoever reads the file
+   * @param gaps is given what the result leaves out
    * @return the records, newest first
    */
-  static List<AuditRecord> write(SpikeClient client, AuditQuery query, String words, Cosigning witness, String file,
+  static List<AuditRecord> write(SpikeClient client, AuditQuery query, Gaps gaps, Cosigning witness, String file,
       Console console) throws CommandException {
-    AuditPage page = client.audit().page(query);
+    Audit audit = client.audit().onGap(gaps);
+    AuditPage page = audit.page(query);
     long first = page.first();
     long last = page.last();
     requireFew(first, last);
     List<AuditRecord> records = new ArrayList<>(page.records());
-    while (!page.next().isEmpty()) {
-      page = client.audit().page(query.after(page.next()));
-      records.addAll(page.records());
-    }
+    if (!page.next().isEmpty())
+      audit.query(query.after(page.next()), records::add);
     // What came before a time may have reached the log behind it.
     for (AuditRecord record : records) {
       first = Math.min(first, record.position().sequence());
       last = Math.max(last, record.position().sequence());
     }
     requireFew(first, last);
+    if (last > page.last()) {
+      // Entries that arrived during the search are in the span now, with records that it had passed already.
+      records.clear();
+      audit.query(endingAt(query, last), records::add);
+    }
     long begin = first;
     long end = last;
     AuditSpan span = witness.signed(client, () -> client.reports().span(begin, end), AuditSpan::checkpoint,
         AuditSpan::withCheckpoint);
     List<AuditFindings.Found> found = records.stream().filter(record -> !record.outcome().equals(MISSING))
         .map(record -> new AuditFindings.Found(record.position().sequence(), record.ordinal())).toList();
-    Evidence.write(file, AuditCodecs.FINDINGS.encode(new AuditFindings(AuditFindings.FORMAT, words, found, span)),
-        console);
+    byte[] findings = AuditCodecs.FINDINGS
+        .encode(new AuditFindings(AuditFindings.FORMAT_2, ProvenQuery.text(query, end), found, span));
+    int undecided = verified(findings, client, query).undecided().size();
+    Evidence.write(file, findings, console);
+    if (undecided > 0)
+      console.notice("'spike audit verify' will exit with " + ExitCode.INCOMPLETE + ": it cannot decide whether "
+          + undecided + " other records match, since the log has the request ids of writes only blinded");
     if (query.until() != null)
       console.notice("what a node answered right before --until may be on record behind the entries in the file:"
           + " a later --until has that, too");
     return records;
   }
 
+  private static AuditQuery endingAt(AuditQuery query, long last) {
+    return new AuditQuery(query.tenant(), query.actor(), query.path(), query.prefix(), query.operation(),
+        query.outcome(), query.policy(), query.request(), query.node(), query.since(), query.until(), query.from(),
+        last,
+        "", 0, "");
+  }
+
+  /** A file that verifiers would reject is not written. */
+  private static FindingsVerifier.Proven verified(byte[] findings, SpikeClient client, AuditQuery query)
+      throws CommandException {
+    try {
+      return FindingsVerifier.verify(findings, VerifierKey.parse(client.logKey()));
+    } catch (UnprovenException e) {
+      throw new CommandException(ExitCode.VERIFICATION_FAILED, "The result cannot be proven: " + e.getMessage() + ". "
+          + (query.policy().contains("/")
+              ? "A proof cannot tell a tenant's policy from a system policy of the same name: use --tenant with the plain name."
+              : "Retry once all nodes run this version, or prove the entries with 'spike audit prove FIRST LAST'."));
+    }
+  }
+
   private static void requireFew(long first, long last) throws CommandException {
+    if (last < first)
+      throw CommandException.usage("the query covers no entry of the log, so there is nothing to prove: widen it.");
     if (last - first >= MOST_ENTRIES)
       throw CommandException.usage("the query covers " + (last - first + 1) + " entries of the log, " + first + " to "
           + last + ", and a file proves " + MOST_ENTRIES

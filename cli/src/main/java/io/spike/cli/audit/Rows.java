@@ -2,6 +2,7 @@ package io.spike.cli.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.AuditGap;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.JsonText;
 import io.spike.cli.CommandException;
@@ -18,6 +19,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +33,9 @@ final class Rows {
   private final PrintStream out;
   private final Form form;
   private final List<String> columns;
-  private final int shown;
-  private final Table table;
+  /** Indexes of the columns that a table shows. */
+  private final List<Integer> shown;
+  private @Nullable Table table;
   private boolean any;
 
   /** How rows are printed. */
@@ -50,9 +53,7 @@ final class Rows {
     this.out = out;
     this.form = form;
     this.columns = List.of(columns);
-    this.shown = shown;
-    this.table = new Table(
-        this.columns.subList(0, shown).stream().map(name -> name.toUpperCase(Locale.ROOT)).toArray(String[]::new));
+    this.shown = new ArrayList<>(IntStream.range(0, shown).boxed().toList());
     if (form == Form.CSV)
       writeCsv(this.columns);
   }
@@ -73,17 +74,24 @@ final class Rows {
     };
   }
 
+  /** Has a table show the last column too; before the first row. */
+  void showLastColumn() {
+    shown.add(columns.size() - 1);
+  }
+
+  private Table table() {
+    if (table == null)
+      table = new Table(shown.stream().map(i -> columns.get(i).toUpperCase(Locale.ROOT)).toArray(String[]::new));
+    return table;
+  }
+
   /** One value for each column: text, number, truth, time, or null for none. */
   void row(@Nullable Object... values) {
     any = true;
     switch (form) {
-      case TABLE -> {
-        String[] cells = new String[shown];
-        for (int i = 0; i < shown; i++) {
-          cells[i] = values[i] instanceof Instant time ? text(time.truncatedTo(ChronoUnit.MILLIS)) : text(values[i]);
-        }
-        table.row(cells);
-      }
+      case TABLE -> table().row(shown.stream().map(i -> values[i] instanceof Instant time
+          ? text(time.truncatedTo(ChronoUnit.MILLIS))
+          : text(values[i])).toArray(String[]::new));
       case JSON -> {
         List<String> fields = new ArrayList<>();
         for (int i = 0; i < values.length; i++) {
@@ -111,14 +119,28 @@ final class Rows {
   /**
    * Ends: a table is as wide as its widest row.
    *
-   * @param none what a person is told where there was no row
+   * @param none what a person is told where a complete result has no row
+   * @return the exit code
    */
-  void end(Console console, String none) {
+  int end(Console console, String none, Gaps gaps) {
     if (form == Form.TABLE)
-      table.print(out);
+      table().print(out);
+    int exitCode = gaps.end(console, form, columns.size());
     out.flush();
-    if (!any)
+    if (!any && gaps.isEmpty())
       console.hint(none);
+    return exitCode;
+  }
+
+  /** Prints a gap behind the rows, so that parsers of the form still read the whole output. */
+  static void printGap(PrintStream out, Form form, int columns, AuditGap gap) {
+    switch (form) {
+      case TABLE -> out.println("INCOMPLETE: " + gap.reason() + (gap.tenant().isEmpty() ? "" : " " + gap.tenant()));
+      case CSV ->
+        out.writeBytes((csv("INCOMPLETE: " + gap.message()) + ",".repeat(columns - 1) + "\r\n").getBytes(UTF_8));
+      case JSON, YAML -> new Rows(out, form, 0, "incomplete", "tenant", "message").row(gap.reason(), gap.tenant(),
+          gap.message());
+    }
   }
 
   /** As bytes, because CSV has no escapes and must stay exact. */

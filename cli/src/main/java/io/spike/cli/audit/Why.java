@@ -1,5 +1,6 @@
 package io.spike.cli.audit;
 
+import io.spike.api.AuditQuery;
 import io.spike.api.WhyAnswer;
 import io.spike.api.wire.JsonText;
 import io.spike.api.wire.ReportCodecs;
@@ -39,7 +40,19 @@ public final class Why extends ClusterVerb {
     if (format == Format.YAML)
       throw CommandException.usage("reasons are not available as YAML, but as JSON.");
     return client -> {
-      WhyAnswer answer = find(client, reference);
+      Gaps gaps = new Gaps();
+      WhyAnswer answer;
+      try {
+        answer = find(client, reference);
+      } catch (CommandException notFound) {
+        client.audit().onGap(gaps)
+            .page(new AuditQuery(null, "", "", "", "", "denied", "", reference, "", null, null, 0, 0, "", 1, ""));
+        if (gaps.isEmpty())
+          throw notFound;
+        console.notice("no denial with this reference was found");
+        return gaps.end(console, format);
+      }
+      answer.gaps().forEach(gaps);
       if (format == Format.JSON) {
         byte[] json = JsonText.indented(ReportCodecs.WHY_ANSWER.encode(answer), INDENT);
         console.out().write(json, 0, json.length);
@@ -47,7 +60,8 @@ public final class Why extends ClusterVerb {
       } else {
         print(console.out(), answer);
       }
-      return ExitCode.OK;
+      // The JSON object has its gaps already.
+      return format == Format.JSON ? gaps.report(console) : gaps.end(console, format);
     };
   }
 

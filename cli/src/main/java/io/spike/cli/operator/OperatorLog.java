@@ -6,6 +6,7 @@ import io.spike.api.wire.LogCodecs;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.EntryPosition;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
 import io.spike.cli.line.Command;
@@ -37,8 +38,8 @@ public final class OperatorLog extends ClusterVerb {
     return Format.addTo(Command.named("log", "", "Lists the entries of the event log.",
         "One line for each: sequence, log time, kind, tenant and path, version, size, leaf hash, actor, facts. With -f",
         "json each line is an object with all that is known about the entry. Values stay closed.")
-        .with(Flag.value("N", "the first entry (default: 1)", FROM))
-        .with(Flag.value("N", "the last entry (default: the newest)", TO))
+        .with(Flag.value("POSITION", "the first entry, such as 1.42 or 42 (default: 1)", FROM))
+        .with(Flag.value("POSITION", "the last entry (default: the newest)", TO))
         .with(Flag.value("KIND", "only entries of this kind, such as SecretWritten", KIND))
         .with(Flag.toggle("go on with each entry that comes, until interrupted", FOLLOW)));
   }
@@ -54,28 +55,21 @@ public final class OperatorLog extends ClusterVerb {
     Format format = Format.of(parsed);
     if (format == Format.YAML)
       throw CommandException.usage("the log is not available as YAML; -f json gives one object a line.");
-    long from = number(parsed, FROM);
-    long to = number(parsed, TO);
+    EntryPosition from = EntryPosition.of(parsed, FROM);
+    EntryPosition to = EntryPosition.of(parsed, TO);
+    from.requireNotAfter(to);
     boolean follow = parsed.has(FOLLOW);
-    if (follow && to != 0)
+    if (follow && parsed.has(TO))
       throw CommandException.usage(FOLLOW + " does not go with " + TO + ".");
     String kind = parsed.value(KIND, "");
-    return client -> list(client, console, format, new Wanted(from, to, kind, follow));
+    return client -> {
+      from.requireInLog(client);
+      to.requireInLog(client);
+      return list(client, console, format, new Wanted(from.sequence(), to.sequence(), kind, follow));
+    };
   }
 
   private record Wanted(long from, long to, String kind, boolean follow) {}
-
-  private static long number(Parsed parsed, String flag) throws CommandException {
-    String text = parsed.value(flag, "0");
-    try {
-      long number = Long.parseLong(text);
-      if (number >= (parsed.has(flag) ? 1 : 0))
-        return number;
-    } catch (NumberFormatException _) {
-      // falls through to the one sentence
-    }
-    throw CommandException.usage(flag + ": '" + text + "' is not the number of an entry, 1 or greater.");
-  }
 
   private static int list(SpikeClient client, Console console, Format format, Wanted wanted) throws CommandException {
     long next = wanted.from;

@@ -10,6 +10,7 @@ import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
 import io.spike.cli.GlobalOptions;
+import io.spike.cli.audit.Gaps;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -95,9 +96,10 @@ public final class PolicyApply extends ClusterVerb {
     List<Difference> differences = differences(client.policies("", ""), wanted, parsed.has(PRUNE));
     if (parsed.has(DRY_RUN)) {
       differences.forEach(difference -> print(console.out(), difference));
+      Gaps gaps = new Gaps();
       if (parsed.has(SIMULATE))
-        simulate(client, parsed, console, differences);
-      return ExitCode.OK;
+        simulate(client, parsed, console, differences, gaps);
+      return gaps.isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
     }
     if (parsed.has(SIMULATE) && !isAccepted(client, parsed, console, differences))
       return ExitCode.OK;
@@ -114,22 +116,22 @@ public final class PolicyApply extends ClusterVerb {
     return ExitCode.OK;
   }
 
-  /** Shows what the policies would mean, and asks where they mean anything. */
+  /** Shows what the policies would mean, and asks where they mean anything or the simulation is incomplete. */
   private static boolean isAccepted(SpikeClient client, Parsed parsed, Console console, List<Difference> differences)
       throws CommandException {
-    return simulate(client, parsed, console, differences).isEmpty()
+    return simulate(client, parsed, console, differences, new Gaps()) == ExitCode.OK
         || Confirmation.given(parsed, console, "Apply all the same?");
   }
 
-  private static List<Effect> simulate(SpikeClient client, Parsed parsed, Console console, List<Difference> differences)
+  private static int simulate(SpikeClient client, Parsed parsed, Console console, List<Difference> differences,
+      Gaps gaps)
       throws CommandException {
     List<PutPolicyRequest> written = differences.stream().map(Difference::after).filter(Objects::nonNull)
         .map(Objects::requireNonNull).toList();
     List<String> deleted = differences.stream().filter(difference -> difference.after == null).map(Difference::name)
         .toList();
-    List<Effect> effects = Rehearsal.effects(client, written, deleted, Rehearsal.since(parsed));
-    Rehearsal.print(console, Format.HUMAN, effects);
-    return effects;
+    List<Effect> effects = Rehearsal.effects(client, written, deleted, Rehearsal.since(parsed), gaps);
+    return Rehearsal.print(console, Format.HUMAN, effects, gaps);
   }
 
   /** Written before deleted, so that nobody who keeps a right under another name loses it in between. */

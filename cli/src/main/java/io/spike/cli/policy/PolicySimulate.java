@@ -1,12 +1,11 @@
 package io.spike.cli.policy;
 
 import io.spike.api.PutPolicyRequest;
-import io.spike.api.SimulateAnswer.Effect;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
+import io.spike.cli.audit.Gaps;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -28,7 +27,7 @@ public final class PolicySimulate extends ClusterVerb {
   protected Command declare() {
     return Format.addLongTo(Rehearsal.addTo(Command.named("simulate", "",
         "Tells who would lose or gain access by changed policies, from what was asked for lately.",
-        "Ends with 10 when anybody would, and with 0 when nobody would. Changes nothing.")
+        "Exits with 10 if anybody would, else with 9 if records were unavailable, else with 0. Changes nothing.")
         .with(
             Flag.value("FILE", "a file, or a directory of .yaml, .yml and .json files; may be given again", "-f", FILE)
                 .repeatable())
@@ -49,9 +48,8 @@ public final class PolicySimulate extends ClusterVerb {
     List<PutPolicyRequest> written = parsed.has(FILE) ? read(parsed, console) : List.of();
     Instant since = Rehearsal.since(parsed);
     return client -> {
-      List<Effect> effects = Rehearsal.effects(client, written, deleted, since);
-      Rehearsal.print(console, format, effects);
-      return effects.isEmpty() ? ExitCode.OK : ExitCode.CHANGES;
+      Gaps gaps = new Gaps();
+      return Rehearsal.print(console, format, Rehearsal.effects(client, written, deleted, since, gaps), gaps);
     };
   }
 

@@ -7,8 +7,10 @@ import io.spike.api.SimulateRequest;
 import io.spike.api.wire.SimulateCodecs;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
 import io.spike.cli.Span;
+import io.spike.cli.audit.Gaps;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -41,7 +43,8 @@ final class Rehearsal {
     return since == null ? Instant.now().minus(USUAL) : since;
   }
 
-  static List<Effect> effects(SpikeClient client, List<PutPolicyRequest> written, List<String> deleted, Instant since) {
+  static List<Effect> effects(SpikeClient client, List<PutPolicyRequest> written, List<String> deleted, Instant since,
+      Gaps gaps) {
     Map<List<Object>, Effect> all = new LinkedHashMap<>();
     SimulateRequest request = new SimulateRequest(written, deleted, since, "");
     while (true) {
@@ -51,13 +54,15 @@ final class Rehearsal {
             (newer, older) -> new Effect(newer.gains(), newer.actor(), newer.operation(), newer.path(), newer.rule(),
                 newer.count() + older.count(), newer.last()));
       }
+      page.gaps().forEach(gaps);
       if (page.next().isEmpty())
         return List.copyOf(all.values());
       request = new SimulateRequest(written, deleted, since, page.next());
     }
   }
 
-  static void print(Console console, Format format, List<Effect> effects) {
+  /** Gives the exit code: a change that was found counts before a gap. */
+  static int print(Console console, Format format, List<Effect> effects, Gaps gaps) {
     for (Effect effect : effects) {
       if (format == Format.JSON) {
         byte[] line = SimulateCodecs.line(effect);
@@ -69,7 +74,9 @@ final class Rehearsal {
             + (effect.count() == 1 ? " time" : " times") + ", last " + effect.last().truncatedTo(ChronoUnit.SECONDS));
       }
     }
-    if (effects.isEmpty())
+    if (effects.isEmpty() && gaps.isEmpty())
       console.hint("nobody who asked for anything would lose or gain it");
+    int completeness = gaps.end(console, format);
+    return effects.isEmpty() ? completeness : ExitCode.CHANGES;
   }
 }

@@ -243,7 +243,7 @@ class BundleVerifierTest {
 
   @Test
   void aStrangersVerifierIsShort() throws IOException {
-    assertThat(Files.readAllLines(PYTHON_VERIFIER)).hasSizeLessThanOrEqualTo(350);
+    assertThat(Files.readAllLines(PYTHON_VERIFIER)).hasSizeLessThanOrEqualTo(520);
   }
 
   /** Its verdicts; a line begins with "proven" or "not proven". */

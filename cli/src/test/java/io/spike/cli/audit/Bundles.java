@@ -3,17 +3,23 @@ package io.spike.cli.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.AuditBundle;
+import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditHistory;
+import io.spike.api.AuditQuery;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.nexus.proof.Prover;
 import io.spike.store.EventStore;
+import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.DenialWish;
+import io.spike.store.audit.RetentionHead;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.index.AuditFilter;
+import io.spike.store.index.AuditIndex;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.policy.PatternForm;
@@ -24,13 +30,19 @@ import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Wish;
 import io.spike.store.secret.SecretCommand;
+import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantSetting;
+import io.spike.store.tenant.TenantSettings;
 import io.spike.store.tenant.TenantWish;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** A log of a cluster of one, its public key and genuine bundles, made as a server makes them. */
 public final class Bundles implements AutoCloseable {
@@ -148,7 +160,7 @@ public final class Bundles implements AutoCloseable {
   }
 
   /** The same of answers that the node numbered from {@code first} on. */
-  long answered(long first) throws IOException {
+  public long answered(long first) throws IOException {
     List<byte[]> records = List.of(record("db/creds"), record("db/other"));
     propose(store.accesses().propose(0, SUPERUSER, "nexus-1", START, first, records));
     long sequence = store.state().sequence();
@@ -159,6 +171,74 @@ public final class Bundles implements AutoCloseable {
   private static byte[] record(String path) {
     return new AccessRecord("spiffe://spike.ist/app", "secret get", path, "policy readers version 1", "127.0.0.1", "id",
         START, "").encode();
+  }
+
+  /** Raises the log to the level that has retention and tenant settings. */
+  private void upgrade() throws IOException {
+    while (store.state().initialized().featureLevel() < 3) {
+      propose(store.control().featureLevel(SUPERUSER));
+    }
+  }
+
+  /** Has retention remove the answers of this entry of the system tenant. */
+  public void expire(long answers) throws IOException {
+    upgrade();
+    wish(0, Wish.of("", new AuditEvent.RetentionChanged(1, 0)));
+    clock += 2 * 86_400 * SECOND;
+    wish(0, write("later"));
+    propose(store.expired().propose(new ExpiredRecords.Place(0, RetentionHead.Records.ANSWERS), List.of(answers),
+        SUPERUSER));
+    sign();
+  }
+
+  /** Erases the tenant that is there. */
+  public void erase() throws IOException {
+    upgrade();
+    wish(0, Wish.of("pepsi", new TenantEvent.TenantErased(store.tenant("pepsi").orElseThrow())));
+    sign();
+  }
+
+  /** Adds operator acts on the tenant that is there, and requests for its secrets. */
+  public void tenantActivity() throws IOException {
+    upgrade();
+    int pepsi = store.tenant("pepsi").orElseThrow();
+    for (TenantSetting setting : List.of(TenantSetting.SUSPENDED, TenantSetting.SEALED,
+        TenantSetting.CLOSED_TO_OPERATOR)) {
+      for (long value : new long[]{1, 0}) {
+        wish(0, Wish.of("pepsi", new TenantEvent.TenantChanged(pepsi, TenantSettings.of(setting, value))));
+      }
+    }
+    wish(pepsi, write("it's --node 'x"));
+    for (int tenant : List.of(0, pepsi)) {
+      wish(tenant, new DenialWish(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",
+          new AuditEvent.AccessDenied("nexus-2", 1, clock, clock)));
+    }
+    propose(store.accesses().propose(pepsi, SUPERUSER, "nexus-3", START, 1, List.of(record("tenants/pepsi/db/creds"),
+        new byte[0], new AccessRecord("spiffe://spike.ist/other", "secret get", "tenants/pepsi/db/none", "role r", "",
+            "other", START, "api_not_found", 0, 2, clock).encode())));
+    sign();
+  }
+
+  /** What a node's index finds for each query, in the entries that the newest head covers. */
+  public List<List<Found>> found(List<AuditQuery> queries, Path directory) throws IOException {
+    try (AuditIndex index = store.auditIndex(directory)) {
+      index.take(store.log().withParts(1, size()));
+      List<List<Found>> all = new ArrayList<>();
+      for (AuditQuery query : queries) {
+        List<Found> found = new ArrayList<>();
+        String tenant = query.tenant();
+        index.read().walk(new AuditFilter(tenant == null ? null : store.tenant(tenant).orElseThrow(), query.actor(),
+            query.path(), query.prefix(), query.operation(), query.outcome(), query.policy(), query.request(),
+            query.node(), nanos(query.since()), nanos(query.until()), query.from(), query.to()), null, 1000,
+            record -> found.add(new Found(record.place().sequence(), record.place().ordinal())));
+        all.add(found);
+      }
+      return all;
+    }
+  }
+
+  private static long nanos(@Nullable Instant time) {
+    return time == null ? 0 : Instant.EPOCH.until(time, ChronoUnit.NANOS);
   }
 
   /** Two versions of a policy of the tenant that is there, and its end. */
@@ -185,7 +265,8 @@ public final class Bundles implements AutoCloseable {
 
   /** What proves a span, in JSON. */
   public String span(long first, long last) {
-    return new String(AuditCodecs.SPAN.encode(new Prover(store).span(first, last)), UTF_8);
+    Prover prover = new Prover(store);
+    return new String(AuditCodecs.SPAN.encode(prover.span(first, last, prover.support(first, last))), UTF_8);
   }
 
   /** The bundle of an entry. */

@@ -11,7 +11,7 @@ import java.util.Map;
 /**
  * A protobuf message by its fields; of those that are there again the last counts.
  *
- * @param numbers those written as varints
+ * @param numbers those written as varints or fixed64
  * @param contents strings, bytes, messages and packed numbers, not copied
  */
 record Fields(Map<Long, Long> numbers, Map<Long, byte[]> contents) {
@@ -30,7 +30,7 @@ record Fields(Map<Long, Long> numbers, Map<Long, byte[]> contents) {
         long field = tag >>> 3;
         switch ((int) (tag & 7)) {
           case VARINT -> fields.numbers.put(field, varint(in));
-          case FIXED_64 -> in.getLong();
+          case FIXED_64 -> fields.numbers.put(field, Long.reverseBytes(in.getLong()));
           case FIXED_32 -> in.getInt();
           case SIZED -> fields.contents.put(field, sized(in));
           default -> throw malformed();

@@ -43,7 +43,7 @@ public final class HistoryVerifier {
    * @param size entries that it covers
    * @param tenant its number there
    * @param entries that are the tenant's
-   * @param closed entries of which the history does not have what they tell: the log keeps it no more, or somebody left it out
+   * @param closed entries of which the history does not have what they tell: the log removed it
    */
   public record Proven(String log, String head, long size, long tenant, long entries, long closed) {}
 

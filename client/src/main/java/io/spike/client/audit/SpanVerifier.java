@@ -28,7 +28,7 @@ public final class SpanVerifier {
    * @param first sequence of the first entry
    * @param last sequence of the last one
    * @param records each entry, then the answers that it tells of, in order, and those that are missing before them
-   * @param closed entries of which the span does not have what they tell: the log keeps it no more, or somebody left it out
+   * @param closed entries of which the span does not have what they tell: the log removed it
    */
   public record Proven(String log, String head, long size, long first, long last, List<Numbered> records,
       long closed) {}
@@ -59,7 +59,8 @@ public final class SpanVerifier {
   }
 
   static Proven verify(AuditSpan read, VerifierKey key) throws UnprovenException {
-    if (!read.format().equals(AuditSpan.FORMAT) || !read.logKey().equals(key.id())) {
+    String format = read.support().isEmpty() ? AuditSpan.FORMAT : AuditSpan.FORMAT_WITH_SUPPORT;
+    if (!read.format().equals(format) || !read.logKey().equals(key.id())) {
       throw new UnprovenException("the span is not one of the log " + key.name());
     }
     TreeHead head = TreeHead.of(read.checkpoint(), key);
@@ -78,6 +79,14 @@ public final class SpanVerifier {
       throw new UnprovenException("the log has other entries in this span: one is missing, or was changed");
     }
     ToldEntries told = new ToldEntries(false);
+    for (AuditSpan.Support support : read.support()) {
+      StoredEntry stored = StoredEntry.read(support.entry());
+      if (!head.includes(support.entry(), stored.sequence() - 1, support.inclusion())) {
+        throw new UnprovenException("a supporting entry is not in the log");
+      }
+      BundleVerifier.descriptor(support.parts(), stored);
+      told.support(stored);
+    }
     for (int i = 0; i < read.entries().size(); i++) {
       AuditSpan.Entry entry = read.entries().get(i);
       StoredEntry stored = StoredEntry.read(entry.entry());

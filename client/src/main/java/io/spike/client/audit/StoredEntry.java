@@ -15,12 +15,20 @@ import java.util.Map;
  * @param time log time, nanoseconds since 1970
  * @param version of the secret written, 0 for none
  * @param commitments by number of the part, 32 bytes each
+ * @param subject its code
+ * @param stored all its bytes
  */
 record StoredEntry(long sequence, long previous, long tenant, int kind, long time, long version,
-    Map<Integer, byte[]> commitments) {
+    Map<Integer, byte[]> commitments, int subject, ByteBuffer stored) {
 
   private static final int FORMAT = 1;
   private static final int COMMITMENT = 32;
+
+  /** A new buffer over its facts. */
+  ByteBuffer facts() {
+    int start = Short.toUnsignedInt(stored.getShort(2)) + 4;
+    return stored.slice(start, stored.limit() - start);
+  }
 
   static StoredEntry read(byte[] bytes) throws UnprovenException {
     try {
@@ -49,7 +57,7 @@ record StoredEntry(long sequence, long previous, long tenant, int kind, long tim
     }
     return new StoredEntry(in.getLong(12), in.getLong(20), Integer.toUnsignedLong(in.getInt(28)),
         Short.toUnsignedInt(in.getShort(33)),
-        in.getLong(87), in.getLong(135), Map.copyOf(commitments));
+        in.getLong(87), in.getLong(135), Map.copyOf(commitments), Byte.toUnsignedInt(in.get(32)), in);
   }
 
   private static UnprovenException malformed() {

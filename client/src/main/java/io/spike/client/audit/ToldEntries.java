@@ -30,6 +30,7 @@ final class ToldEntries {
   private final boolean withTexts;
   private final Map<String, Answers> known = new HashMap<>();
   private List<Numbered> records = new ArrayList<>();
+  private final Removals removals = new Removals();
   private long closed;
 
   /** @param withTexts whether the texts of policies are among what must be told */
@@ -44,8 +45,14 @@ final class ToldEntries {
     return taken;
   }
 
-  /** How many entries so far are without what they tell. */
-  long closed() {
+  /** Takes note of a proven entry that is not among those that are added. */
+  void support(StoredEntry stored) {
+    removals.proven(stored);
+  }
+
+  /** How many entries are without what they tell; throws unless the log itself removed that. */
+  long closed() throws UnprovenException {
+    removals.requireAccountedFor();
     return closed;
   }
 
@@ -69,6 +76,13 @@ final class ToldEntries {
     boolean nameless = stored.commitments().containsKey(BundleVerifier.DESCRIPTOR) && parts.isEmpty();
     if (nameless || isPolicy && !hasText || isAnswers && entry.answers().isEmpty()) {
       closed++;
+    }
+    removals.proven(stored);
+    if (nameless || (isPolicy && !hasText)) {
+      removals.lacks(stored, SpanRecord.isDenial(stored) ? Removals.DENIAL : Removals.OTHER);
+    }
+    if (isAnswers && entry.answers().isEmpty()) {
+      removals.lacks(stored, Removals.ANSWERS);
     }
     if (isAnswers && !entry.answers().isEmpty()) {
       answers(entry, stored.sequence(), record);

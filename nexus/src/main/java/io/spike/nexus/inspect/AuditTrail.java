@@ -1,5 +1,6 @@
 package io.spike.nexus.inspect;
 
+import io.spike.api.AuditGap;
 import io.spike.api.AuditPage;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
@@ -28,10 +29,14 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,9 +61,13 @@ public final class AuditTrail {
   private final EventStore store;
   private final AuditIndex index;
   private final Reader reader;
+  private final Supplier<Collection<String>> members;
+  private final Coverage coverage;
 
-  /** Of this store. */
-  public AuditTrail(EventStore store, AuditIndex index, Reader reader) {
+  /** Of this store; {@code members} gives the names of the cluster's nodes. */
+  public AuditTrail(EventStore store, AuditIndex index, Reader reader, Supplier<Collection<String>> members) {
+    this.members = members;
+    this.coverage = new Coverage(store);
     this.store = store;
     this.index = index;
     this.reader = reader;
@@ -135,8 +144,29 @@ public final class AuditTrail {
   public Result<AuditPage> query(Call call, AuditQuery query) throws Exception {
     return ask(call, (found, view) -> {
       AuditFilter filter = filter(confined(call, query.tenant()), query);
+      requireKnownNode(query.node(), found);
       return query.groupBy().isEmpty() ? page(found, filter, query, view.state()) : counted(found, filter, query);
     });
+  }
+
+  private void requireKnownNode(String node, IndexReader found) throws Failure {
+    if (!node.isEmpty()) {
+      Set<String> known = new TreeSet<>(members.get());
+      known.addAll(found.nodes());
+      if (!known.contains(node)) {
+        throw Failure.badRequest("node must be one of " + String.join(", ", known));
+      }
+    }
+  }
+
+  /** What a result made from the records that {@code filter} selects leaves out; to be called after the index was read. */
+  List<AuditGap> gaps(AuditFilter filter, IndexReader found) {
+    return coverage.gaps(filter, found);
+  }
+
+  /** The same for a result that depends on the operation and path of each denial. */
+  List<AuditGap> gapsInDetails(AuditFilter filter, IndexReader found) {
+    return coverage.gaps(filter, found, true);
   }
 
   private static AuditFilter filter(@Nullable Integer tenant, AuditQuery query) {
@@ -156,7 +186,8 @@ public final class AuditTrail {
       records.add(record(record));
       return records.size() < limit;
     });
-    return new AuditPage(records, List.of(), next(last), first(filter, state), last(filter, state), null);
+    return new AuditPage(records, List.of(), next(last), first(filter, state), last(filter, state), null,
+        gaps(filter, found));
   }
 
   /** The entry before those that are asked for shows that none is missing there. */
@@ -178,7 +209,7 @@ public final class AuditTrail {
     });
     return new AuditPage(List.of(),
         counts.entrySet().stream().map(each -> new AuditPage.Group(each.getKey(), each.getValue())).toList(),
-        next(last), 0, 0, null);
+        next(last), 0, 0, null, gaps(filter, found));
   }
 
   private String key(String groupBy, Indexed record) {
@@ -186,7 +217,7 @@ public final class AuditTrail {
     return switch (groupBy) {
       case "actor" -> what.actor();
       case "path" -> what.path();
-      case "tenant" -> store.tenantName(record.tenant()).orElse("");
+      case "tenant" -> tenant(record);
       case "operation" -> what.operation();
       case "outcome" -> what.outcome().isEmpty() ? AuditFilter.DONE : what.outcome();
       case "policy" -> what.policy();
@@ -220,8 +251,14 @@ public final class AuditTrail {
     AccessRecord what = record.what();
     return new AuditRecord(new Position(store.state().position().clusterEpoch(), record.place().sequence()),
         record.place().ordinal(), Clocks.instant(what.time()), Clocks.instant(what.last()), what.count(),
-        store.tenantName(record.tenant()).orElse(""), what.actor(), what.operation(), what.path(), what.version(),
+        tenant(record), what.actor(), what.operation(), what.path(), what.version(),
         what.policy(), what.outcome(), record.node(), what.request(), what.address());
+  }
+
+  private String tenant(Indexed record) {
+    return !record.target().isEmpty() && store.tenant(record.target()).isPresent()
+        ? record.target()
+        : store.tenantName(record.tenant()).orElse("");
   }
 
   /** Where the next page begins may be behind a record that the caller must not learn of. */

@@ -1,6 +1,7 @@
 package io.spike.nexus.inspect;
 
 import io.spike.api.AsOf;
+import io.spike.api.AuditGap;
 import io.spike.api.DiffAnswer;
 import io.spike.api.Difference;
 import io.spike.api.LogEntry;
@@ -52,12 +53,14 @@ public final class Differences {
   private final EventStore store;
   private final Reader reader;
   private final EntryDescriber describer;
+  private final Coverage coverage;
 
   /** Of this store. */
   public Differences(EventStore store, Reader reader) {
     this.store = store;
     this.reader = reader;
     this.describer = new EntryDescriber(store);
+    this.coverage = new Coverage(store);
   }
 
   /**
@@ -100,6 +103,7 @@ public final class Differences {
     private final long last;
     private final Predicate<Entry> own;
     private final Map<Thing, Difference> found = new LinkedHashMap<>();
+    private final Set<AuditGap> gaps = new LinkedHashSet<>();
 
     Page(long first, long last, Predicate<Entry> own) {
       this.first = first;
@@ -116,11 +120,12 @@ public final class Differences {
         EntryKind kind = entry.header().kind();
         if (TOLD.contains(kind.subject()) && !UPKEEP.contains(kind) && own.test(entry)) {
           add(entry, describer.describe(entry, stored));
+          coverage.ifClosed(entry.header().tenant()).ifPresent(gaps::add);
         }
       }
       long epoch = store.state().position().clusterEpoch();
       return new DiffAnswer(new Position(epoch, first), new Position(epoch, last), List.copyOf(found.values()),
-          at > last ? 0 : at, null);
+          at > last ? 0 : at, null, List.copyOf(gaps));
     }
 
     private void add(Entry entry, LogEntry told) {

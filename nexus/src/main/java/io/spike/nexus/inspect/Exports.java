@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Who got secrets by exporting their tenant. What was written before the export was on record, within about a second of it, counts as
@@ -27,32 +28,26 @@ final class Exports {
 
   private final EventStore store;
   private final IndexReader found;
-  private final Map<String, Collection<Indexed>> newest = new HashMap<>();
+  private final long since;
+  private final long until;
+  private final Map<String, List<Indexed>> byTenant = new HashMap<>();
 
-  Exports(EventStore store, IndexReader found) {
+  /** Of the exports between two times; nanoseconds since 1970, 0 for no end. */
+  Exports(EventStore store, IndexReader found, long since, long until) {
     this.store = store;
     this.found = found;
+    this.since = since;
+    this.until = until;
   }
 
-  /** Each version of a secret that somebody got so within that time; nanoseconds since 1970, 0 for no end. */
-  Collection<SummedUse> of(String path, long since, long until) {
-    return TenantPath.find(path).map(place -> given(place, exports(place.tenant(), since, until))).orElse(List.of());
-  }
-
-  /** The same, ever, of what each got last: quicker for many secrets, and enough to know who has a current version. */
-  Collection<SummedUse> last(String path) {
-    return TenantPath.find(path).map(place -> given(place, newest.computeIfAbsent(place.tenant(), this::newest)))
-        .orElse(List.of());
-  }
-
-  private Collection<Indexed> newest(String tenant) {
-    Map<String, Indexed> byActor = new HashMap<>();
-    exports(tenant, 0, 0).forEach(export -> byActor.putIfAbsent(export.what().actor(), export));
-    return byActor.values();
+  /** Each version of a secret that one of these actors exported. */
+  Collection<SummedUse> of(String path, Predicate<String> actors) {
+    return TenantPath.find(path).map(place -> given(place, byTenant.computeIfAbsent(place.tenant(), this::exports)
+        .stream().filter(export -> actors.test(export.what().actor())).toList())).orElse(List.of());
   }
 
   /** Newest first. */
-  private List<Indexed> exports(String tenant, long since, long until) {
+  private List<Indexed> exports(String tenant) {
     List<Indexed> exports = new ArrayList<>();
     if (!tenant.isEmpty()) {
       AuditFilter filter = new AuditFilter(null, "", "tenants/" + tenant + "/", "", Operation.TENANT_EXPORT.word(),
@@ -69,9 +64,17 @@ final class Exports {
     record Kind(String actor, long version) {}
     Map<Kind, SummedUse> given = new HashMap<>();
     Optional<Integer> tenant = store.tenant(place.tenant());
+    Optional<Secret> then = Optional.empty();
+    long readAt = 0;
     for (Indexed export : tenant.isEmpty() ? List.<Indexed>of() : exports) {
       AccessRecord what = export.what();
-      store.asOf(export.place().sequence()).secret(tenant.get(), place.path()).map(Secret::versions).orElse(List.of())
+      long sequence = export.place().sequence();
+      // Most secrets do not change between two exports.
+      if (sequence > readAt || then.filter(secret -> secret.last() > sequence).isPresent()) {
+        then = store.asOf(sequence).secret(tenant.get(), place.path());
+        readAt = sequence;
+      }
+      then.map(Secret::versions).orElse(List.of())
           .stream().filter(Secret.Version::hasValue).map(Secret.Version::number)
           .forEach(version -> given.merge(new Kind(what.actor(), version),
               new SummedUse(of(export, place.full(), version), what.count(), what.time()), SummedUse::and));

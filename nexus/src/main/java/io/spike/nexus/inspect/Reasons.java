@@ -1,7 +1,9 @@
 package io.spike.nexus.inspect;
 
+import io.spike.api.AuditGap;
 import io.spike.api.Position;
 import io.spike.api.WhyAnswer;
+import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Ruling;
@@ -10,7 +12,6 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
-import io.spike.identity.SpiffeId;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Header;
 import io.spike.store.index.AuditFilter;
@@ -52,6 +53,11 @@ public final class Reasons {
       AuditFilter filter = new AuditFilter(trail.confined(call, null), "", "", "", "", Indexed.DENIED, "", reference,
           "", 0, 0, 0, 0);
       found.walk(filter, null, ENOUGH, denials::add);
+      List<AuditGap> gaps = denials.isEmpty() ? trail.gaps(filter, found) : List.of();
+      if (!gaps.isEmpty()) {
+        throw Failure.notFound("no denial of this reference was found, but the search is incomplete: "
+            + gaps.getFirst().message() + (gaps.size() == 1 ? "" : "; and " + (gaps.size() - 1) + " more gaps"));
+      }
       if (denials.isEmpty()) {
         throw Failure
             .notFound("no denial of this reference is on record by itself: above ten a second, those of one caller are"
@@ -68,7 +74,8 @@ public final class Reasons {
     List<WhyAnswer.Near> near = new ArrayList<>();
     WhyAnswer.@Nullable Lost lost = null;
     boolean allowedNow = false;
-    if (wanted.isPresent()) {
+    Optional<AuditGap> closed = store.tenant(denial.target()).flatMap(new Coverage(store)::ifClosed);
+    if (wanted.isPresent() && closed.isEmpty()) {
       store.asOf(sequence).explain(what.actor(), what.path(), wanted.get()).near().stream()
           .filter(each -> mayKnow(call, each.policy().sequence())).map(this::near).forEach(near::add);
       lost = store.lost(what.actor(), what.path(), wanted.get(), sequence)
@@ -77,7 +84,7 @@ public final class Reasons {
           store::allowing) instanceof Ruling.Allowed;
     }
     return new WhyAnswer(position(sequence), Clocks.instant(what.last()), what.actor(), what.operation(), what.path(),
-        what.policy(), what.count(), near, lost, allowedNow, null);
+        what.policy(), what.count(), near, lost, allowedNow, null, closed.stream().toList());
   }
 
   private boolean mayKnow(Call call, long sequence) {

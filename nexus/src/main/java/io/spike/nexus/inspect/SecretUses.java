@@ -1,5 +1,6 @@
 package io.spike.nexus.inspect;
 
+import io.spike.api.AuditGap;
 import io.spike.api.Position;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUse.State;
@@ -9,10 +10,10 @@ import io.spike.api.WhoCanAnswer;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Ruling;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
@@ -27,18 +28,23 @@ import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicySet;
-import io.spike.store.secret.Secret;
 import io.spike.store.tenant.SettingPast;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,9 +61,18 @@ public final class SecretUses {
   private final EventStore store;
   private final AuditTrail trail;
   private final Authorizer authorizer;
+  private final Values values;
+
+  /** Splits the stored form of a version into its values. */
+  @FunctionalInterface
+  public interface Values {
+    /** Gives each string and number, at any depth, as UTF-8 text with its top-level key. */
+    void forEach(byte[] stored, BiConsumer<String, byte[]> each);
+  }
 
   /** Of this store. */
-  public SecretUses(EventStore store, AuditTrail trail, Authorizer authorizer) {
+  public SecretUses(EventStore store, AuditTrail trail, Authorizer authorizer, Values values) {
+    this.values = values;
     this.store = store;
     this.trail = trail;
     this.authorizer = authorizer;
@@ -68,77 +83,128 @@ public final class SecretUses {
     if (!asked.path().isEmpty()) {
       call.rights().requireWithin(asked.path());
     }
-    return trail.ask(call, (found, view) -> asked.path().isEmpty() && asked.actor().isEmpty()
-        ? debt(call, asked.after(), found, view)
-        : used(trail.confined(call, null), asked, found));
+    return trail.ask(call, (found, view) -> {
+      Question question = new Question(call, asked, trail.confined(call, null), found);
+      return asked.path().isEmpty() && asked.actor().isEmpty() ? question.debt(view) : question.used();
+    });
   }
 
-  private SecretUsesAnswer used(@Nullable Integer tenant, SecretUsesRequest asked, IndexReader found) throws Exception {
-    long since = AuditTrail.nanos(asked.since());
-    long until = AuditTrail.nanos(asked.until());
-    AuditFilter filter = new AuditFilter(tenant, asked.actor(), asked.path(), "", "", AuditFilter.DONE, "", "", "",
-        since, until, 0, 0);
-    IndexReader.Uses uses = found.uses(filter, trail.place(asked.after()), MOST_COUNTED);
-    Collection<SummedUse> exported = asked.path().isEmpty() || !asked.after().isEmpty()
-        ? List.of()
-        : new Exports(store, found).of(asked.path(), since, until);
-    return new SecretUsesAnswer(Stream.concat(uses.uses().stream(), exported.stream())
-        .filter(use -> tenant == null || use.newest().tenant() == tenant)
-        .filter(use -> asked.actor().isEmpty() || use.newest().what().actor().equals(asked.actor())).map(this::use)
-        .toList(), trail.next(uses.next()), null);
-  }
+  /** One page of one question. */
+  private final class Question {
 
-  /** Current versions that somebody knows who may not read them any more, secret by secret. */
-  private SecretUsesAnswer debt(Call call, String after, IndexReader found, ReadView view) {
-    String root = call.principal().scope().map(Scope::root).orElse("");
-    List<SecretUse> uses = new ArrayList<>();
-    Exports exports = new Exports(store, found);
-    String last = after;
-    for (int looked = 0; looked < MOST_SECRETS; looked++) {
-      Optional<String> path = view.firstPath(root, last.isEmpty() ? root : last + "\0");
-      if (path.isEmpty()) {
-        return new SecretUsesAnswer(uses, "", null);
-      }
-      last = path.get();
-      Stream.concat(found.usesOf(last).stream(), exports.last(last).stream()).map(this::use)
-          .filter(use -> use.state() == State.CURRENT && !use.allowed())
-          .forEach(uses::add);
+    private final Call call;
+    private final SecretUsesRequest asked;
+    private final @Nullable Integer tenant;
+    private final IndexReader found;
+    private final long since;
+    private final long until;
+    private final Exports exports;
+    private final Exposure exposure;
+    private final Grants grants = new Grants(store);
+
+    Question(Call call, SecretUsesRequest asked, @Nullable Integer tenant, IndexReader found) {
+      this.call = call;
+      this.asked = asked;
+      this.tenant = tenant;
+      this.found = found;
+      this.since = AuditTrail.nanos(asked.since());
+      this.until = AuditTrail.nanos(asked.until());
+      this.exports = new Exports(store, found, since, until);
+      this.exposure = new Exposure(store, values, asked.ignoreKeys());
     }
-    return new SecretUsesAnswer(uses, last, null);
+
+    SecretUsesAnswer used() throws Failure {
+      AuditFilter filter = new AuditFilter(tenant, asked.actor(), asked.path(), "", "", AuditFilter.DONE, "", "", "",
+          since, until, 0, 0);
+      IndexReader.Uses uses = found.uses(filter, trail.place(asked.after()), MOST_COUNTED);
+      Collection<SummedUse> exported = asked.path().isEmpty() || !asked.after().isEmpty()
+          ? List.of()
+          : exports.of(asked.path(), _ -> true);
+      Map<String, List<SummedUse>> byPath = Stream.concat(uses.uses().stream(), exported.stream())
+          .filter(use -> tenant == null || use.newest().tenant() == tenant)
+          .filter(use -> asked.actor().isEmpty() || actor(use).equals(asked.actor()))
+          .collect(Collectors.groupingBy(use -> use.newest().what().path()));
+      List<SecretUse> all = new ArrayList<>();
+      byPath.forEach((path, those) -> all.addAll(ofPath(path, those)));
+      return new SecretUsesAnswer(all, trail.next(uses.next()), null, gaps());
+    }
+
+    /** Values in current versions that somebody knows who may not read them any more, secret by secret. */
+    SecretUsesAnswer debt(ReadView view) {
+      String root = call.principal().scope().map(Scope::root).orElse("");
+      List<SecretUse> uses = new ArrayList<>();
+      String last = asked.after();
+      for (int looked = 0; looked < MOST_SECRETS; looked++) {
+        Optional<String> next = view.firstPath(root, last.isEmpty() ? root : last + "\0");
+        if (next.isEmpty()) {
+          return new SecretUsesAnswer(uses, "", null, gaps());
+        }
+        String path = next.get();
+        Predicate<String> revoked = actor -> !mayRead(actor, path);
+        Stream<SummedUse> direct = found.usesOf(path).stream().filter(use -> use.newest().place().time() >= since
+            && (until == 0 || use.first() < until) && revoked.test(actor(use)));
+        ofPath(path, Stream.concat(direct, exports.of(path, revoked).stream()).toList()).stream()
+            .filter(use -> use.state() == State.CURRENT).forEach(uses::add);
+        last = path;
+      }
+      return new SecretUsesAnswer(uses, last, null, gaps());
+    }
+
+    private List<AuditGap> gaps() {
+      return trail.gaps(new AuditFilter(tenant, "", asked.path(), "", "secret", AuditFilter.DONE, "", "", "", since,
+          until, 0, 0), found);
+    }
+
+    private List<SecretUse> ofPath(String path, List<SummedUse> uses) {
+      if (uses.isEmpty()) {
+        return List.of();
+      }
+      Map<Long, Exposure.Found> versions = exposure.of(path, versions(uses));
+      return uses.stream().map(use -> use(use, isOfWholeTenant(use)
+          ? new Exposure.Found(worstExported(path, actor(use)), null)
+          : Objects.requireNonNull(versions.get(use.newest().what().version())))).toList();
+    }
+
+    /** The worst state among all versions that an actor exported from the tenant at {@code root}. */
+    private State worstExported(String root, String actor) {
+      Set<State> states = EnumSet.of(State.GONE);
+      store.anyPath(root, path -> {
+        exposure.of(path, versions(exports.of(path, actor::equals))).values().forEach(each -> states.add(each.state()));
+        return states.contains(State.CURRENT);
+      });
+      return Collections.min(states);
+    }
+
+    private SecretUse use(SummedUse use, Exposure.Found exposed) {
+      AccessRecord newest = use.newest().what();
+      boolean exported = use.newest().isExport();
+      SecretUse.Carried carried = exposed.carried();
+      // Key names are part of a secret's content, which auditors do not get.
+      if (carried != null && !mayRead(call.principal().toString(), newest.path())) {
+        carried = new SecretUse.Carried(carried.version(), carried.keyCount(), List.of(), carried.assumed());
+      }
+      return new SecretUse(newest.path(), newest.actor(), exported || use.newest().isRead(), exported,
+          newest.version(), use.count(), Clocks.instant(use.first()), Clocks.instant(use.newest().place().time()),
+          newest.policy(), grants.policy(use.newest()).map(SecretUses.this::position).orElse(NONE), exposed.state(),
+          mayRead(newest.actor(), isOfWholeTenant(use) ? TenantRestore.example(newest.path()) : newest.path()),
+          carried);
+    }
   }
 
-  private SecretUse use(SummedUse use) {
-    AccessRecord newest = use.newest().what();
-    boolean exported = use.newest().isExport();
-    boolean all = exported && newest.version() == 0;
-    return new SecretUse(newest.path(), newest.actor(), exported || use.newest().isRead(), exported, newest.version(),
-        use.count(), Clocks.instant(use.first()), Clocks.instant(use.newest().place().time()), newest.policy(),
-        grant(use.newest()),
-        all ? state(newest.path(), use.newest().place()) : state(newest.path(), newest.version()),
-        allowed(authorizer, newest.actor(), all ? TenantRestore.example(newest.path()) : newest.path(), Permission.READ,
-            store::allowing).isPresent());
+  private static String actor(SummedUse use) {
+    return use.newest().what().actor();
   }
 
-  /** What has become of all that a tenant had when it was exported: the worst of it. */
-  private State state(String root, Indexed.Place exported) {
-    Predicate<Secret.Version> known = version -> version.live() && version.sequence() <= exported.sequence();
-    return store.anyPath(root, path -> secret(path).flatMap(there -> there.live(0)).filter(known).isPresent())
-        ? State.CURRENT
-        : store.anyPath(root, path -> secret(path).stream().flatMap(there -> there.versions().stream()).anyMatch(known))
-            ? State.LIVE
-            : State.GONE;
+  private static boolean isOfWholeTenant(SummedUse use) {
+    return use.newest().isExport() && use.newest().what().version() == 0;
   }
 
-  private Optional<Secret> secret(String path) {
-    return TenantPath.find(path)
-        .flatMap(place -> store.tenant(place.tenant()).flatMap(tenant -> store.secret(tenant, place.path())));
+  private static Set<Long> versions(Collection<SummedUse> uses) {
+    return uses.stream().map(use -> use.newest().what().version()).collect(Collectors.toSet());
   }
 
-  private State state(String path, long version) {
-    Optional<Secret> secret = secret(path);
-    return secret.flatMap(there -> there.live(version)).isEmpty()
-        ? State.GONE
-        : secret.map(Secret::current).filter(current -> current == version).isPresent() ? State.CURRENT : State.LIVE;
+  private boolean mayRead(String actor, String path) {
+    return allowed(authorizer, actor, path, Permission.READ, store::allowing).isPresent();
   }
 
   /** The rule that allows it; empty when none does. */
@@ -150,41 +216,6 @@ public final class SecretUses {
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
-  }
-
-  /** The entry that brought the policy that allowed what is on record; 0 where it was none. */
-  private Position grant(Indexed record) {
-    String rule = record.what().policy();
-    int version = rule.lastIndexOf(" version ");
-    if (!rule.startsWith("policy ") || version < 0) {
-      return NONE;
-    }
-    String name = rule.substring("policy ".length(), version);
-    long number = Long.parseLong(rule.substring(version + " version ".length()));
-    long newest = store.state().sequence();
-    // Records do not say whose policy it was. The system tenant's come first, but for tenants that are closed to them.
-    Optional<ActivePolicy> system = isClosed(record.tenant())
-        ? Optional.empty()
-        : store.asOf(record.place().sequence()).policy(SYSTEM, name)
-            .filter(policy -> policy.version() == number && allows(SYSTEM, policy, record.what()));
-    return system
-        .or(() -> store.policyVersion(record.tenant(), name, number, newest)
-            .filter(policy -> allows(record.tenant(), policy, record.what())))
-        // It may have ended between the answer and its record.
-        .or(() -> store.policyVersion(SYSTEM, name, number, newest))
-        .map(this::position).orElse(NONE);
-  }
-
-  private boolean isClosed(int tenant) {
-    return Optional.ofNullable(store.state().tenants().get(tenant))
-        .filter(record -> record.settings().is(TenantSetting.CLOSED_TO_OPERATOR)).isPresent();
-  }
-
-  /** Whether it would by itself. */
-  private boolean allows(int tenant, ActivePolicy policy, AccessRecord what) {
-    PolicySet alone = PolicySet.of(store.tenantName(tenant).orElse(""), List.of(policy));
-    return Operation.permission(what.operation())
-        .flatMap(wanted -> alone.allowing(what.actor(), what.path(), wanted)).isPresent();
   }
 
   private Position position(ActivePolicy policy) {
@@ -213,7 +244,9 @@ public final class SecretUses {
           .map(policy -> new WhoCanAnswer.Admitting(owner, policy.name() + " version " + policy.version(),
               policy.text().spiffeIdPattern(), position(policy)))
           .forEach(patterns::add));
-      return new WhoCanAnswer(able, patterns, null);
+      // Identities come from the records of all tenants.
+      AuditFilter sightings = new AuditFilter(confined, "", "", "", "", "", "", "", "", 0, 0, 0, 0);
+      return new WhoCanAnswer(able, patterns, null, trail.gaps(sightings, found));
     });
   }
 
@@ -223,7 +256,7 @@ public final class SecretUses {
     if (setting(tenant, TenantSetting.CLOSED_TO_OPERATOR, view.position().sequence()) == 0) {
       sets.put("", PolicySet.of("", view.policies(SYSTEM)));
     }
-    if (tenant != SYSTEM) {
+    if (tenant != SYSTEM && store.isOpen(tenant)) {
       String name = store.tenantName(tenant).orElseThrow();
       sets.put(name, PolicySet.of(name, view.policies(tenant)));
     }

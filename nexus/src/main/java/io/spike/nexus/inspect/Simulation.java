@@ -19,7 +19,6 @@ import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicySet;
-import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
 import java.time.Instant;
@@ -60,7 +59,8 @@ public final class Simulation {
           AuditTrail.nanos(since), 0, 0, 0);
       Run run = new Run(changed(call, change, view.state()));
       Indexed.Place last = found.walk(filter, trail.place(after), MOST, run::take);
-      return new SimulateAnswer(run.effects(), run.accesses, trail.next(last), null);
+      return new SimulateAnswer(run.effects(), run.accesses, trail.next(last), null,
+          trail.gapsInDetails(filter, found));
     });
   }
 
@@ -135,8 +135,7 @@ public final class Simulation {
         return Optional.empty();
       }
       var who = authorizer.principal(SpiffeId.parse(what.actor()));
-      // Of what is done to policies their names are on record, and one path stands for all of them.
-      String path = what.operation().startsWith("policy ") ? ReservedPaths.ACL : what.path();
+      String path = Grants.judgedPath(what);
       Ruling now = authorizer.judge(who, path, wanted, store::allowing);
       Ruling later = authorizer.judge(who, path, wanted, then);
       if (now instanceof Ruling.Allowed == later instanceof Ruling.Allowed) {

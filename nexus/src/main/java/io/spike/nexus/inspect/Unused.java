@@ -8,6 +8,7 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
+import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexReader;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.secret.Secret;
@@ -24,7 +25,6 @@ public final class Unused {
 
   /** Secrets looked at for one answer. */
   private static final int MOST_SECRETS = 5_000;
-  private static final int SYSTEM = 0;
 
   private final EventStore store;
   private final AuditTrail trail;
@@ -38,6 +38,8 @@ public final class Unused {
   /** A page of them. */
   public Result<UnusedAnswer> find(Call call, UnusedRequest asked) throws Exception {
     return trail.ask(call, (found, view) -> {
+      Integer confined = trail.confined(call, null);
+      AuditFilter uses = AuditFilter.done(confined, AuditTrail.nanos(asked.since()), 0);
       String root = call.principal().scope().map(Scope::root).orElse("");
       long since = asked.since() == null ? Long.MAX_VALUE : AuditTrail.nanos(asked.since());
       List<UnusedAnswer.Unused> secrets = new ArrayList<>();
@@ -45,12 +47,12 @@ public final class Unused {
       for (int looked = 0; looked < MOST_SECRETS; looked++) {
         Optional<String> path = view.firstPath(root, last.isEmpty() ? root : last + "\0");
         if (path.isEmpty()) {
-          return new UnusedAnswer(secrets, policies(trail.confined(call, null), found, view, since), "", null);
+          return new UnusedAnswer(secrets, policies(confined, found, view, since), "", null, trail.gaps(uses, found));
         }
         last = path.get();
         secret(found, view, last, since).ifPresent(secrets::add);
       }
-      return new UnusedAnswer(secrets, List.of(), last, null);
+      return new UnusedAnswer(secrets, List.of(), last, null, trail.gaps(uses, found));
     });
   }
 
@@ -68,9 +70,8 @@ public final class Unused {
     List<UnusedAnswer.Unused> unused = new ArrayList<>();
     for (int tenant : confined == null ? new TreeSet<>(store.state().tenants().keySet()) : List.of(confined)) {
       String owner = store.tenantName(tenant).filter(name -> !name.isEmpty()).map(name -> name + "/").orElse("");
-      for (ActivePolicy policy : view.policies(tenant)) {
-        // The system tenant's policies are for secrets of all tenants.
-        long used = tenant == SYSTEM ? found.granted(policy.toString()) : found.granted(tenant, policy.toString());
+      for (ActivePolicy policy : store.isOpen(tenant) ? view.policies(tenant) : List.<ActivePolicy>of()) {
+        long used = found.granted(tenant, policy.toString());
         if (isUnused(policy.updated(), used, since)) {
           unused.add(new UnusedAnswer.Unused(owner + policy.name(), Clocks.instant(policy.updated()), instant(used)));
         }

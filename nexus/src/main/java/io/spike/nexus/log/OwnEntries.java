@@ -8,6 +8,7 @@ import io.spike.store.entry.Entry;
 import io.spike.store.entry.Subject;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -32,7 +33,8 @@ public final class OwnEntries {
     }
     Scope scope = confined.get();
     Optional<Integer> number = store.tenant(scope.tenant());
-    Predicate<Entry> ofTenant = entry -> number.isPresent() && isOf(number.get(), entry);
+    Predicate<Entry> ofTenant = entry -> number.isPresent()
+        && (isOf(number.get(), entry) || isAbout(number.get(), entry));
     if (!scope.isPart()) {
       return ofTenant;
     }
@@ -47,6 +49,11 @@ public final class OwnEntries {
   public static boolean isOf(int tenant, Entry entry) {
     return entry.header().tenant() == tenant
         || entry.event() instanceof TenantEvent.TenantChanged changed && changed.tenant() == tenant;
+  }
+
+  /** Its creation, key rotations and the like, which its auditor's queries find. The facts of each begin with its number. */
+  private static boolean isAbout(int tenant, Entry entry) {
+    return entry.event() instanceof TenantEvent event && ByteBuffer.wrap(event.facts()).getInt() == tenant;
   }
 
   private static boolean isInside(Scope scope, Entry entry, EventStore store) {

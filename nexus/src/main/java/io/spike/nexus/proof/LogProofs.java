@@ -17,6 +17,8 @@ import io.spike.store.tenant.Tenant;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -107,8 +109,9 @@ public final class LogProofs {
    *
    * @param first sequence of the first entry, from 1
    * @param last sequence of the last one, not below
+   * @param withSupport whether the caller can read {@link AuditSpan#support()}
    */
-  public Result<AuditSpan> span(Call call, long first, long last) throws Exception {
+  public Result<AuditSpan> span(Call call, long first, long last, boolean withSupport) throws Exception {
     if (call.principal().scope().isPresent()) {
       call.rights().deny("a span has entries of all tenants");
     }
@@ -117,8 +120,9 @@ public final class LogProofs {
         throw Failure.notFound("there is no entry " + last);
       }
       requireNoneSealed(first, last, view.state());
-      awaitSigned(last, call.deadline());
-      return prover.span(first, last);
+      SortedSet<Long> support = withSupport ? prover.support(first, last) : new TreeSet<>();
+      awaitSigned(support.isEmpty() ? last : Math.max(last, support.last()), call.deadline());
+      return prover.span(first, last, support);
     });
     call.opensNames();
     return span;

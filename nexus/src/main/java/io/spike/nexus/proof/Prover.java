@@ -1,6 +1,5 @@
 package io.spike.nexus.proof;
 
-import io.spike.store.codec.EntryCodec;
 import io.spike.api.AuditBundle;
 import io.spike.api.AuditBundle.AuditRecord;
 import io.spike.api.AuditBundle.OpenedPart;
@@ -13,10 +12,13 @@ import io.spike.nexus.log.OwnEntries;
 import io.spike.store.EventStore;
 import io.spike.store.SealedException;
 import io.spike.store.audit.AccessFrame;
+import io.spike.store.audit.AuditEvent;
+import io.spike.store.audit.RetentionHead.Records;
 import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.LogHead;
 import io.spike.store.checkpoint.LogKey;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.codec.EntryCodec;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
@@ -24,8 +26,14 @@ import io.spike.store.entry.Part;
 import io.spike.store.projection.OpenedDescriptor;
 import io.spike.store.tenant.Tenant;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -106,9 +114,10 @@ public final class Prover {
    * Proves all entries from {@code first} to {@code last}, which the newest checkpoint covers, with the answers that they tell of, but
    * for those of tenants without keys. The store must be unsealed.
    *
+   * @param support further entries to prove, which the checkpoint covers too
    * @throws SealedException where the keys of another tenant are not here yet
    */
-  public AuditSpan span(long first, long last) {
+  public AuditSpan span(long first, long last, SortedSet<Long> support) {
     LogHead head = store.log().head();
     Cluster cluster = store.state().initialized();
     List<AuditSpan.Entry> entries = new ArrayList<>();
@@ -117,8 +126,45 @@ public final class Prover {
       entries.add(entry(EntryCodec.decode(stored(at)), false));
       leaves.add(at - 1);
     }
-    return new AuditSpan(AuditSpan.FORMAT, LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
-        head.checkpoint(), first, store.log().tree().beside(leaves, head.size()), entries);
+    List<AuditSpan.Support> outside = support.stream().map(at -> new AuditSpan.Support(stored(at),
+        store.log().tree().inclusion(at - 1, head.size()), entry(store.log().requireEntry(at), false).parts()))
+        .toList();
+    return new AuditSpan(outside.isEmpty() ? AuditSpan.FORMAT : AuditSpan.FORMAT_WITH_SUPPORT,
+        LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
+        head.checkpoint(), first, store.log().tree().beside(leaves, head.size()), entries, outside);
+  }
+
+  /** The entries outside of a span that a verifier needs: those that name its tenants, and those that removed its records. */
+  public SortedSet<Long> support(long first, long last) {
+    Set<Integer> tenants = new HashSet<>();
+    Map<Integer, Set<Records>> removed = new HashMap<>();
+    for (long at = first; at <= last; at++) {
+      Header header = store.log().requireEntry(at).header();
+      tenants.add(header.tenant());
+      for (Records which : Records.values()) {
+        if (which.areIn(header.kind()) && store.log().retention(header.tenant()).removed(which) >= at) {
+          removed.computeIfAbsent(header.tenant(), _ -> EnumSet.noneOf(Records.class)).add(which);
+        }
+      }
+    }
+    SortedSet<Long> support = new TreeSet<>();
+    for (int number : tenants) {
+      Tenant tenant = Objects.requireNonNull(store.state().tenants().get(number));
+      support.add(tenant.named());
+      support.add(tenant.life().erased());
+      removed.getOrDefault(number, Set.of()).forEach(which -> support.add(newestRemoval(number, which)));
+    }
+    support.removeIf(at -> at == 0 || at >= first && at <= last);
+    return support;
+  }
+
+  /** Records expire oldest first, so the newest removal accounts for all earlier ones. */
+  private long newestRemoval(int tenant, Records which) {
+    Entry entry = store.log().requireEntry(store.log().retention(tenant).last());
+    while (!(entry.event() instanceof AuditEvent.RecordsRemoved removal && removal.which() == which)) {
+      entry = store.log().requireEntry(entry.header().previous());
+    }
+    return entry.header().sequence();
   }
 
   /**

@@ -1,17 +1,19 @@
 package io.spike.store.index;
 
+import io.spike.store.projection.TenantNames;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Which records are wanted; an empty text or 0 asks for nothing in particular.
  *
- * @param tenant number; null for all tenants
+ * @param tenant number, for its own records and those of the system tenant about it; null for all tenants
  * @param actor SPIFFE ID
  * @param path of a secret, whole, or the name of a policy or tenant
  * @param prefix of paths
  * @param operation a word such as {@code secret get}, or the first of its words
  * @param outcome {@code done}, {@code failed}, or a stable code such as {@code denied}
- * @param policy name of the policy that decided, or all that the record says of it
+ * @param policy the policy that decided, as {@code name} or {@code tenant/name}, or as records print it
  * @param request id as sent
  * @param node that answered
  * @param since time of the oldest, nanoseconds since 1970
@@ -27,22 +29,37 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
   /** Whatever went wrong, denials included. */
   public static final String FAILED = "failed";
 
+  private static final int SYSTEM = 0;
+  private static final String POLICY = "policy ";
+
   /** Everything. */
   public static final AuditFilter ALL = new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0);
 
-  boolean holdsEntry(long sequence, int ofTenant) {
-    return (tenant == null || tenant == ofTenant) && sequence >= from && (to == 0 || sequence <= to);
+  /** Requests that succeeded between two times, in one tenant or, for null, in all. */
+  public static AuditFilter done(@Nullable Integer tenant, long since, long until) {
+    return new AuditFilter(tenant, "", "", "", "", DONE, "", "", "", since, until, 0, 0);
   }
 
-  boolean holds(Indexed record) {
+  boolean holdsEntry(long sequence, int ofTenant) {
+    return (tenant == null || tenant == ofTenant || ofTenant == SYSTEM) && sequence >= from
+        && (to == 0 || sequence <= to);
+  }
+
+  boolean holds(Indexed record, TenantNames tenants) {
     var what = record.what();
-    return isWord(operation, what.operation()) && isOutcome(what.outcome()) && isPolicy(what.policy())
+    return isWord(operation, what.operation()) && isOutcome(what.outcome()) && isPolicy(record, tenants)
+        && (tenant == null || tenant == record.tenant() || isTarget(record, tenants))
         && (actor.isEmpty() || actor.equals(what.actor())) && (path.isEmpty() || path.equals(what.path()))
         && what.path().startsWith(prefix) && (node.isEmpty() || node.equals(record.node()))
         && what.last() >= since && (until == 0 || what.last() < until);
   }
 
-  private static boolean isWord(String wanted, String word) {
+  private boolean isTarget(Indexed record, TenantNames tenants) {
+    return !record.target().isEmpty() && tenants.number(record.target()).equals(Optional.ofNullable(tenant));
+  }
+
+  /** Whether {@code wanted} is empty, or an operation's whole name or its first words. */
+  public static boolean isWord(String wanted, String word) {
     return wanted.isEmpty() || word.equals(wanted) || word.startsWith(wanted + " ");
   }
 
@@ -51,11 +68,18 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
       case "" -> true;
       case DONE -> code.isEmpty();
       case FAILED -> !code.isEmpty();
+      case Indexed.LOST -> code.startsWith(Indexed.LOST);
       default -> code.equals(outcome);
     };
   }
 
-  private boolean isPolicy(String rule) {
-    return policy.isEmpty() || rule.equals(policy) || rule.startsWith("policy " + policy + " version ");
+  private boolean isPolicy(Indexed record, TenantNames tenants) {
+    String rule = record.what().policy();
+    return policy.isEmpty() || isRule(rule) || (record.isByPolicy() && record.policyOwner() != SYSTEM
+        && isRule(POLICY + tenants.name(record.policyOwner()).orElse("") + "/" + rule.substring(POLICY.length())));
+  }
+
+  private boolean isRule(String rule) {
+    return rule.equals(policy) || rule.equals(POLICY + policy) || rule.startsWith(POLICY + policy + " version ");
   }
 }

@@ -11,7 +11,7 @@ import io.spike.store.log.StoredEntry;
 import io.spike.store.projection.Projection;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.rocks.SortedRows;
-import io.spike.store.tenant.TenantPath;
+import io.spike.store.tenant.TenantEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +44,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
   /** Rows of one write: a frame may hold thousands of records. */
   private static final int MOST_ROWS = 50_000;
   /** Rises when rows change: an index of another number is built anew. */
-  private static final int FORMAT = 4;
+  private static final int FORMAT = 5;
   /** Entries that are worth a write. */
   private static final int MANY = 500;
   /** Milliseconds. */
@@ -53,7 +54,9 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private final SortedRows rows;
   private final LogStore log;
   private final Supplier<Unsealed> unsealed;
+  private final PolicyOwners owners;
   private final MissedTenants missed;
+  private final Removals removals;
   private volatile long position;
   /** How often it began anew. */
   private volatile int builds;
@@ -63,7 +66,20 @@ public final class AuditIndex implements Projection, AutoCloseable {
   /** How many wait for entries; guarded by this. */
   private int awaited;
 
-  private AuditIndex(SortedRows rows, LogStore log, Supplier<Unsealed> unsealed) {
+  /** Finds out whose policy allowed a request: records name the policy but not its tenant. */
+  @FunctionalInterface
+  public interface PolicyOwners {
+
+    /** For stores in which no policy of the system tenant covers another tenant. */
+    PolicyOwners RECORDS_TENANT = () -> Indexed::tenant;
+
+    /** Gives the tenant number for records of entries that are in the log already; for one thread. */
+    ToIntFunction<Indexed> resolver();
+  }
+
+  private AuditIndex(SortedRows rows, LogStore log, Supplier<Unsealed> unsealed, PolicyOwners owners) {
+    this.owners = owners;
+    this.removals = new Removals(rows);
     this.rows = rows;
     this.log = log;
     this.unsealed = unsealed;
@@ -82,10 +98,11 @@ public final class AuditIndex implements Projection, AutoCloseable {
    *
    * @param unsealed the keys; throws {@link io.spike.store.SealedException} while there are none
    */
-  public static AuditIndex open(Path directory, LogStore log, Supplier<Unsealed> unsealed) throws IOException {
+  public static AuditIndex open(Path directory, LogStore log, Supplier<Unsealed> unsealed, PolicyOwners owners)
+      throws IOException {
     SortedRows rows = SortedRows.open(directory);
     try {
-      return new AuditIndex(rows, log, unsealed);
+      return new AuditIndex(rows, log, unsealed, owners);
     } catch (UncheckedIOException e) {
       if (!rows.isDamaged()) {
         rows.close();
@@ -93,7 +110,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
       }
       LOG.warn("{}; it is built anew", e.getMessage());
       rows.clear();
-      return new AuditIndex(rows, log, unsealed);
+      return new AuditIndex(rows, log, unsealed, owners);
     }
   }
 
@@ -133,14 +150,14 @@ public final class AuditIndex implements Projection, AutoCloseable {
       return;
     }
     checked = true;
-    EntryRecords records = new EntryRecords(open);
+    EntryRecords records = new EntryRecords(open, owners.resolver());
     Names names = new Names(keys(open, SYSTEM).orElseThrow());
     for (int tenant : missed.tenants()) {
       if (keys(open, tenant).isPresent()) {
         catchUp(tenant, records, open, names);
       }
     }
-    IndexBatch batch = new IndexBatch(rows, names);
+    IndexBatch batch = new IndexBatch(rows, names, open.tenants());
     for (StoredEntry each : entries) {
       int tenant = each.header().tenant();
       if (missed.first(tenant).isPresent() || keys(open, tenant).isEmpty()) {
@@ -148,12 +165,10 @@ public final class AuditIndex implements Projection, AutoCloseable {
       } else {
         add(each, records, open, batch);
       }
-      if (each.entry().event() instanceof AuditEvent.RecordsRemoved removed) {
-        removed.entries().forEach(entry -> remove(entry, open, names));
-      }
+      removeWhatIsGone(each, open, names);
       if (batch.size() > MOST_ROWS) {
         write(batch, each.header());
-        batch = new IndexBatch(rows, names);
+        batch = new IndexBatch(rows, names, open.tenants());
       }
     }
     write(batch, entries.getLast().header());
@@ -183,10 +198,11 @@ public final class AuditIndex implements Projection, AutoCloseable {
   /** Takes in what came for a tenant while its keys were not here. */
   private void catchUp(int tenant, EntryRecords records, Unsealed open, Names names) {
     for (long from = missed.first(tenant).orElseThrow(); from <= position; from += MANY) {
-      IndexBatch batch = new IndexBatch(rows, names);
+      IndexBatch batch = new IndexBatch(rows, names, open.tenants());
       for (StoredEntry entry : log.withParts(from, Math.min(position, from + MANY - 1))) {
         if (entry.header().tenant() == tenant) {
           add(entry, records, open, batch);
+          removeWhatIsGone(entry, open, names);
         }
       }
       if (keys(open, tenant).isEmpty()) {
@@ -205,27 +221,23 @@ public final class AuditIndex implements Projection, AutoCloseable {
       miss(header.tenant(), header.sequence(), batch);
       return;
     }
+    List<Indexed> told = new ArrayList<>();
     try {
-      List<Indexed> told = new ArrayList<>(records.of(entry));
-      if (entry.entry().event() instanceof AuditEvent.AccessRecorded event) {
-        MissingAnswers.before(event, header, log::entry)
-            .ifPresent(gap -> told.add(gap.record(header, event)));
-      }
-      if (!told.isEmpty()) {
-        batch.add(told, keys.get(), record -> request(record, header, keys.get()),
-            record -> giver(record, open));
-      }
+      told.addAll(records.of(entry));
     } catch (UnopenableException e) {
+      if (keys(open, header.tenant()).isEmpty()) {
+        miss(header.tenant(), header.sequence(), batch);
+        return;
+      }
       LOG.warn("entry {} is not in the audit index: {}", header.sequence(), e.getMessage());
+      told.add(EntryRecords.unreadable(header));
     }
-  }
-
-  /** Whose policy allowed it. A list of a tenant's names may be among the system tenant's records: earlier ones are. */
-  private static int giver(Indexed record, Unsealed open) {
-    return record.tenant() != SYSTEM
-        ? record.tenant()
-        : TenantPath.find(record.what().path() + "-").flatMap(place -> open.tenants().number(place.tenant()))
-            .orElse(SYSTEM);
+    if (entry.entry().event() instanceof AuditEvent.AccessRecorded event) {
+      MissingAnswers.before(event, header, log::entry).ifPresent(gap -> told.add(gap.record(header, event)));
+    }
+    if (!told.isEmpty()) {
+      batch.add(told, keys.get(), record -> request(record, header, keys.get()));
+    }
   }
 
   private static Blinded request(Indexed record, Header header, TenantKeys keys) {
@@ -233,16 +245,29 @@ public final class AuditIndex implements Projection, AutoCloseable {
     return request.isEmpty() ? header.request() : keys.request(request);
   }
 
+  private void removeWhatIsGone(StoredEntry entry, Unsealed open, Names names) {
+    if (entry.entry().event() instanceof AuditEvent.RecordsRemoved removed) {
+      removed.entries().forEach(sequence -> remove(sequence, open, names));
+    } else if (entry.entry().event() instanceof TenantEvent.TenantErased erased) {
+      removals.erase(erased.tenant(), sequence -> log.requireEntry(sequence).header().tenant());
+    }
+  }
+
   /** Old records go from here as from the log, at once: a day's may be many. */
   private void remove(long sequence, Unsealed open, Names names) {
     Header header = log.requireEntry(sequence).header();
     Optional<TenantKeys> keys = keys(open, header.tenant());
-    if (keys.isPresent()) {
-      IndexBatch gone = new IndexBatch(rows, names);
-      gone.remove(new IndexReader(rows, open, Set.of()).ofEntry(sequence),
-          record -> request(record, header, keys.get()));
-      gone.write();
+    List<Indexed> told = new IndexReader(rows, open, Set.of(), Set.of()).ofEntry(sequence);
+    if (keys.isPresent() && !told.isEmpty()) {
+      IndexBatch gone = new IndexBatch(rows, names, open.tenants());
+      gone.remove(told, record -> request(record, header, keys.get()));
+      gone.write(removals.mark());
     }
+  }
+
+  /** Rewrites its files if records were removed since the last time; slow. For one thread, not the one that feeds it. */
+  public void dropRemoved() {
+    removals.compact();
   }
 
   private static Optional<TenantKeys> keys(Unsealed open, int tenant) {
@@ -289,7 +314,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
 
   /** Answers questions with the keys of now; for one question. Throws {@link io.spike.store.SealedException} without keys. */
   public IndexReader read() {
-    return new IndexReader(rows, unsealed.get(), log.state().tenants().keySet());
+    return new IndexReader(rows, unsealed.get(), log.state().tenants().keySet(), missed.tenants());
   }
 
   /** Bytes on disk, about. */

@@ -14,22 +14,40 @@ import io.spike.store.note.SecretTerms;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.proto.Descriptor;
+import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /** What one entry of the log tells of who did what. Stateless but for its keys. */
 final class EntryRecords {
 
-  private final Unsealed open;
+  private static final int SYSTEM = 0;
 
-  EntryRecords(Unsealed open) {
+  private final Unsealed open;
+  private final ToIntFunction<Indexed> policyOwners;
+
+  EntryRecords(Unsealed open, ToIntFunction<Indexed> policyOwners) {
+    this.policyOwners = policyOwners;
     this.open = open;
+  }
+
+  /** Stands for the records of an entry that cannot be decrypted. */
+  static Indexed unreadable(Header header) {
+    return new Indexed(new Indexed.Place(header.logTime(), header.sequence(), 0), header.tenant(), "",
+        new AccessRecord("", Indexed.GAP, "entry " + header.sequence() + " cannot be decrypted", "", "", "",
+            header.logTime(), Indexed.MISSING));
   }
 
   /** None where the entry tells of nobody, or what it told was removed. */
   List<Indexed> of(StoredEntry stored) throws UnopenableException {
+    return decrypt(stored).stream()
+        .map(record -> record.isByPolicy() ? record.withPolicyOwner(policyOwners.applyAsInt(record)) : record).toList();
+  }
+
+  private List<Indexed> decrypt(StoredEntry stored) throws UnopenableException {
     Entry entry = stored.entry();
     Subject subject = entry.header().kind().subject();
     if (subject == Subject.LOG || subject == Subject.NODE) {
@@ -53,7 +71,7 @@ final class EntryRecords {
       if (!frame.isFolded(i)) {
         AccessRecord record = AccessRecord.decode(frame.records().get(i));
         records.add(new Indexed(new Indexed.Place(record.last(), header.sequence(), i), header.tenant(), event.node(),
-            record));
+            record, targetOfPath(header, record), header.tenant()));
       }
     }
     return records;
@@ -70,7 +88,21 @@ final class EntryRecords {
         first,
         denied == null ? "" : Indexed.DENIED, header.version(), denied == null ? 1 : denied.count(), last);
     return new Indexed(new Indexed.Place(last, header.sequence(), 0), header.tenant(),
-        denied == null ? "" : denied.node(), what);
+        denied == null ? "" : denied.node(), what, target(header, event, what), header.tenant());
+  }
+
+  private static String target(Header header, Event event, AccessRecord what) {
+    if (event instanceof TenantEvent) {
+      return TenantPath.NAME.matcher(what.path()).matches() ? what.path() : "";
+    }
+    return event instanceof AuditEvent.AccessDenied ? targetOfPath(header, what) : "";
+  }
+
+  /** Requests for a tenant's secrets are recorded in the system tenant while that tenant has no keys. */
+  private static String targetOfPath(Header header, AccessRecord what) {
+    return header.tenant() == SYSTEM && what.operation().startsWith("secret ")
+        ? TenantPath.tenantOfPrefix(what.path())
+        : "";
   }
 
   private String path(Header header, boolean denied, String told) {

@@ -4,6 +4,7 @@ import io.spike.store.audit.AccessRecord;
 import io.spike.store.crypto.RowCipher;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.entry.Blinded;
+import io.spike.store.projection.TenantNames;
 import io.spike.store.rocks.SortedRows;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -15,22 +16,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Records on their way into the index: their rows, and how they change totals. For one thread, and one write. */
 final class IndexBatch {
 
-  private static final String POLICY = "policy ";
-  private static final int SYSTEM = 0;
-
   private final SortedRows index;
   private final Names names;
+  private final TenantNames tenants;
   private final List<SortedRows.Row> rows = new ArrayList<>();
   private final Map<ByteBuffer, Totals> totals = new HashMap<>();
   private final Map<TenantKeys, RowCipher> ciphers = new IdentityHashMap<>();
 
-  IndexBatch(SortedRows index, Names names) {
+  IndexBatch(SortedRows index, Names names, TenantNames tenants) {
+    this.tenants = tenants;
     this.index = index;
     this.names = names;
   }
@@ -45,9 +44,8 @@ final class IndexBatch {
    * @param told at least one record, in the order of their ordinals
    * @param keys their tenant's
    * @param requests gives their blinded ids
-   * @param givers gives the number of the tenant whose policy allowed one
    */
-  void add(List<Indexed> told, TenantKeys keys, Function<Indexed, Blinded> requests, ToIntFunction<Indexed> givers) {
+  void add(List<Indexed> told, TenantKeys keys, Function<Indexed, Blinded> requests) {
     RowCipher cipher = ciphers.computeIfAbsent(keys, TenantKeys::rows);
     Map<ByteBuffer, List<Indexed>> blocks = new HashMap<>();
     Map<ByteBuffer, List<Indexed>> found = new HashMap<>();
@@ -56,7 +54,11 @@ final class IndexBatch {
       for (Lane lane : lanes(record, requests.apply(record))) {
         in(lane.key(record.place()), found).add(record);
       }
-      sum(record, givers);
+      sum(record, totals);
+    }
+    Indexed first = told.getFirst();
+    if (!first.node().isEmpty()) {
+      totals.merge(ByteBuffer.wrap(Totals.node(first.node())), new Totals(1, 0, first.place()), Totals::and);
     }
     blocks.forEach((key, block) -> rows.add(new SortedRows.Row(key.array(),
         RecordBlock.encrypt(key.array(), block, cipher))));
@@ -67,18 +69,19 @@ final class IndexBatch {
     return rows.computeIfAbsent(ByteBuffer.wrap(row), _ -> new ArrayList<>(2));
   }
 
-  private void sum(Indexed record, ToIntFunction<Indexed> givers) {
+  private void sum(Indexed record, Map<ByteBuffer, Totals> sums) {
     AccessRecord what = record.what();
     long actor = names.of(Lane.ACTOR, what.actor());
-    Totals one = new Totals(what.count(), what.time(), record.place());
-    add(Totals.seen(record.tenant(), actor), one);
+    List<byte[]> keys = new ArrayList<>();
+    keys.add(Totals.seen(record.tenant(), actor));
     if (record.isUse()) {
-      add(Totals.use(names.of(Lane.PATH, what.path()), actor, record.isRead(), what.version()), one);
+      keys.add(Totals.use(names.of(Lane.PATH, what.path()), actor, record.isRead(), what.version()));
     }
-    if (what.outcome().isEmpty() && what.policy().startsWith(POLICY)) {
-      add(Totals.granted(names.granted(what.policy())), one);
-      add(Totals.granted(names.granted(givers.applyAsInt(record), what.policy())), one);
+    if (what.outcome().isEmpty() && record.isByPolicy()) {
+      keys.add(Totals.granted(names.granted(record.policyOwner(), what.policy())));
     }
+    Totals one = new Totals(what.count(), what.time(), record.place());
+    keys.forEach(key -> sums.merge(ByteBuffer.wrap(key), one, Totals::and));
   }
 
   /** Where it is found, besides by its position. */
@@ -86,8 +89,12 @@ final class IndexBatch {
     AccessRecord what = record.what();
     List<Lane> lanes = new ArrayList<>();
     lanes.add(Lane.ALL);
-    if (record.tenant() != SYSTEM) {
-      lanes.add(Lane.ofTenant(record.tenant()));
+    String tenant = record.target().isEmpty() ? tenants.name(record.tenant()).orElse("") : record.target();
+    if (!tenant.isEmpty()) {
+      lanes.add(Lane.ofTenant(tenant, names));
+    }
+    if (what.operation().equals(Indexed.GAP) || what.operation().equals(Indexed.OVERFLOW)) {
+      lanes.add(Lane.GAPS);
     }
     lanes.add(new Lane(Lane.ACTOR, names.of(Lane.ACTOR, what.actor())));
     lanes.add(new Lane(Lane.PATH, names.of(Lane.PATH, what.path())));
@@ -98,18 +105,25 @@ final class IndexBatch {
     return lanes;
   }
 
-  /** Takes out again all that one entry told. What it was summed up in stays, and is not found any more where this was the newest. */
+  /** Deletes the records of one entry and takes them out of the totals; the only change of this batch. */
   void remove(List<Indexed> told, Function<Indexed, Blinded> requests) {
     Set<ByteBuffer> gone = new HashSet<>();
+    Map<ByteBuffer, Totals> removed = new HashMap<>();
     for (Indexed record : told) {
       gone.add(ByteBuffer.wrap(RecordBlock.key(record.place())));
       lanes(record, requests.apply(record)).forEach(lane -> gone.add(ByteBuffer.wrap(lane.key(record.place()))));
+      sum(record, removed);
     }
+    removed.forEach((key, less) -> {
+      byte[] row = index.get(key.array());
+      if (row != null) {
+        Totals known = Totals.decode(row);
+        rows.add(known.newest().sequence() == less.newest().sequence()
+            ? SortedRows.Row.gone(key.array())
+            : new SortedRows.Row(key.array(), known.without(less, less.newest().time()).encode()));
+      }
+    });
     gone.forEach(key -> rows.add(SortedRows.Row.gone(key.array())));
-  }
-
-  private void add(byte[] key, Totals one) {
-    totals.merge(ByteBuffer.wrap(key), one, Totals::and);
   }
 
   /** Adds a row of another kind. */
@@ -120,11 +134,6 @@ final class IndexBatch {
   /** Writes all of it with a last row, or nothing. */
   void write(SortedRows.Row last) {
     rows.add(last);
-    write();
-  }
-
-  /** Writes all of it, or nothing. */
-  void write() {
     List<Map.Entry<ByteBuffer, Totals>> added = new ArrayList<>(totals.entrySet());
     added.sort((one, other) -> Arrays.compareUnsigned(one.getKey().array(), other.getKey().array()));
     List<byte @Nullable []> before = index.getAll(added.stream().map(each -> each.getKey().array()).toList());

@@ -8,6 +8,7 @@ import io.spike.store.crypto.UnopenableException;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.rocks.SortedRows;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,11 +34,20 @@ public final class IndexReader {
   private final SortedRows rows;
   private final Unsealed open;
   private final Set<Integer> tenants;
+  /** Tenants whose records were unavailable when the question began. */
+  private final Set<Integer> lacking;
   private final Names names;
   private final Map<Integer, Optional<RowCipher>> ciphers = new HashMap<>();
 
-  /** @param tenants the numbers of all */
-  IndexReader(SortedRows rows, Unsealed open, Set<Integer> tenants) {
+  /**
+   * For one question.
+   *
+   * @param tenants the numbers of all
+   * @param behind those with entries that the index has not taken in yet
+   */
+  IndexReader(SortedRows rows, Unsealed open, Set<Integer> tenants, Set<Integer> behind) {
+    this.lacking = new HashSet<>(behind);
+    tenants.stream().filter(open::isClosed).forEach(lacking::add);
     this.rows = rows;
     this.tenants = tenants;
     this.open = open;
@@ -53,11 +63,29 @@ public final class IndexReader {
    */
   public Indexed.@Nullable Place walk(AuditFilter filter, Indexed.@Nullable Place after, int most,
       Predicate<Indexed> taker) {
-    if (!filter.request().isEmpty()) {
-      ofRequest(filter).stream().filter(filter::holds).takeWhile(taker).forEach(_ -> {});
-      return null;
-    }
-    Optional<Lane> lane = lane(filter);
+    return filter.request().isEmpty()
+        ? walk(lane(filter), filter, after, most, taker)
+        : ofRequest(filter, after, most, taker);
+  }
+
+  /** Whether records of a tenant were unavailable at any time since the question began. */
+  public boolean lacks(int tenant) {
+    return lacking.contains(tenant) || open.isClosed(tenant);
+  }
+
+  /** The records that stand for missing ones and are not older than {@code since}, newest first. */
+  public List<Indexed> gaps(long since) {
+    List<Indexed> gaps = new ArrayList<>();
+    AuditFilter filter = new AuditFilter(null, "", "", "", "", "", "", "", "", since, 0, 0, 0);
+    Indexed.Place last = null;
+    do {
+      last = walk(Optional.of(Lane.GAPS), filter, last, TOGETHER, gaps::add);
+    } while (last != null);
+    return gaps;
+  }
+
+  private Indexed.@Nullable Place walk(Optional<Lane> lane, AuditFilter filter, Indexed.@Nullable Place after, int most,
+      Predicate<Indexed> taker) {
     Indexed.Place last = after;
     for (int looked = 0; looked < most;) {
       int together = Math.min(TOGETHER, most - looked);
@@ -66,7 +94,7 @@ public final class IndexReader {
           : byPosition(filter, last, together);
       for (Indexed record : records(chunk.places)) {
         last = record.place();
-        if (filter.holds(record) && !taker.test(record)) {
+        if (filter.holds(record, open.tenants()) && !taker.test(record)) {
           return last;
         }
       }
@@ -79,20 +107,31 @@ public final class IndexReader {
     return last;
   }
 
-  /** Few share an id, which each tenant has under another name. */
-  private List<Indexed> ofRequest(AuditFilter filter) {
-    List<Indexed> found = new ArrayList<>();
-    for (int tenant : filter.tenant() == null ? tenants : Set.of(filter.tenant())) {
+  /** Each tenant blinds a request id differently, so one lane for each is merged. */
+  private Indexed.@Nullable Place ofRequest(AuditFilter filter, Indexed.@Nullable Place after, int most,
+      Predicate<Indexed> taker) {
+    List<Indexed.Place> places = new ArrayList<>();
+    Indexed.Place end = null;
+    for (int tenant : filter.tenant() == null ? tenants : Set.copyOf(List.of(SYSTEM, filter.tenant()))) {
       Optional<TenantKeys> keys = open.keys().of(tenant);
       if (keys.isPresent()) {
-        Lane lane = new Lane(Lane.REQUEST, keys.get().request(filter.request()).high());
-        for (Indexed record : records(byTime(lane, filter, null, TOGETHER).places)) {
-          found.add(record.ofRequest(filter.request()));
+        Chunk chunk = byTime(new Lane(Lane.REQUEST, keys.get().request(filter.request()).high()), filter, after, most);
+        places.addAll(chunk.places);
+        if (chunk.last != null && (end == null || Indexed.Place.NEWEST_FIRST.compare(chunk.last, end) < 0)) {
+          end = chunk.last;
         }
       }
     }
-    found.sort(Comparator.comparingLong((Indexed record) -> record.place().time()).reversed());
-    return found;
+    places.sort(Indexed.Place.NEWEST_FIRST);
+    for (Indexed record : records(places)) {
+      if (end != null && Indexed.Place.NEWEST_FIRST.compare(record.place(), end) > 0) {
+        break;
+      }
+      if (filter.holds(record, open.tenants()) && !taker.test(record.ofRequest(filter.request()))) {
+        return record.place();
+      }
+    }
+    return end;
   }
 
   /** All that an entry told. */
@@ -119,7 +158,7 @@ public final class IndexReader {
       return Optional.empty();
     }
     Integer tenant = filter.tenant();
-    return Optional.of(tenant == null ? Lane.ALL : Lane.ofTenant(tenant));
+    return Optional.of(tenant == null ? Lane.ALL : Lane.ofTenant(open.tenants().name(tenant).orElse(""), names));
   }
 
   /**
@@ -260,24 +299,23 @@ public final class IndexReader {
     return uses(Totals.uses(names.of(Lane.PATH, path)));
   }
 
+  /** The nodes that records name or once named. */
+  public List<String> nodes() {
+    List<String> nodes = new ArrayList<>();
+    byte[] prefix = {Totals.NODE};
+    rows.scan(prefix, prefix, (key, _) -> nodes.add(new String(key, 1, key.length - 1, StandardCharsets.US_ASCII)));
+    return nodes;
+  }
+
   /** The newest record of each identity that a tenant's records tell of. */
   public List<Indexed> seen(int tenant) {
-    return uses(ByteBuffer.allocate(1 + 4).put(Totals.SEEN).putInt(tenant).array()).stream().map(SummedUse::newest)
+    return uses(Totals.seen(tenant)).stream().map(SummedUse::newest)
         .toList();
   }
 
-  /** When a policy allowed something the last time, as records name it; nanoseconds since 1970, 0 for never. */
-  public long granted(String rule) {
-    return granted(names.granted(rule));
-  }
-
-  /** The same, in one tenant alone. */
-  public long granted(int tenant, String rule) {
-    return granted(names.granted(tenant, rule));
-  }
-
-  private long granted(long rule) {
-    byte[] row = rows.get(Totals.granted(rule));
+  /** When a policy of a tenant last allowed something; {@code rule} as records name it. Nanoseconds since 1970, 0 for never. */
+  public long granted(int owner, String rule) {
+    byte[] row = rows.get(Totals.granted(names.granted(owner, rule)));
     return row == null ? 0 : Totals.decode(row).newest().time();
   }
 

@@ -10,8 +10,24 @@ import java.util.Comparator;
  * @param tenant number
  * @param node that answered; empty for what is an entry of its own and does not say it
  * @param what who, what, when and why; the path of a secret is the whole SPIKE path
+ * @param target name of the tenant that a record of the system tenant is about, such as the one that an operator sealed; else empty
+ * @param policyOwner number of the tenant whose policy allowed it; {@code tenant} if no policy did
  */
-public record Indexed(Place place, int tenant, String node, AccessRecord what) {
+public record Indexed(Place place, int tenant, String node, AccessRecord what, String target, int policyOwner) {
+
+  /** A record about its own tenant. */
+  public Indexed(Place place, int tenant, String node, AccessRecord what) {
+    this(place, tenant, node, what, "", tenant);
+  }
+
+  /** The operation of records that stand for audit records which the log lacks. */
+  public static final String GAP = "record answers";
+  /** The operation of records that count denials without their operations, paths and request ids. */
+  public static final String OVERFLOW = "denial overflow";
+  /** The outcome of a {@link #GAP} record when the index found the gap. */
+  public static final String MISSING = "missing";
+  /** How the outcome begins when a node reported the gap. */
+  public static final String LOST = "lost";
 
   /** The outcome of what was denied. */
   public static final String DENIED = "denied";
@@ -54,7 +70,17 @@ public record Indexed(Place place, int tenant, String node, AccessRecord what) {
   /** The same, with the request id that it was found by: an entry of its own has it blinded alone. */
   Indexed ofRequest(String id) {
     return new Indexed(place, tenant, node, new AccessRecord(what.actor(), what.operation(), what.path(), what.policy(),
-        what.address(), id, what.time(), what.outcome(), what.version(), what.count(), what.last()));
+        what.address(), id, what.time(), what.outcome(), what.version(), what.count(), what.last()), target,
+        policyOwner);
+  }
+
+  Indexed withPolicyOwner(int owner) {
+    return new Indexed(place, tenant, node, what, target, owner);
+  }
+
+  /** Whether a policy allowed it, rather than a role. */
+  public boolean isByPolicy() {
+    return what.policy().startsWith("policy ");
   }
 
   /** Without what it was about. */

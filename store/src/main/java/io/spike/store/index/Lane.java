@@ -13,13 +13,15 @@ import java.util.List;
  */
 record Lane(byte table, long id) {
 
-  /** By time: all under 0, those of a tenant under its number. */
+  /** By time: all under 0, those of and about a tenant under its blinded name. */
   static final byte TIME = 't';
   static final byte ACTOR = 'a';
   static final byte PATH = 'p';
   /** A folder of paths, with its slash. */
   static final byte FOLDER = 'f';
   static final byte REQUEST = 'q';
+  /** Records that stand for missing ones. */
+  static final byte GAP = 'x';
 
   private static final String TENANTS = "tenants/";
   private static final int MOST_FOLDERS = 2;
@@ -27,16 +29,21 @@ record Lane(byte table, long id) {
   private static final int MOMENT = 27;
 
   static final Lane ALL = new Lane(TIME, 0);
+  static final Lane GAPS = new Lane(GAP, 0);
 
   /** Who asks for the system tenant alone leaves out the others: most that it has is of no tenant. */
-  static Lane ofTenant(int tenant) {
-    return new Lane(TIME, Integer.toUnsignedLong(tenant));
+  static Lane ofTenant(String name, Names names) {
+    return name.isEmpty() ? ALL : new Lane(TIME, names.of(TIME, name));
   }
 
   /** The folders that records of a path are found by: the first two inside its tenant, since each costs a place in a row. */
   static List<String> folders(String path) {
     List<String> folders = new ArrayList<>(MOST_FOLDERS);
     int inside = path.startsWith(TENANTS) ? path.indexOf('/', TENANTS.length()) + 1 : 0;
+    if (inside == 0 && path.startsWith(TENANTS)) {
+      // Such a prefix spans tenants, and no record is filed under "tenants/".
+      return folders;
+    }
     for (int slash = path.indexOf('/', inside); slash >= 0 && folders.size() < MOST_FOLDERS; slash = path.indexOf('/',
         slash + 1)) {
       folders.add(path.substring(0, slash + 1));

@@ -6,18 +6,18 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tenants whose keys were not here when the index came to their entries, each with the first entry that it lacks. Kept with the index.
- * For the thread that feeds it.
+ * One thread changes it, any thread reads.
  */
 final class MissedTenants {
 
   /** {@code u8 table ‖ u32 tenant}, holds a u64 sequence. */
   private static final byte TABLE = 'm';
 
-  private final Map<Integer, Long> first = new TreeMap<>();
+  private final Map<Integer, Long> first = new ConcurrentHashMap<>();
 
   MissedTenants(SortedRows rows) {
     byte[] all = {TABLE};

@@ -15,10 +15,6 @@ import java.util.function.LongFunction;
  */
 record MissingAnswers(long first, long last) {
 
-  /** What its record says was asked for, as those that tell why. */
-  static final String OPERATION = "record answers";
-  static final String OUTCOME = "missing";
-
   /** Those before an entry; empty where none are missing. */
   static Optional<MissingAnswers> before(AuditEvent.AccessRecorded event, Header header,
       LongFunction<Optional<Entry>> log) {
@@ -36,9 +32,10 @@ record MissingAnswers(long first, long last) {
   Indexed record(Header header, AuditEvent.AccessRecorded event) {
     int behind = Math.toIntExact(event.last() - event.first() + 1);
     int count = (int) Math.min(Integer.MAX_VALUE, last - first + 1);
-    AccessRecord what = new AccessRecord("", OPERATION, "answers " + first + " to " + last + " of " + event.node(), "",
+    AccessRecord what = new AccessRecord("", Indexed.GAP, "answers " + first + " to " + last + " of " + event.node(),
         "",
-        "", header.logTime(), OUTCOME, 0, count, header.logTime());
+        "",
+        "", header.logTime(), Indexed.MISSING, 0, count, header.logTime());
     return new Indexed(new Indexed.Place(header.logTime(), header.sequence(), behind), header.tenant(), event.node(),
         what);
   }

@@ -24,14 +24,9 @@ final class Names {
     return known.computeIfAbsent(new Name(table, ANY, name), _ -> system.indexed(table, name));
   }
 
-  /** What a rule allowed in a tenant. */
+  /** What a tenant's policy allowed. */
   long granted(int tenant, String rule) {
     return known.computeIfAbsent(new Name(Totals.GRANTED, tenant, rule),
         _ -> system.indexed(Totals.GRANTED, Integer.toUnsignedString(tenant) + ' ' + rule));
-  }
-
-  /** What a rule allowed anywhere. */
-  long granted(String rule) {
-    return known.computeIfAbsent(new Name(Totals.GRANTED, ANY, rule), _ -> system.indexed(Totals.GRANTED, ' ' + rule));
   }
 }

@@ -1,12 +1,18 @@
 package io.spike.store.index;
 
+import io.spike.store.audit.RetentionHead;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
+import io.spike.store.entry.Subject;
 import io.spike.store.note.SecretTerms;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What entries are called: by the word of the operation that writes them, as denials and answers have it, so that one question finds all. */
 public final class OperationWords {
@@ -24,6 +30,16 @@ public final class OperationWords {
       case TenantEvent.TenantKeysMoved moved -> moved.threshold() == 0 ? "tenant return-key" : "tenant hold-key";
       default -> event.kind() == EntryKind.NOTE_WRITTEN ? ofNote(path) : of(event.kind());
     };
+  }
+
+  /** Every word that an entry can have. */
+  public static Set<String> all() {
+    Set<String> words = new TreeSet<>(List.of("tenant return-key", "tenant suspend", "tenant resume", "tenant seal",
+        "tenant unseal", "tenant close", "tenant open", "tenant break-glass", "tenant terms", "token change"));
+    Stream.of(EntryKind.values()).filter(kind -> kind.subject() != Subject.LOG && kind.subject() != Subject.NODE
+        && kind != EntryKind.ACCESS_RECORDED && !RetentionHead.Records.DENIALS.areIn(kind))
+        .forEach(kind -> words.add(of(kind)));
+    return words;
   }
 
   /** A state that is set alone has an operation of its own. */

@@ -15,7 +15,7 @@ import java.util.function.IntPredicate;
  * more than the record.
  *
  * <p>{@code u8 table ‖ ~u64 sequence ‖ ~u32 block} holds {@code u32 tenant ‖ u16 places ‖ encrypted}, with a bit for each place that has
- * a record, and encrypted is {@code u8 length ‖ node ‖ (u32 length ‖ record)*}.
+ * a record, and encrypted is {@code u8 length ‖ node ‖ (u32 policy owner ‖ u8 length ‖ target ‖ u32 length ‖ record)*}.
  */
 final class RecordBlock {
 
@@ -63,13 +63,16 @@ final class RecordBlock {
     int size = 1 + node.length;
     int taken = 0;
     for (Indexed record : records) {
-      byte[] content = record.what().encode();
+      byte[] what = record.what().encode();
+      byte[] target = record.target().getBytes(UTF_8);
+      byte[] content = ByteBuffer.allocate(4 + 1 + target.length + 4 + what.length).putInt(record.policyOwner())
+          .put((byte) target.length).put(target).putInt(what.length).put(what).array();
       contents.add(content);
-      size += 4 + content.length;
+      size += content.length;
       taken |= 1 << record.place().ordinal() % PLACES;
     }
     ByteBuffer all = ByteBuffer.allocate(size).put((byte) node.length).put(node);
-    contents.forEach(content -> all.putInt(content.length).put(content));
+    contents.forEach(all::put);
     byte[] encrypted = cipher.encrypt(key, all.array());
     return ByteBuffer.allocate(HEAD + encrypted.length).putInt(records.getFirst().tenant()).putShort((short) taken)
         .put(encrypted).array();
@@ -85,11 +88,14 @@ final class RecordBlock {
     List<Indexed> records = new ArrayList<>();
     for (int i = 0; i < PLACES; i++) {
       if ((taken >> i & 1) != 0) {
+        int policyOwner = in.getInt();
+        byte[] target = next(in, in.get());
         byte[] content = next(in, in.getInt());
         int ordinal = first(key) + i;
         if (wanted.test(ordinal)) {
           AccessRecord what = AccessRecord.decode(content);
-          records.add(new Indexed(new Indexed.Place(what.last(), sequence(key), ordinal), tenant, node, what));
+          records.add(new Indexed(new Indexed.Place(what.last(), sequence(key), ordinal), tenant, node, what,
+              new String(target, UTF_8), policyOwner));
         }
       }
     }

@@ -1,6 +1,7 @@
 package io.spike.store.index;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A row that sums up records which have something in common, so that nobody has to walk through them.
@@ -12,11 +13,14 @@ import java.nio.ByteBuffer;
 record Totals(long count, long first, Indexed.Place newest) {
 
   /** Uses of secrets: {@code u8 table ‖ u64 path ‖ u64 actor ‖ u8 read ‖ ~u64 version}. */
-  private static final byte USED = 'u';
+  static final byte USED = 'u';
   /** What a policy allowed: {@code u8 table ‖ u64 rule}. */
   static final byte GRANTED = 'g';
   /** Who was seen: {@code u8 table ‖ u32 tenant ‖ u64 actor}. */
   static final byte SEEN = 'i';
+
+  /** Nodes that records name, former members too: {@code u8 table ‖ name}. */
+  static final byte NODE = 'n';
 
   private static final int BYTES = 8 * 4 + 4;
 
@@ -30,8 +34,18 @@ record Totals(long count, long first, Indexed.Place newest) {
     return ByteBuffer.allocate(1 + 8).put(USED).putLong(path).array();
   }
 
+  static byte[] node(String name) {
+    byte[] ascii = name.getBytes(StandardCharsets.US_ASCII);
+    return ByteBuffer.allocate(1 + ascii.length).put(NODE).put(ascii).array();
+  }
+
   static byte[] granted(long rule) {
     return ByteBuffer.allocate(1 + 8).put(GRANTED).putLong(rule).array();
+  }
+
+  /** What the rows of all identities seen in a tenant begin with. */
+  static byte[] seen(int tenant) {
+    return ByteBuffer.allocate(1 + 4).put(SEEN).putInt(tenant).array();
   }
 
   static byte[] seen(int tenant, long actor) {
@@ -51,5 +65,15 @@ record Totals(long count, long first, Indexed.Place newest) {
   Totals and(Totals other) {
     return new Totals(count + other.count, Math.min(first, other.first),
         other.newest.time() >= newest.time() ? other.newest : newest);
+  }
+
+  /**
+   * Without an older record that was removed.
+   *
+   * @param removedUntil time up to which records were removed: no remaining one is older
+   */
+  Totals without(Totals removed, long removedUntil) {
+    return new Totals(Math.max(1, count - removed.count), Math.min(newest.time(), Math.max(first, removedUntil)),
+        newest);
   }
 }

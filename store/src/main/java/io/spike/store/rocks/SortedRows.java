@@ -15,6 +15,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
@@ -24,6 +25,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
@@ -49,6 +51,8 @@ public final class SortedRows implements AutoCloseable {
       .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setMaxOpenFiles(256)
       .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
   private final WriteOptions withoutWal = new WriteOptions().setDisableWAL(true);
+  private final CompactRangeOptions compaction = new CompactRangeOptions().setExclusiveManualCompaction(false)
+      .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
   /** Shared by whoever uses the files, and held alone by who exchanges them. */
   private final ReadWriteLock files = new ReentrantReadWriteLock();
   /** Null where it could not be begun anew; guarded by files. */
@@ -177,20 +181,42 @@ public final class SortedRows implements AutoCloseable {
     });
   }
 
-  /** Walks rows whose key starts with {@code prefix}, from {@code from} on, over one consistent view. */
+  /** Walks rows whose key starts with {@code prefix}, from {@code from} (not before the prefix) on, over one consistent view. */
   public void scan(byte[] prefix, byte[] from, Reader reader) {
     use("cannot be read", db -> {
-      try (ReadOptions read = new ReadOptions(); RocksIterator rows = db.newIterator(read)) {
+      // Without the bound an iterator walks over all tombstones behind the prefix to find the next live row.
+      byte[] end = successor(prefix);
+      try (Slice bound = end == null ? null : new Slice(end);
+          ReadOptions read = bound == null ? new ReadOptions() : new ReadOptions().setIterateUpperBound(bound);
+          RocksIterator rows = db.newIterator(read)) {
         for (rows.seek(from); rows.isValid(); rows.next()) {
-          byte[] key = rows.key();
-          if (key.length < prefix.length || !Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length)
-              || !reader.take(key, rows.value())) {
+          if (!reader.take(rows.key(), rows.value())) {
             return null;
           }
         }
         rows.status();
         return null;
       }
+    });
+  }
+
+  /** The smallest key behind all that start with {@code prefix}; null if there is none. */
+  private static byte @Nullable [] successor(byte[] prefix) {
+    for (int i = prefix.length - 1; i >= 0; i--) {
+      if (prefix[i] != (byte) 0xff) {
+        byte[] next = Arrays.copyOf(prefix, i + 1);
+        next[i]++;
+        return next;
+      }
+    }
+    return null;
+  }
+
+  /** Rewrites all files without deleted rows. Reads and writes continue; {@link #close} and {@link #clear} cancel it. */
+  public void compact() {
+    use("cannot be compacted", rows -> {
+      rows.compactRange(rows.getDefaultColumnFamily(), null, null, compaction);
+      return null;
     });
   }
 
@@ -213,7 +239,7 @@ public final class SortedRows implements AutoCloseable {
 
   /** Removes all rows, with the files that had them. */
   public void clear() {
-    files.writeLock().lock();
+    lockExclusively();
     try {
       if (closed) {
         throw missing();
@@ -245,6 +271,21 @@ public final class SortedRows implements AutoCloseable {
     });
   }
 
+  /** Does not wait for a compaction, which can take minutes. */
+  private void lockExclusively() {
+    cancelCompaction(true);
+    files.writeLock().lock();
+    cancelCompaction(false);
+  }
+
+  private void cancelCompaction(boolean canceled) {
+    synchronized (compaction) {
+      if (compaction.isOwningHandle()) {
+        compaction.setCanceled(canceled);
+      }
+    }
+  }
+
   private void closeFiles() {
     RocksDB open = db;
     db = null;
@@ -254,6 +295,9 @@ public final class SortedRows implements AutoCloseable {
   }
 
   private void closeOptions() {
+    synchronized (compaction) {
+      compaction.close();
+    }
     withoutWal.close();
     options.close();
     filter.close();
@@ -268,7 +312,7 @@ public final class SortedRows implements AutoCloseable {
     } catch (UncheckedIOException e) {
       LOG.warn("{}", e.getMessage());
     } finally {
-      files.writeLock().lock();
+      lockExclusively();
       try {
         closed = true;
         closeFiles();

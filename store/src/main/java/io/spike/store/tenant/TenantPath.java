@@ -40,6 +40,11 @@ public record TenantPath(String tenant, String path) {
         : Optional.of(new TenantPath("", full));
   }
 
+  /** The tenant that holds every path with this prefix; empty unless it starts with {@code tenants/<name>/}. */
+  public static String tenantOfPrefix(String prefix) {
+    return prefix.startsWith("tenants/") ? find(prefix + "-").map(TenantPath::tenant).orElse("") : "";
+  }
+
   /** The SPIKE path. */
   public String full() {
     return tenant.isEmpty() ? path : "tenants/" + tenant + "/" + path;

@@ -10,6 +10,7 @@ import io.spike.store.audit.RetentionHead.Records;
 import io.spike.store.entry.Part;
 import io.spike.store.projection.ProjectionProgress.State;
 import io.spike.store.proposal.Wish;
+import io.spike.store.rocks.SortedRows;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -26,15 +27,19 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who did what, found by whatever is asked, in an index that follows the log. */
 @Timeout(60)
@@ -107,9 +112,7 @@ class AuditIndexTest {
 
   @Test
   void whatCameWhileATenantsKeysWereAwayIsFoundOnceTheyAreBack() throws Exception {
-    while (f.store.state().initialized().featureLevel() < 3) {
-      f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
-    }
+    toLevel3();
     answered(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
     assertThat(found(of(pepsi, APP, "", ""))).hasSize(1);
     seal(1);
@@ -142,7 +145,10 @@ class AuditIndexTest {
         "secret put tenants/pepsi/db/creds 0", "secret put tenants/pepsi/db/creds 1",
         "secret get tenants/pepsi/db/creds 1");
     assertThat(found(of(null, "", "", "tenants/pepsi/db/o"))).containsExactly("secret get tenants/pepsi/db/other 1");
-    assertThat(found(of(pepsi, "", "", ""))).hasSize(4);
+    for (String spanningTenants : List.of("tenants/", "tenants/pe")) {
+      assertThat(found(of(null, "", "", spanningTenants))).hasSize(4);
+    }
+    assertThat(found(of(pepsi, "", "", ""))).hasSize(5).contains("tenant create pepsi 0");
     assertThat(found(new AuditFilter(null, "", "", "", "", "denied", "", "", "", 0, 0, 0, 0))).hasSize(1);
     assertThat(found(new AuditFilter(null, "", "", "", "secret", "", "reader", "", "", 0, 0, 0, 0))).hasSize(3);
     assertThat(found(new AuditFilter(null, "", "", "", "", "", "", "r6", "", 0, 0, 0, 0)))
@@ -167,7 +173,7 @@ class AuditIndexTest {
       assertThat(index.read().uses(of(null, APP, "", ""), null, 100).uses()).extracting(SummedUse::count)
           .containsExactly(3L);
       assertThat(index.read().seen(0)).hasSize(3);
-      assertThat(index.read().granted(READER)).isEqualTo(9);
+      assertThat(index.read().granted(0, READER)).isEqualTo(9);
       assertThat(index.read().granted(pepsi, READER)).isZero();
       f.store.projections().rebuild(AuditIndex.NAME);
       f.put(0, "other", "{}");
@@ -175,11 +181,125 @@ class AuditIndexTest {
   }
 
   @Test
-  void aListOfATenantsNamesIsByThatTenantsPolicyAlsoWhereTheSystemTenantHasItsRecord() throws Exception {
-    answered(0, new AccessRecord(APP, "secret names", "tenants/pepsi/", READER, "10.0.0.1", "r1", 5, ""));
+  void operatorActsAndRequestsWhileSealedAreFoundInTheirTenant() throws Exception {
+    toLevel3();
+    int other = f.createTenant("other");
+    seal(1);
+    answered(0, read(APP, "tenants/pepsi/db", 0, f.clock), read(APP, "db", 1, f.clock));
+    seal(0);
+    assertThat(found(of(pepsi, "", "", ""))).containsExactlyInAnyOrder("tenant unseal pepsi 0",
+        "secret get tenants/pepsi/db 0", "tenant seal pepsi 0", "tenant create pepsi 0");
+    assertThat(found(of(pepsi, APP, "", ""))).containsExactly("secret get tenants/pepsi/db 0");
+    assertThat(found(of(other, "", "", ""))).containsExactly("tenant create other 0");
+    assertThat(found(of(other, "", "pepsi", ""))).isEmpty();
+  }
+
+  @Test
+  void allRecordsOfAReusedRequestIdAreFoundAcrossPagesAndTenants() throws Exception {
+    List<Long> expected = new ArrayList<>();
+    for (int tenant : List.of(0, pepsi)) {
+      AccessRecord[] told = new AccessRecord[250];
+      for (int i = 0; i < told.length; i++) {
+        long time = 10 + 2 * i + tenant;
+        told[i] = new AccessRecord(APP, "secret get", "db", READER, "", "reused", time, "");
+        expected.add(time);
+      }
+      answered(tenant, told);
+    }
     await();
-    assertThat(index.read().granted(pepsi, READER)).isEqualTo(5);
-    assertThat(index.read().granted(0, READER)).isZero();
+    expected.sort(Comparator.reverseOrder());
+    for (int page : new int[]{7, 1000}) {
+      assertThat(times(new AuditFilter(null, "", "", "", "", "", "", "reused", "", 0, 0, 0, 0), page))
+          .isEqualTo(expected);
+    }
+  }
+
+  private void toLevel3() {
+    while (f.store.state().initialized().featureLevel() < 3) {
+      f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
+    }
+  }
+
+  /** Closes the index, which writes all of it to files, and gives its rows by table. */
+  private List<SortedRows.Row> storedRows(Set<Byte> tables) throws Exception {
+    await();
+    f.store.projections().close();
+    index.close();
+    List<SortedRows.Row> found = new ArrayList<>();
+    try (SortedRows rows = SortedRows.open(directory.resolve("audit"))) {
+      rows.scan(new byte[0], new byte[0],
+          (key, value) -> !tables.contains(key[0]) || found.add(new SortedRows.Row(key, value)));
+    }
+    index = f.store.auditIndex(directory.resolve("audit"));
+    return found;
+  }
+
+  private void follow() {
+    index.take(f.store.log().withParts(index.position() + 1, f.store.state().sequence()));
+  }
+
+  private boolean isInAFile(SortedRows.Row row) throws IOException {
+    String wanted = new String(Objects.requireNonNull(row.value()), StandardCharsets.ISO_8859_1);
+    try (Stream<Path> files = Files.list(directory.resolve("audit"))) {
+      for (Path file : files.toList()) {
+        if (new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(wanted)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"expired", "expired, then sealed", "erased"})
+  void removedRecordsAndTheirTotalsLeaveTheFilesEvenAfterARestart(String how) throws Exception {
+    toLevel3();
+    long old = answered(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
+    List<SortedRows.Row> rows = storedRows(Set.of(RecordBlock.TABLE, Totals.USED)).stream()
+        .filter(row -> row.key()[0] == Totals.USED || Lane.tenant(Objects.requireNonNull(row.value())) == pepsi)
+        .toList();
+    assertThat(rows).hasSize(2);
+    for (SortedRows.Row row : rows) {
+      assertThat(isInAFile(row)).isTrue();
+    }
+
+    if (how.equals("erased")) {
+      f.accept(f.encrypt(0, Wish.of("pepsi", new TenantEvent.TenantErased(pepsi))));
+    } else {
+      expire(old);
+    }
+    if (how.endsWith("sealed")) {
+      seal(1);
+      follow();
+      seal(0);
+    }
+    follow();
+    index.close();
+    index = f.store.auditIndex(directory.resolve("audit"));
+    index.dropRemoved();
+
+    for (SortedRows.Row row : rows) {
+      assertThat(isInAFile(row)).isFalse();
+    }
+  }
+
+  private void expire(long entry) {
+    f.accept(f.encrypt(pepsi, Wish.of("pepsi", new AuditEvent.RetentionChanged(30, 0))));
+    f.clock += Duration.ofDays(31).toNanos();
+    f.put(0, "other", "{}");
+    f.accept(f.store.expired().propose(new ExpiredRecords.Place(pepsi, Records.ANSWERS), List.of(entry),
+        StoreFixture.ALICE));
+  }
+
+  @Test
+  void removedReadsAreNoLongerCounted() throws Exception {
+    toLevel3();
+    long old = answered(pepsi, read(APP, "tenants/pepsi/db", 1, 5), read(APP, "tenants/pepsi/db", 1, 6));
+    answered(pepsi, read(APP, "tenants/pepsi/db", 1, 9));
+    await();
+    expire(old);
+    await();
+    assertThat(index.read().usesOf("tenants/pepsi/db")).extracting(SummedUse::count).containsExactly(1L);
   }
 
   @Test
@@ -197,6 +317,8 @@ class AuditIndexTest {
     index.read().walk(new AuditFilter(pepsi, "", "", "", "", "missing", "", "", "", 0, 0, 0, 0), null, 100,
         record -> missing.add(record.what().count() + " " + record.what().path()));
     assertThat(missing).containsExactly("3 answers 3 to 5 of nexus-1");
+    assertThat(index.read().gaps(0)).extracting(Indexed::tenant).containsExactly(pepsi);
+    assertThat(index.read().gaps(f.clock + 1)).isEmpty();
   }
 
   @Test

@@ -40,6 +40,20 @@ class SortedRowsTest {
   }
 
   @Test
+  void aScanEndsWithItsPrefixWhateverBytesThatEndsWith() throws Exception {
+    List<byte[]> keys = List.of(new byte[]{2}, new byte[]{2, -1}, new byte[]{2, -1, 5}, new byte[]{3},
+        new byte[]{-1, -1});
+    try (SortedRows rows = SortedRows.open(directory)) {
+      rows.write(keys.stream().map(key -> new Row(key, KEY)).toList());
+      assertThat(Stream.of(new byte[]{2}, new byte[]{2, -1}, new byte[]{-1}, new byte[0]).map(prefix -> {
+        List<byte[]> found = new ArrayList<>();
+        rows.scan(prefix, prefix, (key, _) -> found.add(key));
+        return found.size();
+      })).containsExactly(3, 2, 1, 6);
+    }
+  }
+
+  @Test
   void aRowThatCannotBeReadIsNotTakenForOneThatIsNotThere() throws Exception {
     Path table = table();
     byte[] turned = Files.readAllBytes(table);

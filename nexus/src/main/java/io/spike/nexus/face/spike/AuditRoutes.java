@@ -104,7 +104,7 @@ final class AuditRoutes {
   }
 
   private HttpResponse span(Call call, SpanRequest request) throws Exception {
-    Result<AuditSpan> span = proofs.span(call, request.first(), request.last());
+    Result<AuditSpan> span = proofs.span(call, request.first(), request.last(), request.support());
     return Answers.json(AuditCodecs.SPAN.encode(span.value()), span.position());
   }
 

@@ -5,7 +5,6 @@ import static io.spike.nexus.face.spike.SpikeRoute.post;
 
 import io.spike.api.AuditPage;
 import io.spike.api.AuditQuery;
-import io.spike.api.Limits;
 import io.spike.api.Recording;
 import io.spike.api.Retention;
 import io.spike.api.Routes;
@@ -23,6 +22,7 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.face.Services;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.inspect.AuditTrail;
+import io.spike.nexus.inspect.QueryRules;
 import io.spike.nexus.inspect.SecretUses;
 import io.spike.nexus.inspect.Unused;
 import io.spike.nexus.journal.RecordingMode;
@@ -73,10 +73,11 @@ final class AuditTrailRoutes {
     return List.of(
         post(Routes.AUDIT_QUERY,
             json(Operation.AUDIT_QUERY, AuditQueryCodecs.QUERY::decode, _ -> Routes.AUDIT_QUERY, routes::query,
-                Answers::empty).about(AuditTrailRoutes::subject).checked(AuditTrailRoutes::fault)),
+                Answers::empty).about(AuditTrailRoutes::subject).checked(QueryRules::fault)),
         post(Routes.AUDIT_USES,
             json(Operation.AUDIT_QUERY, AuditUseCodecs.USES_REQUEST::decode, _ -> Routes.AUDIT_USES, routes::uses,
-                Answers::empty).about(asked -> subject(Routes.AUDIT_USES, asked.path(), asked.actor()))),
+                Answers::empty).about(asked -> subject(Routes.AUDIT_USES, asked.path(), asked.actor()))
+                .checked(QueryRules::fault)),
         post(Routes.AUDIT_WHO_CAN,
             json(Operation.AUDIT_QUERY, AuditUseCodecs.WHO_CAN_REQUEST::decode, _ -> Routes.AUDIT_WHO_CAN,
                 routes::whoCan, Answers::empty).about(asked -> subject(Routes.AUDIT_WHO_CAN, asked.path(), ""))
@@ -110,18 +111,6 @@ final class AuditTrailRoutes {
     return fault != null || asked.action().isEmpty() || ACTIONS.containsKey(asked.action())
         ? fault
         : "action must be one of " + String.join(", ", ACTIONS.keySet());
-  }
-
-  private static @Nullable String fault(AuditQuery query) {
-    if (query.limit() < 0 || query.limit() > Limits.MAX_AUDIT_RECORDS) {
-      return "limit must be at most " + Limits.MAX_AUDIT_RECORDS + ", not " + query.limit();
-    }
-    if (query.from() < 0 || query.to() < 0) {
-      return (query.from() < 0 ? "from" : "to") + " must not be negative";
-    }
-    return query.groupBy().isEmpty() || AuditQuery.GROUPS.contains(query.groupBy())
-        ? null
-        : "groupBy must be one of " + String.join(", ", AuditQuery.GROUPS);
   }
 
   private HttpResponse query(Call call, AuditQuery query) throws Exception {

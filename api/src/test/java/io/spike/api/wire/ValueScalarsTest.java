@@ -1,0 +1,26 @@
+package io.spike.api.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Values are compared by their text, however a client nested, typed or escaped them. */
+class ValueScalarsTest {
+
+  private static List<String> scalars(String json) {
+    List<String> found = new ArrayList<>();
+    ValuesJson.forEachScalar(json.replace('\'', '"').getBytes(UTF_8),
+        (key, text) -> found.add(key + "=" + new String(text, UTF_8)));
+    return found;
+  }
+
+  @Test
+  void stringsAndNumbersAreFoundAtAnyDepthUnderTheirTopLevelKey() {
+    assertThat(scalars("{'a':'\\u0041/','db':{'pins':[1234,{'x':'y'}],'tls':true,'none':{}},'n':null,'z':1.50}"))
+        .containsExactly("a=A/", "db=1234", "db=y", "z=1.50");
+    assertThat(scalars("null")).isEmpty();
+  }
+}

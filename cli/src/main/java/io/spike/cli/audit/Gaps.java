@@ -1,0 +1,51 @@
+package io.spike.cli.audit;
+
+import io.spike.api.AuditGap;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.Format;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Collects what an audit result leaves out and reports it: on standard error, in the output itself so that a saved file shows it too,
+ * and by the exit code.
+ */
+public final class Gaps implements Consumer<AuditGap> {
+
+  private final Map<List<String>, AuditGap> gaps = new LinkedHashMap<>();
+
+  @Override
+  public void accept(AuditGap gap) {
+    gaps.put(List.of(gap.reason(), gap.tenant()), gap);
+  }
+
+  /** Whether the result is complete. */
+  public boolean isEmpty() {
+    return gaps.isEmpty();
+  }
+
+  private Collection<AuditGap> all() {
+    return gaps.values();
+  }
+
+  /** Ends output that is text or JSON lines; gives the exit code. */
+  public int end(Console console, Format format) {
+    return end(console, format == Format.JSON ? Rows.Form.JSON : Rows.Form.TABLE, 1);
+  }
+
+  /** @param columns of a line of CSV */
+  int end(Console console, Rows.Form form, int columns) {
+    all().forEach(gap -> Rows.printGap(console.out(), form, columns, gap));
+    return report(console);
+  }
+
+  /** Reports on standard error alone; gives the exit code. */
+  int report(Console console) {
+    all().forEach(gap -> console.notice("incomplete: " + gap.message()));
+    return isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
+  }
+}

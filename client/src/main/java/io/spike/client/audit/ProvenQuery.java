@@ -1,0 +1,168 @@
+package io.spike.client.audit;
+
+import io.spike.api.AuditQuery;
+import io.spike.api.wire.GoTime;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The query of a file of findings, and which records it selects: docs/verify.md, section "Findings". Immutable. */
+public final class ProvenQuery {
+
+  private static final String NAME = "--(actor|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) ";
+  private static final Pattern FLAG = Pattern.compile(NAME + "(?:'((?:[^']++|'\\\\'')*+)'|([0-9T:.Z-]+))(?: |\\z)");
+  /** The first format did not escape quotes. */
+  private static final Pattern OLD_FLAG = Pattern.compile(NAME + "(?:'(.*?)'|([0-9T:.Z-]+))(?: (?=--[a-z]+ )|\\z)",
+      Pattern.DOTALL);
+  private static final String QUOTE = "'\\''";
+  private static final String POLICY = "policy ";
+
+  private final Map<String, String> flags;
+  private final boolean old;
+  private final long from;
+  private final long to;
+  private final Instant since;
+  /** Inclusive. */
+  private final Instant until;
+
+  private ProvenQuery(Map<String, String> flags, boolean old) {
+    this.flags = flags;
+    this.old = old;
+    this.from = sequence(flag("from"));
+    this.to = sequence(flag("to"));
+    this.since = flags.containsKey("since") ? Instant.parse(flag("since")) : Instant.MIN;
+    this.until = flags.containsKey("until") ? Instant.parse(flag("until")) : Instant.MAX;
+  }
+
+  /** A query as findings hold it, ending at the entry {@code last}. */
+  public static String text(AuditQuery query, long last) {
+    List<String> words = new ArrayList<>();
+    String tenant = query.tenant();
+    if (tenant != null)
+      words.add(quoted("tenant", tenant));
+    Stream.of(Map.entry("actor", query.actor()), Map.entry("path", query.path()), Map.entry("prefix", query.prefix()),
+        Map.entry("operation", query.operation()), Map.entry("outcome", query.outcome()),
+        Map.entry("policy", query.policy()), Map.entry("request", query.request()), Map.entry("node", query.node()))
+        .filter(flag -> !flag.getValue().isEmpty()).forEach(flag -> words.add(quoted(flag.getKey(), flag.getValue())));
+    Instant since = query.since();
+    Instant until = query.until();
+    if (since != null)
+      words.add("--since " + GoTime.format(since));
+    if (until != null)
+      words.add("--until " + GoTime.format(until.minusNanos(1)));
+    if (query.from() > 0)
+      words.add("--from " + query.from());
+    words.add("--to " + last);
+    return String.join(" ", words);
+  }
+
+  private static String quoted(String name, String value) {
+    return "--" + name + " '" + value.replace("'", QUOTE) + "'";
+  }
+
+  /** @param old whether the findings are of the first format */
+  static ProvenQuery parse(String text, boolean old) throws UnprovenException {
+    Map<String, String> flags = new HashMap<>();
+    Matcher flag = (old ? OLD_FLAG : FLAG).matcher(text);
+    for (int at = 0; at < text.length(); at = flag.end()) {
+      if (!flag.region(at, text.length()).lookingAt()) {
+        throw unreadable();
+      }
+      String value = flag.group(2) == null ? flag.group(3) : old ? flag.group(2) : flag.group(2).replace(QUOTE, "'");
+      if (flags.put(flag.group(1), value) != null) {
+        throw unreadable();
+      }
+    }
+    try {
+      return new ProvenQuery(flags, old);
+    } catch (NumberFormatException | DateTimeException _) {
+      throw unreadable();
+    }
+  }
+
+  private static UnprovenException unreadable() {
+    return new UnprovenException("the query of the findings cannot be read");
+  }
+
+  private static long sequence(String position) {
+    return position.isEmpty() ? 0 : Long.parseLong(position.substring(position.indexOf('.') + 1));
+  }
+
+  private String flag(String name) {
+    return flags.getOrDefault(name, "");
+  }
+
+  /** Throws if entries that the query covers were cut off either end of the span. */
+  void requireCoveredBy(StoredEntry first, StoredEntry last) throws UnprovenException {
+    if (first.sequence() > Math.max(1, from) && !instant(first.time()).isBefore(since)) {
+      throw new UnprovenException("the span begins after the query does");
+    }
+    if (!old && (to == 0 || last.sequence() < to)) {
+      throw new UnprovenException("the span ends before the query does");
+    }
+  }
+
+  /** The names that would make a difference to a tenant whose name the file does not prove. */
+  Set<String> tenantNames() {
+    Set<String> names = new HashSet<>(List.of(flag("tenant"), SpanRecord.tenantOf(flag("path")),
+        SpanRecord.tenantOf(flag("prefix") + "/"),
+        old ? "" : SpanRecord.tenantOf("tenants/" + flag("policy").replaceFirst("^" + POLICY, ""))));
+    names.remove("");
+    return names;
+  }
+
+  /** Whether it asks for a request id that the record has only blinded. */
+  boolean needsBlindedRequest(SpanRecord record) {
+    return !flag("request").isEmpty() && record.request() == null;
+  }
+
+  /** Whether it selects a record whose tenant has this name; a blinded request id counts as matching. */
+  boolean selects(SpanRecord record, String tenant) {
+    String path = record.fullPath(tenant);
+    String target = old ? "" : record.target();
+    long sequence = record.place().sequence();
+    Instant time = instant(record.time());
+    return (!flags.containsKey("tenant") || flag("tenant").equals(tenant)
+        || (!target.isEmpty() && flag("tenant").equals(target)))
+        && is("actor", record.actor()) && is("path", path) && path.startsWith(flag("prefix"))
+        && (is("operation", record.operation()) || record.operation().startsWith(flag("operation") + " "))
+        && isOutcome(record.outcome()) && isPolicy(record.policy(), target.isEmpty() ? tenant : target)
+        && (record.request() == null || is("request", record.request())) && is("node", record.node())
+        && sequence >= from && (to == 0 || sequence <= to) && !time.isBefore(since) && !time.isAfter(until);
+  }
+
+  private boolean is(String name, String value) {
+    return flag(name).isEmpty() || flag(name).equals(value);
+  }
+
+  private boolean isOutcome(String code) {
+    return switch (flag("outcome")) {
+      case "done" -> code.isEmpty();
+      case "failed" -> !code.isEmpty();
+      case "lost" -> !old && code.startsWith("lost");
+      default -> is("outcome", code);
+    };
+  }
+
+  private boolean isPolicy(String rule, String tenant) {
+    return isRule(rule) || (!old && !tenant.isEmpty() && rule.startsWith(POLICY)
+        && isRule(POLICY + tenant + "/" + rule.substring(POLICY.length())));
+  }
+
+  private boolean isRule(String rule) {
+    String named = POLICY + flag("policy");
+    return is("policy", rule) || (!old && rule.equals(named)) || rule.startsWith(named + " version ");
+  }
+
+  private static Instant instant(long nanos) {
+    return Instant.ofEpochSecond(0, nanos);
+  }
+}

@@ -1,0 +1,51 @@
+package io.spike.client.audit;
+
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Tells what the log removed from what somebody stripped from a proof: the log has an entry for each removal. For one thread. */
+final class Removals {
+
+  /** What an entry can lack, by the codes of RecordsRemoved; only an erasure removes anything else. */
+  static final int ANSWERS = 1;
+  static final int DENIAL = 2;
+  static final int OTHER = 0;
+
+  private static final int TENANT_ERASED = 23;
+  private static final int RECORDS_REMOVED = 77;
+
+  private record Place(long tenant, int code) {}
+
+  private final Set<Long> erased = new HashSet<>();
+  /** The newest sequence of each: records expire oldest first. */
+  private final Map<Place, Long> removed = new HashMap<>();
+  private final Map<Place, Long> lacking = new HashMap<>();
+
+  /** Takes note of an entry that is proven to be in the log. */
+  void proven(StoredEntry entry) {
+    ByteBuffer facts = entry.facts();
+    if (entry.kind() == TENANT_ERASED) {
+      erased.add(Integer.toUnsignedLong(facts.getInt()));
+    } else if (entry.kind() == RECORDS_REMOVED) {
+      removed.merge(new Place(entry.tenant(), facts.get()), facts.getLong(facts.limit() - Long.BYTES), Math::max);
+    }
+  }
+
+  void lacks(StoredEntry entry, int code) {
+    lacking.merge(new Place(entry.tenant(), code), entry.sequence(), Math::max);
+  }
+
+  /** Throws unless proven entries account for all that is lacking. */
+  void requireAccountedFor() throws UnprovenException {
+    for (Map.Entry<Place, Long> each : lacking.entrySet()) {
+      if (!erased.contains(each.getKey().tenant) && removed.getOrDefault(each.getKey(), 0L) < each.getValue()) {
+        throw new UnprovenException(
+            "entry " + each.getValue() + " lacks its records, and nothing in the file shows that"
+                + " the log removed them: it was edited, or made by an older version and must be made again");
+      }
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package io.spike.nexus.inspect;
+
+import io.spike.api.AuditGap;
+import io.spike.nexus.log.Clocks;
+import io.spike.store.EventStore;
+import io.spike.store.audit.AccessRecord;
+import io.spike.store.audit.RetentionHead;
+import io.spike.store.audit.RetentionHead.Records;
+import io.spike.store.index.AuditFilter;
+import io.spike.store.index.IndexReader;
+import io.spike.store.index.Indexed;
+import io.spike.store.log.LogState;
+import io.spike.store.tenant.Tenant;
+import io.spike.store.tenant.TenantPath;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Decides what the result of an audit question leaves out. Thread-safe. */
+final class Coverage {
+
+  private static final int SYSTEM = 0;
+  /** A node reports the records that it gave up in the system tenant, and names their tenant so. */
+  private static final Pattern LOST_OF = Pattern.compile(" of tenant (\\d{1,9}) ");
+
+  private final EventStore store;
+
+  Coverage(EventStore store) {
+    this.store = store;
+  }
+
+  /**
+   * The gaps among the records that {@code filter} selects; to be called after the index was read. A filter that is confined to a
+   * tenant gets the gaps of that tenant alone.
+   */
+  List<AuditGap> gaps(AuditFilter filter, IndexReader found) {
+    boolean byDetails = Stream.of(filter.operation(), filter.path(), filter.prefix(), filter.request(), filter.policy())
+        .anyMatch(detail -> !detail.isEmpty());
+    return gaps(filter, found, byDetails && !filter.operation().startsWith("denial"));
+  }
+
+  /** @param needsDenialDetails whether a mere count of denials is not enough for the question */
+  List<AuditGap> gaps(AuditFilter filter, IndexReader found, boolean needsDenialDetails) {
+    LogState state = store.state();
+    List<Indexed> marks = found.gaps(filter.since()).stream().filter(gap -> gap.place().sequence() >= filter.from())
+        .toList();
+    Map<Integer, Indexed> missing = missing(marks);
+    List<AuditGap> gaps = new ArrayList<>();
+    Collection<Integer> tenants = tenants(filter, state);
+    for (int number : tenants) {
+      Tenant tenant = state.tenants().get(number);
+      if (tenant == null || !existedDuring(tenant, filter)) {
+        continue;
+      }
+      if (found.lacks(number)) {
+        gaps.add(closed(tenant));
+      } else {
+        expired(number, filter).ifPresent(gaps::add);
+        Optional.ofNullable(missing.get(number)).map(newest -> missing(number, newest)).ifPresent(gaps::add);
+      }
+    }
+    if (needsDenialDetails && selects(filter, Records.DENIALS)) {
+      marks.stream().filter(mark -> mayHideMatches(mark, filter, tenants)).findFirst()
+          .ifPresent(newest -> gaps.add(aggregated(filter, newest)));
+    }
+    return gaps;
+  }
+
+  /** The gap of a tenant whose entries do not decrypt on this node; empty if they do. */
+  Optional<AuditGap> ifClosed(int tenant) {
+    return store.isOpen(tenant)
+        ? Optional.empty()
+        : Optional.ofNullable(store.state().tenants().get(tenant)).map(this::closed);
+  }
+
+  private Collection<Integer> tenants(AuditFilter filter, LogState state) {
+    if (filter.tenant() != null) {
+      return List.of(filter.tenant());
+    }
+    String start = filter.path().isEmpty() ? filter.prefix() : filter.path();
+    String named = TenantPath.tenantOfPrefix(start);
+    if (!named.isEmpty()) {
+      // Requests that failed because the tenant had no keys are in the system tenant.
+      Set<Integer> tenants = new TreeSet<>(filter.outcome().equals(AuditFilter.DONE) ? Set.of() : Set.of(SYSTEM));
+      store.tenant(named).ifPresent(tenants::add);
+      return tenants;
+    }
+    return isOfSystemSecrets(filter, start) ? List.of(SYSTEM) : new TreeSet<>(state.tenants().keySet());
+  }
+
+  /** A path outside of {@code tenants/} may also be the name of any tenant's policy. */
+  private boolean isOfSystemSecrets(AuditFilter filter, String start) {
+    boolean ofSecrets = AuditFilter.isWord("secret", filter.operation());
+    return filter.path().isEmpty()
+        ? ofSecrets && !"tenants/".startsWith(start) && !start.startsWith("tenants/")
+        : ofSecrets || (filter.operation().isEmpty() && start.contains("/") && store.secret(SYSTEM, start).isPresent());
+  }
+
+  private boolean existedDuring(Tenant tenant, AuditFilter filter) {
+    long erased = tenant.life().erased();
+    return (filter.until() == 0 || tenant.created() < filter.until())
+        && (filter.to() == 0 || tenant.named() <= filter.to()) && (erased == 0 || reachesBackTo(erased, filter));
+  }
+
+  private boolean reachesBackTo(long sequence, AuditFilter filter) {
+    return filter.from() <= sequence && filter.since() <= logTime(sequence);
+  }
+
+  private AuditGap closed(Tenant tenant) {
+    String name = name(tenant.number());
+    return switch (tenant.state()) {
+      case SEALED -> new AuditGap(AuditGap.TENANT_SEALED, name,
+          "tenant " + name + " is sealed and left out; 'spike tenant unseal " + name + "' makes its records readable");
+      case ERASED -> new AuditGap(AuditGap.TENANT_ERASED, name, "tenant " + name + " was erased at "
+          + Clocks.instant(logTime(tenant.life().erased())) + " with all its records; only later times are complete");
+      case ACTIVE, SUSPENDED -> new AuditGap(AuditGap.TENANT_UNAVAILABLE, name, "tenant " + name
+          + " is left out: this node does not have its keys or has not indexed it yet; retry, or unseal the tenant");
+    };
+  }
+
+  private Optional<AuditGap> expired(int tenant, AuditFilter filter) {
+    RetentionHead head = store.log().retention(tenant);
+    long newest = Stream.of(Records.values()).filter(which -> selects(filter, which)).mapToLong(head::removed).max()
+        .orElse(0);
+    return newest == 0 || !reachesBackTo(newest, filter)
+        ? Optional.empty()
+        : Optional.of(new AuditGap(AuditGap.RECORDS_EXPIRED, name(tenant), "retention removed records of "
+            + describe(tenant) + " up to " + Clocks.instant(logTime(newest)) + "; only later times are complete"));
+  }
+
+  private static boolean selects(AuditFilter filter, Records which) {
+    return which == Records.ANSWERS
+        ? !filter.outcome().equals(Indexed.DENIED)
+        : List.of("", AuditFilter.FAILED, Indexed.DENIED).contains(filter.outcome());
+  }
+
+  /** The newest gap of each tenant. When the missing requests began is not known, so the end of the filter excludes none. */
+  private static Map<Integer, Indexed> missing(List<Indexed> marks) {
+    Map<Integer, Indexed> newest = new HashMap<>();
+    for (Indexed gap : marks) {
+      if (gap.what().operation().equals(Indexed.GAP)) {
+        Matcher lost = LOST_OF.matcher(gap.what().path());
+        newest.putIfAbsent(lost.find() ? Integer.parseInt(lost.group(1)) : gap.tenant(), gap);
+      }
+    }
+    return newest;
+  }
+
+  private AuditGap missing(int tenant, Indexed newest) {
+    return new AuditGap(AuditGap.RECORDS_MISSING, name(tenant),
+        "records of " + describe(tenant) + " from before " + Clocks.instant(newest.place().time())
+            + " are missing from the log; spike audit query --operation '" + Indexed.GAP + "' lists them");
+  }
+
+  /** An overflow record without a path may count denials of any tenant, and of other callers. */
+  private boolean mayHideMatches(Indexed mark, AuditFilter filter, Collection<Integer> tenants) {
+    AccessRecord what = mark.what();
+    return what.operation().equals(Indexed.OVERFLOW) && (filter.until() == 0 || what.time() < filter.until())
+        && (filter.to() == 0 || mark.place().sequence() <= filter.to())
+        && (what.path().isEmpty() || ((filter.actor().isEmpty() || filter.actor().equals(what.actor()))
+            && tenants.contains(store.tenant(TenantPath.tenantOfPrefix(what.path())).orElse(SYSTEM))));
+  }
+
+  private AuditGap aggregated(AuditFilter filter, Indexed newest) {
+    Integer confined = filter.tenant();
+    return new AuditGap(AuditGap.DENIALS_AGGREGATED, confined == null ? "" : name(confined),
+        "a burst of denials, last at " + Clocks.instant(newest.place().time())
+            + ", was counted without paths and operations; --outcome done or a later --since gives a complete result");
+  }
+
+  private long logTime(long sequence) {
+    return store.log().requireEntry(sequence).header().logTime();
+  }
+
+  private String name(int tenant) {
+    return store.tenantName(tenant).orElse("#" + Integer.toUnsignedString(tenant));
+  }
+
+  private String describe(int tenant) {
+    return tenant == SYSTEM ? "the system tenant" : "tenant " + name(tenant);
+  }
+}

@@ -1,0 +1,128 @@
+package io.spike.nexus.inspect;
+
+import io.spike.api.SecretUse.Carried;
+import io.spike.api.SecretUse.State;
+import io.spike.store.EventStore;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.secret.Secret;
+import io.spike.store.secret.VersionEntries;
+import io.spike.store.tenant.TenantPath;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether a secret still serves values of versions that somebody knows. It compares the values, so it does not matter how they
+ * got into another version or under which key. Only salted digests are kept, for one question. For one thread.
+ */
+final class Exposure {
+
+  private static final Found GONE = new Found(State.GONE, null);
+
+  private final EventStore store;
+  private final SecretUses.Values values;
+  private final Set<String> ignoredKeys;
+  private final byte[] salt = Crypto.random(Crypto.KEY);
+
+  /** As in {@link io.spike.api.SecretUse}. */
+  record Found(State state, @Nullable Carried carried) {}
+
+  /** The digests of a version's values, by top-level key. */
+  private record Digests(Map<String, Set<ByteBuffer>> byKey) {
+
+    List<String> keysWithAny(Set<ByteBuffer> known) {
+      return byKey.entrySet().stream().filter(key -> key.getValue().stream().anyMatch(known::contains))
+          .map(Map.Entry::getKey).toList();
+    }
+  }
+
+  /** @param ignoredKeys keys of served versions whose values do not count */
+  Exposure(EventStore store, SecretUses.Values values, Collection<String> ignoredKeys) {
+    this.values = values;
+    this.store = store;
+    this.ignoredKeys = Set.copyOf(ignoredKeys);
+  }
+
+  /** What has become of each of the {@code known} versions of the secret at a SPIKE path. */
+  Map<Long, Found> of(String path, Set<Long> known) {
+    Optional<Secret> secret = TenantPath.find(path).flatMap(place -> store.tenant(place.tenant()).filter(store::isOpen)
+        .flatMap(tenant -> store.secret(tenant, place.path()))).filter(Secret::isLive);
+    Map<Long, Found> found = new HashMap<>();
+    known.forEach(version -> found.put(version, GONE));
+    if (secret.isPresent() && !known.isEmpty()) {
+      Served served = new Served(secret.get());
+      VersionEntries.of(secret.get(), known, store.log()::requireEntry)
+          .forEach((version, entry) -> found.put(version, served.find(version, entry)));
+    }
+    return found;
+  }
+
+  /** The live versions of one secret, each decrypted at most once. */
+  private final class Served {
+
+    private final Secret secret;
+    private final Map<Long, Optional<Digests>> digests = new HashMap<>();
+
+    Served(Secret secret) {
+      this.secret = secret;
+    }
+
+    Found find(long version, long entry) {
+      if (version == secret.current()) {
+        return new Found(State.CURRENT, null);
+      }
+      Optional<Digests> then = digests(entry);
+      if (then.isEmpty()) {
+        return assumed();
+      }
+      Set<ByteBuffer> known = new HashSet<>();
+      then.get().byKey.values().forEach(known::addAll);
+      Optional<Found> current = secret.live(0).flatMap(served -> carried(served, known, State.CURRENT));
+      if (current.isPresent() || secret.live(version).isPresent()) {
+        return current.orElse(new Found(State.LIVE, null));
+      }
+      return secret.versions().reversed().stream().filter(Secret.Version::live)
+          .flatMap(served -> carried(served, known, State.LIVE).stream()).findFirst().orElse(GONE);
+    }
+
+    private Optional<Found> carried(Secret.Version served, Set<ByteBuffer> known, State state) {
+      Optional<Digests> now = digests.computeIfAbsent(served.sequence(), Exposure.this::digests);
+      if (now.isEmpty()) {
+        // Destroyed since the head was read.
+        return Optional.of(assumed());
+      }
+      List<String> keys = now.get().keysWithAny(known).stream().filter(key -> !ignoredKeys.contains(key)).toList();
+      return keys.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Found(state, new Carried(served.number(), keys.size(), keys, false)));
+    }
+
+    private Found assumed() {
+      return new Found(State.CURRENT, new Carried(secret.current(), 0, List.of(), true));
+    }
+  }
+
+  /** Of the version that an entry wrote; empty if its value was destroyed or pruned. */
+  private Optional<Digests> digests(long entry) {
+    return store.value(new Secret.Version(0, entry, 0, 0, 0)).map(json -> {
+      Map<String, Set<ByteBuffer>> byKey = new TreeMap<>();
+      try {
+        values.forEach(json, (key, text) -> {
+          if (text.length > 0) {
+            byKey.computeIfAbsent(key, _ -> new HashSet<>()).add(ByteBuffer.wrap(Crypto.sha256(salt, text)));
+          }
+        });
+      } finally {
+        Crypto.wipe(json);
+      }
+      return new Digests(byKey);
+    });
+  }
+}

@@ -1,0 +1,94 @@
+package io.spike.nexus.inspect;
+
+import io.spike.nexus.access.Operation;
+import io.spike.store.EventStore;
+import io.spike.store.audit.AccessRecord;
+import io.spike.store.index.AuditIndex;
+import io.spike.store.index.Indexed;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Permission;
+import io.spike.store.policy.PolicySet;
+import io.spike.store.policy.ReservedPaths;
+import io.spike.store.tenant.SettingPast;
+import io.spike.store.tenant.TenantSetting;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the policy that allowed a recorded request. A record has the policy's name and version, which a policy of the system tenant
+ * and one of the record's tenant may share. For one thread.
+ */
+public final class Grants {
+
+  private static final int SYSTEM = 0;
+  private static final Pattern RULE = Pattern.compile("policy (.+) version (\\d{1,18})", Pattern.DOTALL);
+
+  private final EventStore store;
+  private final Map<Rule, Optional<PolicySet>> known = new HashMap<>();
+
+  private record Rule(int tenant, String text) {}
+
+  Grants(EventStore store) {
+    this.store = store;
+  }
+
+  /** For the audit index of this store. */
+  public static AuditIndex.PolicyOwners owners(EventStore store) {
+    return () -> new Grants(store)::owner;
+  }
+
+  /** The policy that allowed an indexed record; empty if a role did. */
+  Optional<ActivePolicy> policy(Indexed record) {
+    return alone(record.policyOwner(), record).map(set -> set.all().getFirst());
+  }
+
+  private int owner(Indexed record) {
+    int tenant = record.tenant() != SYSTEM ? record.tenant() : store.tenant(record.target()).orElse(SYSTEM);
+    Optional<PolicySet> system = tenant == SYSTEM ? Optional.empty() : alone(SYSTEM, record);
+    if (system.isEmpty()) {
+      return tenant;
+    }
+    boolean byOwn = alone(tenant, record).filter(own -> allows(own, record.what())).isPresent();
+    return byOwn && !(allows(system.get(), record.what()) && applied(system.get().all().getFirst(), tenant, record))
+        ? tenant
+        : SYSTEM;
+  }
+
+  /** The system tenant's policies are checked first, except in a tenant that is closed to operators. */
+  private boolean applied(ActivePolicy system, int tenant, Indexed record) {
+    long sequence = record.place().sequence();
+    return store.asOf(sequence).policy(SYSTEM, system.name()).filter(then -> then.version() == system.version())
+        .isPresent()
+        && Optional.ofNullable(store.state().tenants().get(tenant)).filter(head -> SettingPast
+            .of(head, TenantSetting.CLOSED_TO_OPERATOR, sequence, store.log()::requireEntry).value() != 0).isEmpty();
+  }
+
+  private Optional<PolicySet> alone(int tenant, Indexed record) {
+    return known.computeIfAbsent(new Rule(tenant, record.what().policy()), rule -> {
+      Matcher parts = RULE.matcher(rule.text);
+      return parts.matches() && store.isOpen(tenant)
+          ? store.policyVersion(tenant, parts.group(1), Long.parseLong(parts.group(2)), store.state().sequence())
+              .map(policy -> PolicySet.of(store.tenantName(tenant).orElse(""), List.of(policy)))
+          : Optional.empty();
+    });
+  }
+
+  private static boolean allows(PolicySet alone, AccessRecord what) {
+    Optional<Permission> wanted = Operation.permission(what.operation());
+    // A listing records its prefix, and is allowed name by name.
+    return wanted.isPresent() && !what.operation().equals(Operation.SECRET_LIST.word())
+        ? alone.allowing(what.actor(), judgedPath(what), wanted.get()).isPresent()
+        : Stream.of(Permission.LIST, Permission.READ).anyMatch(
+            each -> alone.allowsWithin(what.actor(), what.path().substring(0, what.path().lastIndexOf('/') + 1), each));
+  }
+
+  /** Operations on policies record the policy's name, and are all authorized by one reserved path. */
+  static String judgedPath(AccessRecord what) {
+    return what.operation().startsWith("policy ") ? ReservedPaths.ACL : what.path();
+  }
+}

@@ -1,0 +1,113 @@
+package io.spike.nexus.inspect;
+
+import io.spike.api.AuditQuery;
+import io.spike.api.ErrorCode;
+import io.spike.api.Limits;
+import io.spike.api.SecretUsesRequest;
+import io.spike.api.Validation;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.secret.SecretPaths;
+import io.spike.store.index.AuditFilter;
+import io.spike.store.index.Indexed;
+import io.spike.store.index.OperationWords;
+import io.spike.store.tenant.TenantPath;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Rejects audit filters that no record can match: their empty result would read as "nothing happened". */
+public final class QueryRules {
+
+  private static final List<String> OUTCOMES = Stream.concat(
+      Stream.of(AuditFilter.DONE, AuditFilter.FAILED, Indexed.DENIED, Indexed.MISSING, Indexed.LOST),
+      Stream.of(ErrorCode.values()).map(ErrorCode::wire)).toList();
+  private static final List<String> OPERATIONS = Stream.of(Stream.of(Operation.values()).map(Operation::word),
+      OperationWords.all().stream(), Stream.of(Indexed.GAP, Indexed.OVERFLOW)).flatMap(words -> words).distinct()
+      .sorted().toList();
+
+  private QueryRules() {}
+
+  /** Why a query is rejected; null if it is valid. */
+  public static @Nullable String fault(AuditQuery query) {
+    return first(paging(query), positions(query.from(), query.to()), times(query.since(), query.until()),
+        actor(query.actor()), outcome(query.outcome()), operation(query.operation()), place(query),
+        query.request().isEmpty() ? null : Validation.requestId(query.request()));
+  }
+
+  /** The same for a question about uses. */
+  public static @Nullable String fault(SecretUsesRequest asked) {
+    return first(asked.path().isEmpty() ? null : SecretPaths.fault(asked.path()), actor(asked.actor()),
+        times(asked.since(), asked.until()));
+  }
+
+  private static @Nullable String positions(long from, long to) {
+    if (from < 0 || to < 0) {
+      return (from < 0 ? "from" : "to") + " must not be negative";
+    }
+    return to > 0 && from > to ? "from (" + from + ") must not be after to (" + to + ")" : null;
+  }
+
+  private static @Nullable String first(@Nullable String... faults) {
+    return Stream.of(faults).filter(Objects::nonNull).findFirst().orElse(null);
+  }
+
+  private static @Nullable String paging(AuditQuery query) {
+    if (query.limit() < 0 || query.limit() > Limits.MAX_AUDIT_RECORDS) {
+      return "limit must be at most " + Limits.MAX_AUDIT_RECORDS + ", not " + query.limit();
+    }
+    return query.groupBy().isEmpty() || AuditQuery.GROUPS.contains(query.groupBy())
+        ? null
+        : "groupBy must be one of " + String.join(", ", AuditQuery.GROUPS);
+  }
+
+  private static @Nullable String times(@Nullable Instant since, @Nullable Instant until) {
+    if (until != null && !until.isAfter(Instant.EPOCH)) {
+      return "until must be after " + Instant.EPOCH;
+    }
+    return since != null && until != null && !since.isBefore(until) ? "since must be before until" : null;
+  }
+
+  private static @Nullable String actor(String actor) {
+    try {
+      if (!actor.isEmpty()) {
+        SpiffeId.parse(actor);
+      }
+      return null;
+    } catch (IllegalArgumentException e) {
+      return "actor must be a SPIFFE ID: " + e.getMessage();
+    }
+  }
+
+  /** A failure without an error code is recorded with its HTTP status. */
+  private static @Nullable String outcome(String outcome) {
+    return outcome.isEmpty() || OUTCOMES.contains(outcome) || outcome.matches("[45][0-9][0-9]")
+        ? null
+        : "outcome must be one of " + String.join(", ", OUTCOMES) + ", or an HTTP error status";
+  }
+
+  private static @Nullable String operation(String operation) {
+    if (OPERATIONS.stream().anyMatch(word -> AuditFilter.isWord(operation, word))) {
+      return null;
+    }
+    String group = operation.split(" ", 2)[0] + " ";
+    List<String> near = OPERATIONS.stream().filter(word -> word.startsWith(group)).toList();
+    return near.isEmpty()
+        ? "operation must begin with one of "
+            + String.join(", ", OPERATIONS.stream().map(word -> word.split(" ", 2)[0]).distinct().toList())
+        : "operation must be one of " + String.join(", ", near);
+  }
+
+  private static @Nullable String place(AuditQuery query) {
+    if (!query.path().isEmpty() && !query.path().startsWith(query.prefix())) {
+      return "path must begin with prefix, or one of them must be left out";
+    }
+    String tenant = query.tenant();
+    String named = TenantPath.tenantOfPrefix(query.path().isEmpty() ? query.prefix() : query.path());
+    return tenant == null || tenant.isEmpty() || named.isEmpty() || named.equals(tenant)
+        ? null
+        : "the path is in tenant " + named + ", not in the tenant that is asked for";
+  }
+}

@@ -1,0 +1,63 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.AuditPage;
+import io.spike.api.SecretUsesAnswer;
+import io.spike.api.wire.AuditQueryCodecs;
+import io.spike.api.wire.AuditUseCodecs;
+import io.spike.api.wire.Codec;
+import io.spike.nexus.RawHttps.Answer;
+
+/** One identity's requests in tests of audit questions; {@code '} in a body stands for a double quote. */
+record AuditCaller(TestCluster cluster, RawHttps client) {
+
+  static final String SCOPED = "spiffe://spike.ist/spike/pilot/scope/tenants/";
+
+  AuditCaller(TestCluster cluster, String id) {
+    this(cluster, cluster.client(0, id));
+  }
+
+  Answer post(String route, String body) throws Exception {
+    return client.post(route, body.replace('\'', '"'));
+  }
+
+  Answer ok(String route, String body) throws Exception {
+    Answer answer = post(route, body);
+    assertThat(answer.status()).as("%s %s", route, answer.header("X-Spike-Message")).isEqualTo(200);
+    return answer;
+  }
+
+  <T> T ask(String route, String body, Codec<T> codec) throws Exception {
+    return codec.decode(ok(route, body).body().getBytes(UTF_8));
+  }
+
+  AuditPage query(String body) throws Exception {
+    return ask("/v1/audit/query", body, AuditQueryCodecs.PAGE);
+  }
+
+  SecretUsesAnswer uses(String body) throws Exception {
+    return ask("/v1/audit/uses", body, AuditUseCodecs.USES_ANSWER);
+  }
+
+  /** Gives the position of the write. */
+  String put(String path, String values) throws Exception {
+    return ok("/v1/store/secrets", "{'path':'" + path + "','values':" + values + "}").header("X-Spike-Position");
+  }
+
+  void tenant(String action, String name) throws Exception {
+    ok("/v1/tenants?action=" + action, "{'name':'" + name + "'}");
+  }
+
+  void allowRead(String policy, String id, String path) throws Exception {
+    ok("/v1/acl/policy", "{'name':'" + policy + "','spiffeidPattern':'^" + id + "$','pathPattern':'^" + path
+        + "$','permissions':['read']}");
+  }
+
+  /** Returns once the read is in the log. */
+  void read(String path) throws Exception {
+    ok("/v1/store/secrets?action=get", "{'path':'" + path + "'}");
+    TestCluster.await("the read is in the log", () -> cluster.node(0).unrecorded().bytes() == 0);
+  }
+}

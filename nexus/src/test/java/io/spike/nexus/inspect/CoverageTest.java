@@ -1,0 +1,169 @@
+package io.spike.nexus.inspect;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.store.EventStore;
+import io.spike.store.ExpiredRecords;
+import io.spike.store.audit.AccessRecord;
+import io.spike.store.audit.AuditEvent;
+import io.spike.store.audit.DenialWish;
+import io.spike.store.audit.RetentionHead.Records;
+import io.spike.store.cluster.ClusterProposals;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.RootKey;
+import io.spike.store.crypto.SecretBytes;
+import io.spike.store.index.AuditFilter;
+import io.spike.store.index.AuditIndex;
+import io.spike.store.index.Indexed;
+import io.spike.store.log.BatchFrame;
+import io.spike.store.log.Replica.RaftPosition;
+import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Outcome;
+import io.spike.store.proposal.Wish;
+import io.spike.store.secret.SecretCommand;
+import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantSetting;
+import io.spike.store.tenant.TenantSettings;
+import io.spike.store.tenant.TenantWish;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Gaps other than sealed and erased tenants, and the questions that they do not affect. */
+class CoverageTest {
+
+  private static final Caller NODE = new Caller("spiffe://spike.ist/spike/nexus", "role", "");
+
+  @TempDir
+  Path directory;
+  private EventStore store;
+  private long clock = 1_800_000_000_000_000_000L;
+  private AuditIndex index;
+  private int acme;
+
+  @BeforeEach
+  void open() throws IOException {
+    store = EventStore.open(directory.resolve("store"));
+    try (SecretBytes key = Crypto.randomKey(); RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
+      apply(ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
+          Crypto.random(32), NODE));
+      store.unseal(key.duplicate());
+    }
+    apply(store.control().distributed(NODE, 1));
+    while (store.state().initialized().featureLevel() < 3) {
+      apply(store.control().featureLevel(NODE));
+    }
+    acme = createTenant("acme");
+    index = store.auditIndex(directory.resolve("audit"));
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+    index.close();
+  }
+
+  /** Gives the sequence of its entry. */
+  private long apply(byte[] proposal) throws IOException {
+    byte[] reply = store.replica().apply(new RaftPosition(1, store.replica().applied().index() + 1),
+        BatchFrame.encode(clock++, List.of(proposal)));
+    assertThat(Outcome.decode(BatchFrame.outcomes(reply).getFirst())).isInstanceOf(Outcome.Accepted.class);
+    return store.state().sequence();
+  }
+
+  private byte[] encrypt(int tenant, Wish wish) {
+    return store.encrypt(tenant, NODE, "r" + clock, clock + 1_000_000_000, store.state(), List.of(wish));
+  }
+
+  private int createTenant(String name) throws IOException {
+    apply(encrypt(0, new TenantWish.CreateTenant(name)));
+    return store.tenant(name).orElseThrow();
+  }
+
+  private void put(int tenant, String path) throws IOException {
+    apply(
+        encrypt(tenant, Wish.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10), "{}".getBytes(UTF_8))));
+  }
+
+  private long record(int tenant, long number, String operation, String path, String outcome) throws IOException {
+    return apply(store.accesses().propose(tenant, NODE, "nexus-1", 1, number,
+        List.of(new AccessRecord("spiffe://a/b", operation, path, "", "", "r", clock, outcome).encode())));
+  }
+
+  private void follow() {
+    index.take(store.log().withParts(index.position() + 1, store.state().sequence()));
+  }
+
+  private List<String> gaps(AuditFilter filter) {
+    return new Coverage(store).gaps(filter, index.read()).stream().map(gap -> gap.reason() + " " + gap.tenant())
+        .toList();
+  }
+
+  @Test
+  void expiredRecordsAreAGapOfQuestionsThatReachBackToThem() throws IOException {
+    long old = record(acme, 1, "secret get", "tenants/acme/db", "");
+    apply(encrypt(acme, Wish.of("acme", new AuditEvent.RetentionChanged(1, 0))));
+    long later = clock;
+    clock += Duration.ofDays(2).toNanos();
+    put(0, "db/creds");
+    apply(store.expired().propose(new ExpiredRecords.Place(acme, Records.ANSWERS), List.of(old),
+        NODE));
+    follow();
+
+    assertThat(gaps(AuditFilter.ALL)).containsExactly("records_expired acme");
+    assertThat(gaps(AuditFilter.done(acme, 0, 0))).containsExactly("records_expired acme");
+    assertThat(gaps(AuditFilter.done(null, later, 0))).isEmpty();
+    assertThat(gaps(new AuditFilter(null, "", "", "", "", Indexed.DENIED, "", "", "", 0, 0, 0, 0))).isEmpty();
+    assertThat(gaps(new AuditFilter(null, "", "db/creds", "", "", "", "", "", "", 0, 0, 0, 0))).isEmpty();
+  }
+
+  @Test
+  void recordsThatNeverReachedTheLogAreAGapOfTheirTenant() throws IOException {
+    int other = createTenant("other");
+    record(acme, 5, "secret get", "tenants/acme/db", "");
+    record(0, 1, Indexed.GAP, "record 1 of tenant " + other + " and start 1 to 3", "lost: no keys");
+    follow();
+    assertThat(gaps(AuditFilter.ALL)).containsExactly("records_missing acme", "records_missing other");
+    assertThat(gaps(AuditFilter.done(other, 0, 0))).containsExactly("records_missing other");
+    assertThat(gaps(AuditFilter.done(null, clock + 1, 0))).isEmpty();
+  }
+
+  @Test
+  void denialsThatWereOnlyCountedAreAGapOfQuestionsAboutTheirDetails() throws IOException {
+    createTenant("other");
+    apply(
+        encrypt(acme, new DenialWish("", Indexed.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock))));
+    follow();
+    assertThat(gaps(ofPath("tenants/acme/db", ""))).containsExactly("denials_aggregated ");
+    assertThat(gaps(ofPath("tenants/acme/db", AuditFilter.DONE))).isEmpty();
+    assertThat(gaps(ofPath("tenants/other/db", ""))).isEmpty();
+    assertThat(gaps(AuditFilter.ALL)).as("the count is in the result").isEmpty();
+  }
+
+  private static AuditFilter ofPath(String path, String outcome) {
+    return new AuditFilter(null, "", path, "", "", outcome, "", "", "", 0, 0, 0, 0);
+  }
+
+  @Test
+  void aTenantIsAGapUntilTheIndexHasCaughtUpWithIt() throws IOException {
+    put(acme, "db");
+    seal(1);
+    follow();
+    seal(0);
+    assertThat(gaps(AuditFilter.ALL)).containsExactly("tenant_unavailable acme");
+    follow();
+    assertThat(gaps(AuditFilter.ALL)).isEmpty();
+  }
+
+  private void seal(long value) throws IOException {
+    apply(encrypt(0,
+        Wish.of("acme", new TenantEvent.TenantChanged(acme, TenantSettings.of(TenantSetting.SEALED, value)))));
+  }
+}

@@ -1,0 +1,77 @@
+package io.spike.store.index;
+
+import io.spike.store.rocks.SortedRows;
+import io.spike.store.rocks.SortedRows.Row;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongToIntFunction;
+
+/** Gets deleted rows out of the index's files, where RocksDB would keep them until it happens to compact them. */
+final class Removals {
+
+  /** Holds a u64 that changes with each deletion. */
+  private static final byte[] DELETED = {'y', 0};
+  /** Holds what {@link #DELETED} held when the last complete compaction began. */
+  private static final byte[] COMPACTED = {'y', 1};
+  private static final Set<Byte> WITH_TENANT = Set.of(RecordBlock.TABLE, Lane.TIME, Lane.ACTOR, Lane.PATH, Lane.FOLDER,
+      Lane.REQUEST, Lane.GAP);
+  private static final Set<Byte> TOTALS = Set.of(Totals.USED, Totals.GRANTED);
+  private static final int MOST_ROWS = 10_000;
+
+  private final SortedRows rows;
+
+  Removals(SortedRows rows) {
+    this.rows = rows;
+  }
+
+  /** To be written together with deletions, by the thread that feeds the index. */
+  Row mark() {
+    byte[] before = rows.get(DELETED);
+    return new Row(DELETED, ByteBuffer.allocate(8).putLong(before == null ? 1 : ByteBuffer.wrap(before).getLong() + 1)
+        .array());
+  }
+
+  /**
+   * Deletes all rows of an erased tenant. Its records no longer decrypt, but the blinded names in these rows would still
+   * show who used which path.
+   *
+   * @param tenantOfEntry gives the tenant of the entry at a sequence
+   */
+  void erase(int tenant, LongToIntFunction tenantOfEntry) {
+    List<Row> seen = new ArrayList<>();
+    byte[] prefix = Totals.seen(tenant);
+    rows.scan(prefix, prefix, (key, _) -> seen.add(Row.gone(key)));
+    if (seen.isEmpty()) {
+      return;
+    }
+    List<Row> gone = new ArrayList<>();
+    rows.scan(new byte[0], new byte[0], (key, value) -> {
+      if (WITH_TENANT.contains(key[0])
+          ? Lane.tenant(value) == tenant
+          : TOTALS.contains(key[0]) && tenantOfEntry.applyAsInt(Totals.decode(value).newest().sequence()) == tenant) {
+        gone.add(Row.gone(key));
+      }
+      if (gone.size() == MOST_ROWS) {
+        rows.write(gone);
+        gone.clear();
+      }
+      return true;
+    });
+    // Last, so that an interrupted run is repeated.
+    gone.addAll(seen);
+    gone.add(mark());
+    rows.write(gone);
+  }
+
+  /** Compacts if rows were deleted since the last time, before a restart too. Any one thread. */
+  void compact() {
+    byte[] deleted = rows.get(DELETED);
+    if (deleted != null && !Arrays.equals(deleted, rows.get(COMPACTED))) {
+      rows.compact();
+      rows.write(List.of(new Row(COMPACTED, deleted)));
+    }
+  }
+}
