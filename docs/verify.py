@@ -327,7 +327,7 @@ SETTINGS = {1: ("resume", "suspend"), 2: ("unseal", "seal"), 3: ("open", "close"
 FLAG = "--(actor|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) "
 FLAGS = {False: re.compile(FLAG + r"(?:'((?:[^']|'\\'')*)'|([0-9T:.Z-]+))(?: |\Z)"),
          True: re.compile(FLAG + r"(?:'(.*?)'|([0-9T:.Z-]+))(?: (?=--[a-z]+ )|\Z)", re.DOTALL)}
-Record = collections.namedtuple("Record", "place tenant target actor operation path inner policy outcome node request time")
+Record = collections.namedtuple("Record", "place tenant target actor operation path inner policy outcome node request time presenter")
 
 def tenant_of(path):
     named = re.match("tenants/([a-z0-9][a-z0-9-]{0,62})/", path)
@@ -355,18 +355,19 @@ def records_of(one):
                 (actor, operation, path, policy, _, request), fields = descriptor(answer), message(answer)
                 time = int.from_bytes(fields.get(11, b""), "little") or int.from_bytes(fields.get(7, b""), "little")
                 yield Record((sequence, ordinal), tenant, target(operation, path), actor, operation, path, False, policy,
-                             fields.get(8, b"").decode(), facts[58:].decode(), request or None, time)
+                             fields.get(8, b"").decode(), facts[58:].decode(), request or None, time, fields.get(12, b"").decode())
     elif one["parts"] and subject not in (7, 8):
         actor, path, policy, reason, _, operation = opened(one["parts"], commitments)
+        presenter = message(unbase64(one["parts"][0]["content"])).get(7, b"").decode()
         if kind in (64, 65):
             yield Record((sequence, 0), tenant, target(operation, path), actor, operation, path, True, policy, "denied",
-                         facts[22:].decode(), reason or None, struct.unpack_from(">Q", facts, 12)[0])
+                         facts[22:].decode(), reason or None, struct.unpack_from(">Q", facts, 12)[0], presenter)
             return
         operation, inner = operation_of(kind, facts, path), subject in (3, 5)
         if operation in ("tenant terms", "secret terms"):
             path, inner = "spike/system/secret" if path == "secrets" else path[len("secret/"):], True
         yield Record((sequence, 0), tenant, path if subject == 2 else "", actor, operation, path, inner, policy, "", "", None,
-                     struct.unpack_from(">Q", data, 87)[0])
+                     struct.unpack_from(">Q", data, 87)[0], presenter)
 
 def nanos(time):
     seconds, fraction = re.fullmatch(r"(.{19})(?:\.([0-9]{1,9}))?Z", time).groups("")
@@ -404,7 +405,7 @@ class Query:
         outcomes = {"done": not record.outcome, "failed": record.outcome, "lost": not self.old and record.outcome.startswith("lost")}
         qualified = not self.old and (target or tenant) and record.policy.startswith("policy ")
         return bool(("tenant" not in self.flags or self["tenant"] in (tenant, target or tenant))
-                    and self["actor"] in ("", record.actor) and self["path"] in ("", path) and path.startswith(self["prefix"])
+                    and self["actor"] in ("", record.actor, record.presenter) and self["path"] in ("", path) and path.startswith(self["prefix"])
                     and (not self["operation"] or (record.operation + " ").startswith(self["operation"] + " "))
                     and outcomes.get(self["outcome"], self["outcome"] in ("", record.outcome))
                     and (self.is_rule(record.policy) or qualified and self.is_rule("policy %s/%s" % (target or tenant, record.policy[7:])))

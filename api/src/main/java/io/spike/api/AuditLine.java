@@ -22,10 +22,19 @@ import java.time.Instant;
  * @param rule the role or policy that allowed it; empty where it was not allowed
  * @param error stable code and, where there is one, a sentence; empty for a success
  * @param position in the log that the answer reflects; empty where it reflects none
+ * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  */
 public record AuditLine(String component, String trail, Instant begun, Duration took, String user, String address,
     String action, String path, String resource, String tenant, int status, String rule, String error,
-    String position) {
+    String position, String presenter) {
+
+  /** Without a presenter. */
+  public AuditLine(String component, String trail, Instant begun, Duration took, String user, String address,
+      String action, String path, String resource, String tenant, int status, String rule, String error,
+      String position) {
+    this(component, trail, begun, took, user, address, action, path, resource, tenant, status, rule, error, position,
+        "");
+  }
 
   /** Of no tenant. */
   public AuditLine(String component, String trail, Instant begun, Duration took, String user, String address,
@@ -36,7 +45,7 @@ public record AuditLine(String component, String trail, Instant begun, Duration 
   /** The same without what the request was about. */
   public AuditLine withoutResource() {
     return new AuditLine(component, trail, begun, took, user, address, action, path, "", tenant, status, rule, error,
-        position);
+        position, presenter);
   }
 
   /** Numbers and words, never the resource. */

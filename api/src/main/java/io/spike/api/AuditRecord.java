@@ -20,8 +20,18 @@ import java.time.Instant;
  * @param node that answered
  * @param request id; an entry of its own has it blinded, and tells it only to whom asks for it
  * @param address of the caller
+ * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  */
 public record AuditRecord(Position position, long ordinal, Instant time, Instant last, long count, String tenant,
     String actor, String operation, String path, long version, String policy, String outcome, String node,
     String request,
-    String address) {}
+    String address, String presenter) {
+
+  /** Without a presenter. */
+  public AuditRecord(Position position, long ordinal, Instant time, Instant last, long count, String tenant,
+      String actor, String operation, String path, long version, String policy, String outcome, String node,
+      String request, String address) {
+    this(position, ordinal, time, last, count, tenant, actor, operation, path, version, policy, outcome, node, request,
+        address, "");
+  }
+}

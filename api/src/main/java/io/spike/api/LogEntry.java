@@ -105,9 +105,16 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
    * @param reason given by the caller
    * @param address of the caller
    * @param operation where the kind does not say it
+   * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
    */
   public record Descriptor(String actor, String path, String policy, String reason, String address,
-      String operation) {}
+      String operation, String presenter) {
+
+    /** Without a presenter. */
+    public Descriptor(String actor, String path, String policy, String reason, String address, String operation) {
+      this(actor, path, policy, reason, address, operation, "");
+    }
+  }
 
   /**
    * One answer of a node.
@@ -123,9 +130,16 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
    * @param outcome stable code of what went wrong; empty when it was done
    * @param version of the secret whose values it held, 0 for none
    * @param count how many like answers this stands for; those that follow have no record of their own
+   * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
    */
   public record Access(long number, Instant time, String actor, String operation, String path, String policy,
-      String address, String request, String outcome, long version, long count) {
+      String address, String request, String outcome, long version, long count, String presenter) {
+
+    /** Without a presenter. */
+    public Access(long number, Instant time, String actor, String operation, String path, String policy, String address,
+        String request, String outcome, long version, long count) {
+      this(number, time, actor, operation, path, policy, address, request, outcome, version, count, "");
+    }
 
     /** One answer, of no version. */
     public Access(long number, Instant time, String actor, String operation, String path, String policy, String address,

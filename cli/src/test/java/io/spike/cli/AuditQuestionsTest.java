@@ -72,7 +72,8 @@ class AuditQuestionsTest {
     assertThat(shell.run("audit query --limit 1 -f json")).isEqualTo(new Result(ExitCode.OK,
         "{\"time\":\"2026-01-02T03:04:05Z\",\"operation\":\"secret get\",\"path\":\"tenants/acme/=x,y\",\"version\":3,\"count\":2,"
             + "\"outcome\":\"done\",\"actor\":\"spiffe://a/b\",\"policy\":\"policy p version 1\",\"position\":\"1.9\","
-            + "\"last\":\"2026-01-02T03:04:06Z\",\"tenant\":\"acme\",\"node\":\"nexus-1\",\"request\":\"r\",\"address\":\"10.0.0.1\"}\n",
+            + "\"last\":\"2026-01-02T03:04:06Z\",\"tenant\":\"acme\",\"node\":\"nexus-1\",\"request\":\"r\",\"address\":\"10.0.0.1\","
+            + "\"presenter\":\"\"}\n",
         "spike: these are the newest 1; --limit 0 prints all\n"));
     assertThat(shell.run("audit query --limit 0 --csv").out()).startsWith("time,operation,").contains(
         "\r\n2026-01-02T03:04:05Z,secret get,\"tenants/acme/=x,y\",3,2,done,").hasLineCount(3);

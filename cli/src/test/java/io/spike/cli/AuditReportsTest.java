@@ -95,7 +95,7 @@ class AuditReportsTest {
     nexus.answer("/v1/audit/why", 404, "{'err':'api_not_found'}").answer("/v1/audit/query", 200, "{}");
     assertThat(shell.run("why x"))
         .isEqualTo(new Result(ExitCode.NOT_FOUND, "", "Error: No denial with the reference 'x' is"
-            + " on record by itself: above ten a second of one caller, the last one stands for the others.\n"));
+            + " on record by itself: above ten a second from one caller, most lose their request ID.\n"));
   }
 
   @Test

@@ -87,6 +87,7 @@ class RecomputedFindingsTest {
     Instant middle = Instant.parse(log.bundle(12).record().time());
     Random random = new Random(34);
     List<AuditQuery> asked = new ArrayList<>();
+    asked.add(new AuditQuery(null, Bundles.PRESENTER, "", "", "", "", "", "", "", null, null, 4, 0, "", 0, ""));
     for (String operation : OperationWords.all()) {
       asked.add(new AuditQuery(null, "", "", "", operation, "", "", "", "", null, null, 4, 0, "", 0, ""));
     }
@@ -115,6 +116,7 @@ class RecomputedFindingsTest {
         expect(REJECTED, AuditFindings.FORMAT_2, query, found.subList(1, found.size()), span);
       }
     }
+    assertThat(results.getFirst()).as("by the presenter").hasSize(2);
     assertThat(results).filteredOn(found -> !found.isEmpty()).hasSizeGreaterThan(40);
     assertBothVerifiers();
   }

@@ -131,4 +131,27 @@ class VaultAuditTest {
     assertThat(records).filteredOn(record -> record.operation().equals("denial overflow"))
         .allMatch(record -> record.path().equals("tenants/" + record.tenant() + "/"));
   }
+
+  @Test
+  void a_certificate_that_presents_another_identitys_token_is_recorded_and_found_by_either() throws Exception {
+    String thief = WORKLOAD + "thief";
+    String path = "secret/data/vault-audit/stolen";
+    String token = tokenHeader(call(admin, 200, "POST", "auth/cert/login", ""));
+    RawHttps client = cluster.client(cluster.follower(), thief);
+    call(admin, 200, "POST", path, DATA, token);
+    call(client, 200, "GET", path, "", token);
+    call(client, 200, "POST", path, DATA, token);
+    call(admin, 204, "POST", "auth/token/revoke-self", "", token);
+    call(client, 403, "DELETE", path, "", token);
+
+    assertThat(awaitRecords("actor", thief, 3)).allMatch(record -> record.actor().equals(TestCluster.SUPERUSER))
+        .extracting(AuditRecord::operation).containsExactlyInAnyOrder("secret get", "secret put", "secret delete");
+    assertThat(query("actor", TestCluster.SUPERUSER)).filteredOn(record -> record.path().equals("vault-audit/stolen"))
+        .extracting(AuditRecord::presenter).containsExactlyInAnyOrder("", thief, thief, thief);
+    assertThat(admin.post("/v1/audit/uses", "{\"actor\":\"" + thief + "\"}").body()).contains("vault-audit/stolen");
+    long entry = query("actor", thief).getFirst().position().sequence();
+    assertThat(admin.post("/v1/audit/log", "{\"from\":" + entry + ",\"to\":" + entry + "}").body()).contains(thief);
+    TestCluster.await("it is in the audit stream",
+        () -> cluster.told.stream().anyMatch(line -> line.contains("\"Presenter\":\"" + thief + "\"")));
+  }
 }

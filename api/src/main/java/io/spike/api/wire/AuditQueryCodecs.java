@@ -57,13 +57,15 @@ public final class AuditQueryCodecs {
     final Field<String> node = text("node", AuditRecord::node);
     final Field<String> request = text("request", AuditRecord::request);
     final Field<String> address = text("address", AuditRecord::address);
+    final Field<String> presenter = text("presenter", AuditRecord::presenter).optional();
 
     @Override
     AuditRecord make(Found found) {
       return new AuditRecord(found.get(position), found.get(ordinal), found.get(time), found.get(last),
           found.get(count),
           found.get(tenant), found.get(actor), found.get(operation), found.get(path), found.get(version),
-          found.get(policy), found.get(outcome), found.get(node), found.get(request), found.get(address));
+          found.get(policy), found.get(outcome), found.get(node), found.get(request), found.get(address),
+          found.get(presenter));
     }
   };
   private static final Message<AuditPage.Group> GROUP = new Message<>() {

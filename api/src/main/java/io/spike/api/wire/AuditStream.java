@@ -98,6 +98,9 @@ public final class AuditStream implements AutoCloseable {
     out.name("Address").string(line.address()).name("Status").number(line.status());
     out.name("Rule").string(line.rule()).name("Position").string(line.position());
     out.name("Tenant").string(line.tenant());
+    if (!line.presenter().isEmpty()) {
+      out.name("Presenter").string(line.presenter());
+    }
     return out.endObject().endObject().finishLine();
   }
 }

@@ -34,11 +34,12 @@ public final class LogCodecs {
     final Field<String> reason = text("reason", Descriptor::reason);
     final Field<String> address = text("address", Descriptor::address);
     final Field<String> operation = text("operation", Descriptor::operation);
+    final Field<String> presenter = text("presenter", Descriptor::presenter).optional();
 
     @Override
     Descriptor make(Found found) {
       return new Descriptor(found.get(actor), found.get(path), found.get(policy), found.get(reason),
-          found.get(address), found.get(operation));
+          found.get(address), found.get(operation), found.get(presenter));
     }
   };
   private static final Message<Part> PART = new Message<>() {
@@ -64,12 +65,13 @@ public final class LogCodecs {
     final Field<String> outcome = text("outcome", Access::outcome);
     final Field<Long> version = number("version", Access::version).optional();
     final Field<Long> count = field("count", Kind.NUMBER.absent(1L), Access::count).optional();
+    final Field<String> presenter = text("presenter", Access::presenter).optional();
 
     @Override
     Access make(Found found) {
       return new Access(found.get(number), found.get(time), found.get(actor), found.get(operation), found.get(path),
           found.get(policy), found.get(address), found.get(request), found.get(outcome),
-          found.get(version), found.get(count));
+          found.get(version), found.get(count), found.get(presenter));
     }
   };
   private static final Message<LogEntry> ENTRY = new Message<>() {

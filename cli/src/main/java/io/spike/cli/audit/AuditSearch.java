@@ -126,13 +126,13 @@ public final class AuditSearch extends ClusterVerb {
     Gaps gaps = new Gaps();
     List<AuditRecord> records = ProvenSearch.write(client, query, gaps, witness, file, console);
     Rows rows = rows(console, form);
-    records.forEach(record -> print(rows, record));
+    records.forEach(record -> print(rows, form, record));
     return rows.end(console, NOTHING, gaps);
   }
 
   private static Rows rows(Console console, Rows.Form form) {
     return new Rows(console.out(), form, SHOWN, "time", "operation", "path", "version", "count", "outcome", "actor",
-        "policy", "position", "last", "tenant", "node", "request", "address");
+        "policy", "position", "last", "tenant", "node", "request", "address", "presenter");
   }
 
   private static int list(SpikeClient client, Console console, Rows.Form form, AuditQuery query, int limit)
@@ -146,7 +146,7 @@ public final class AuditSearch extends ClusterVerb {
         return false;
       }
       printed[0]++;
-      print(rows, record);
+      print(rows, form, record);
       return printed[0] % RECORDS_BETWEEN_LOOKS != 0 || !console.out().checkError();
     });
     int exitCode = rows.end(console, NOTHING, gaps);
@@ -154,10 +154,14 @@ public final class AuditSearch extends ClusterVerb {
     return exitCode;
   }
 
-  private static void print(Rows rows, AuditRecord record) {
+  private static void print(Rows rows, Rows.Form form, AuditRecord record) {
+    // The table has no column for the presenter.
+    String actor = form == Rows.Form.TABLE && !record.presenter().isEmpty()
+        ? record.actor() + " (presented by " + record.presenter() + ")"
+        : record.actor();
     rows.row(record.time(), record.operation(), record.path(), noneIfZero(record.version()), record.count(),
-        record.outcome().isEmpty() ? "done" : record.outcome(), record.actor(), record.policy(), record.position(),
-        record.last(), record.tenant(), record.node(), record.request(), record.address());
+        record.outcome().isEmpty() ? "done" : record.outcome(), actor, record.policy(), record.position(),
+        record.last(), record.tenant(), record.node(), record.request(), record.address(), record.presenter());
   }
 
   private static @Nullable Long noneIfZero(long number) {

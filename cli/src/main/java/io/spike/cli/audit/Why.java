@@ -71,7 +71,7 @@ public final class Why extends ClusterVerb {
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         throw new CommandException(ExitCode.NOT_FOUND, "No denial with the reference '" + reference
-            + "' is on record by itself: above ten a second of one caller, the last one stands for the others.");
+            + "' is on record by itself: above ten a second from one caller, most lose their request ID.");
       throw e;
     }
   }

@@ -47,6 +47,9 @@ import org.jspecify.annotations.Nullable;
 /** A log of a cluster of one, its public key and genuine bundles, made as a server makes them. */
 public final class Bundles implements AutoCloseable {
 
+  /** A certificate that presents other identities' tokens. */
+  public static final String PRESENTER = "spiffe://spike.ist/presenter";
+
   static final String VALUE = "{\"password\":\"canary\"}";
   private static final Caller SUPERUSER = new Caller("spiffe://spike.ist/spike/pilot/role/superuser",
       "role /spike/pilot/role/superuser", "127.0.0.1:4711");
@@ -213,9 +216,11 @@ public final class Bundles implements AutoCloseable {
       wish(tenant, new DenialWish(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",
           new AuditEvent.AccessDenied("nexus-2", 1, clock, clock)));
     }
+    propose(store.encrypt(pepsi, new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER), "presented",
+        clock + SECOND, store.state(), List.of(write("by-token"))));
     propose(store.accesses().propose(pepsi, SUPERUSER, "nexus-3", START, 1, List.of(record("tenants/pepsi/db/creds"),
         new byte[0], new AccessRecord("spiffe://spike.ist/other", "secret get", "tenants/pepsi/db/none", "role r", "",
-            "other", START, "api_not_found", 0, 2, clock).encode())));
+            "other", START, "api_not_found", 0, 2, clock, PRESENTER).encode())));
     sign();
   }
 

@@ -132,7 +132,8 @@ public final class ProvenQuery {
     Instant time = instant(record.time());
     return (!flags.containsKey("tenant") || flag("tenant").equals(tenant)
         || (!target.isEmpty() && flag("tenant").equals(target)))
-        && is("actor", record.actor()) && is("path", path) && path.startsWith(flag("prefix"))
+        && (is("actor", record.actor()) || is("actor", record.presenter())) && is("path", path)
+        && path.startsWith(flag("prefix"))
         && (is("operation", record.operation()) || record.operation().startsWith(flag("operation") + " "))
         && isOutcome(record.outcome()) && isPolicy(record.policy(), target.isEmpty() ? tenant : target)
         && (record.request() == null || is("request", record.request())) && is("node", record.node())

@@ -12,6 +12,7 @@ public final class Rights {
   private final Authorizer authorizer;
   private final Access access;
   private final String address;
+  private final String presenter;
 
   /**
    * Of one access.
@@ -19,9 +20,19 @@ public final class Rights {
    * @param address of the peer, for the record
    */
   public Rights(Authorizer authorizer, Access access, String address) {
+    this(authorizer, access, address, "");
+  }
+
+  private Rights(Authorizer authorizer, Access access, String address, String presenter) {
+    this.presenter = presenter;
     this.authorizer = authorizer;
     this.access = access;
     this.address = address;
+  }
+
+  /** The same, recorded with the identity of the client certificate that presented the caller's token; it grants nothing. */
+  public Rights presentedBy(String spiffeId) {
+    return new Rights(authorizer, access, address, spiffeId);
   }
 
   /** What is asked. */
@@ -88,7 +99,7 @@ public final class Rights {
   }
 
   private Caller caller(String rule) {
-    return new Caller(access.principal().toString(), rule, address);
+    return new Caller(access.principal().toString(), rule, address, presenter);
   }
 
   private Caller caller(Ruling ruling) throws DeniedException, TenantClosedException {

@@ -49,6 +49,11 @@ record Denial(String request, Caller caller, String operation, String resource, 
     return new Key(caller, operation, resource);
   }
 
+  Denial presentedBy(String presenter) {
+    return new Denial(request, new Caller(caller.spiffeId(), caller.policy(), caller.address(), presenter), operation,
+        resource, count, first, last);
+  }
+
   boolean isOverflow() {
     return operation.equals(OVERFLOW);
   }

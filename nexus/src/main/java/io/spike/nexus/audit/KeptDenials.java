@@ -120,6 +120,10 @@ final class KeptDenials {
       out.writeLong(denial.first());
       out.writeLong(denial.last());
     }
+    // At the end, where earlier versions stop reading.
+    for (Denial denial : denials) {
+      out.writeUTF(denial.caller().presenter());
+    }
     return bytes.toByteArray();
   }
 
@@ -129,6 +133,9 @@ final class KeptDenials {
     for (int n = in.readInt(); n > 0; n--) {
       denials.add(new Denial(in.readUTF(), new Caller(in.readUTF(), in.readUTF(), in.readUTF()), in.readUTF(),
           in.readUTF(), in.readInt(), in.readLong(), in.readLong()));
+    }
+    for (int i = 0; i < denials.size() && in.available() > 0; i++) {
+      denials.set(i, denials.get(i).presentedBy(in.readUTF()));
     }
     return denials;
   }

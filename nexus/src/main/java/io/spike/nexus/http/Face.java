@@ -34,6 +34,11 @@ public interface Face {
     return request.peer();
   }
 
+  /** The identity of the client certificate, if {@link #caller} can be another one; otherwise empty. */
+  default Optional<SpiffeId> certificate(HttpRequest request) {
+    return Optional.empty();
+  }
+
   /** An ID for a request that came without one, in the form that this API's clients print, so that an audit query finds it. */
   default String newRequestId() {
     return RequestId.random();

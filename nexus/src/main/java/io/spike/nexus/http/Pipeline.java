@@ -120,17 +120,20 @@ final class Pipeline {
   private Rights rights(Face face, Route<?> route, String resource, HttpRequest in, RequestNotes notes)
       throws Exception {
     try {
-      return rights(face.caller(in), route, resource, in, notes);
+      return rights(face.caller(in), face, route, resource, in, notes);
     } catch (RejectedCredentialException e) {
-      Rights rights = rights(e.identity(), route, resource, in, notes);
+      Rights rights = rights(e.identity(), face, route, resource, in, notes);
       throw e.isInvalid() ? rights.invalidToken(e.reason()) : rights.denial(e.reason());
     }
   }
 
-  private Rights rights(SpiffeId caller, Route<?> route, String resource, HttpRequest in, RequestNotes notes) {
+  private Rights rights(SpiffeId caller, Face face, Route<?> route, String resource, HttpRequest in,
+      RequestNotes notes) {
     Access access = new Access(authorizer.principal(caller), route.operation(), resource);
-    notes.judges(access);
-    return new Rights(authorizer, access, in.address());
+    String presenter = face.certificate(in).filter(peer -> !peer.equals(caller)).map(SpiffeId::toString).orElse("");
+    notes.judges(access, presenter);
+    Rights rights = new Rights(authorizer, access, in.address());
+    return presenter.isEmpty() ? rights : rights.presentedBy(presenter);
   }
 
   /**

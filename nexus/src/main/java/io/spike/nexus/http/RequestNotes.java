@@ -28,6 +28,7 @@ final class RequestNotes {
   private @Nullable Access access;
   private @Nullable Operation operation;
   private String subject = "";
+  private String presenter = "";
   private String rule = "";
   private String denial = "";
   private @Nullable Rights rights;
@@ -39,7 +40,8 @@ final class RequestNotes {
   }
 
   /** Who asks, and what will be judged. */
-  void judges(Access asked) {
+  void judges(Access asked, String presentedBy) {
+    presenter = presentedBy;
     access = asked;
   }
 
@@ -91,7 +93,8 @@ final class RequestNotes {
     return rights == null || caller == null || given.reason() != null
         ? Optional.empty()
         : Optional.of(
-            new Answer(rights, new Caller(caller.spiffeId(), rule(), caller.address()), subject, id.value(), begun,
+            new Answer(rights, new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter()), subject,
+                id.value(), begun,
                 given.status() < FIRST_ERROR ? "" : code(given),
                 call == null || given.status() >= FIRST_ERROR ? 0 : call.version(), call == null ? "" : call.giver(),
                 deadline));
@@ -109,7 +112,7 @@ final class RequestNotes {
     return new AuditLine(node, id.value(), begun, Duration.ofNanos(System.nanoTime() - from), user(in), in.address(),
         asked, target, subject, access == null ? "" : access.tenant(), given.status(), failed ? "" : rule(),
         failed ? error(given) : "",
-        position == null ? "" : position.toString());
+        position == null ? "" : position.toString(), presenter);
   }
 
   /** Also where nobody wanted to know before; nobody where the certificate is not accepted. */

@@ -252,7 +252,7 @@ public final class AuditTrail {
     return new AuditRecord(new Position(store.state().position().clusterEpoch(), record.place().sequence()),
         record.place().ordinal(), Clocks.instant(what.time()), Clocks.instant(what.last()), what.count(),
         tenant(record), what.actor(), what.operation(), what.path(), what.version(),
-        what.policy(), what.outcome(), record.node(), what.request(), what.address());
+        what.policy(), what.outcome(), record.node(), what.request(), what.address(), what.presenter());
   }
 
   private String tenant(Indexed record) {

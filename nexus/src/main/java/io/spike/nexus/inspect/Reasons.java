@@ -61,7 +61,7 @@ public final class Reasons {
       if (denials.isEmpty()) {
         throw Failure
             .notFound("no denial of this reference is on record by itself: above ten a second, those of one caller are"
-                + " counted together, and the last one stands for them");
+                + " aggregated, and most lose their request ID");
       }
       return explain(call, denials.getFirst());
     });

@@ -122,7 +122,7 @@ public final class SecretUses {
           : exports.of(asked.path(), _ -> true);
       Map<String, List<SummedUse>> byPath = Stream.concat(uses.uses().stream(), exported.stream())
           .filter(use -> tenant == null || use.newest().tenant() == tenant)
-          .filter(use -> asked.actor().isEmpty() || actor(use).equals(asked.actor()))
+          .filter(use -> asked.actor().isEmpty() || use.newest().what().isBy(asked.actor()))
           .collect(Collectors.groupingBy(use -> use.newest().what().path()));
       List<SecretUse> all = new ArrayList<>();
       byPath.forEach((path, those) -> all.addAll(ofPath(path, those)));

@@ -47,7 +47,8 @@ public final class KeptAnswers implements Audit.Answers {
     Accesses.EncryptedRecord record = store.accesses().encrypt(tenant(answer),
         new AccessRecord(answer.caller().spiffeId(), answer.rights().access().operation().word(),
             subject.length() > MAX_PATH ? subject.substring(0, MAX_PATH) : subject, answer.caller().policy(),
-            answer.caller().address(), answer.request(), time, answer.outcome(), answer.version(), 1, time));
+            answer.caller().address(), answer.request(), time, answer.outcome(), answer.version(), 1, time,
+            answer.caller().presenter()));
     Waiting waiting = journal.append(record.tenant(), record.encrypted());
     if (modes.of(record.tenant()) == RecordingMode.STRICT && store.isUnsealed()) {
       duty.bringNow(waiting, answer.deadline().plus(GRACE));

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Which records are wanted; an empty text or 0 asks for nothing in particular.
  *
  * @param tenant number, for its own records and those of the system tenant about it; null for all tenants
- * @param actor SPIFFE ID
+ * @param actor SPIFFE ID of the actor, or of the certificate that presented the actor's token
  * @param path of a secret, whole, or the name of a policy or tenant
  * @param prefix of paths
  * @param operation a word such as {@code secret get}, or the first of its words
@@ -49,7 +49,7 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
     var what = record.what();
     return isWord(operation, what.operation()) && isOutcome(what.outcome()) && isPolicy(record, tenants)
         && (tenant == null || tenant == record.tenant() || isTarget(record, tenants))
-        && (actor.isEmpty() || actor.equals(what.actor())) && (path.isEmpty() || path.equals(what.path()))
+        && (actor.isEmpty() || what.isBy(actor)) && (path.isEmpty() || path.equals(what.path()))
         && what.path().startsWith(prefix) && (node.isEmpty() || node.equals(record.node()))
         && what.last() >= since && (until == 0 || what.last() < until);
   }

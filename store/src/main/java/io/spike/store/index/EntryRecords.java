@@ -86,7 +86,8 @@ final class EntryRecords {
         path(header, denied != null, told.getPath()), told.getPolicy(), told.getClientAddress(),
         denied == null ? "" : told.getReason(),
         first,
-        denied == null ? "" : Indexed.DENIED, header.version(), denied == null ? 1 : denied.count(), last);
+        denied == null ? "" : Indexed.DENIED, header.version(), denied == null ? 1 : denied.count(), last,
+        told.getPresenter());
     return new Indexed(new Indexed.Place(last, header.sequence(), 0), header.tenant(),
         denied == null ? "" : denied.node(), what, target(header, event, what), header.tenant());
   }

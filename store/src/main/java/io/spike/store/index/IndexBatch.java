@@ -97,6 +97,9 @@ final class IndexBatch {
       lanes.add(Lane.GAPS);
     }
     lanes.add(new Lane(Lane.ACTOR, names.of(Lane.ACTOR, what.actor())));
+    if (!what.presenter().isEmpty()) {
+      lanes.add(new Lane(Lane.ACTOR, names.of(Lane.ACTOR, what.presenter())));
+    }
     lanes.add(new Lane(Lane.PATH, names.of(Lane.PATH, what.path())));
     lanes.add(new Lane(Lane.REQUEST, request.high()));
     for (String folder : Lane.folders(what.path())) {

@@ -70,7 +70,8 @@ public record Indexed(Place place, int tenant, String node, AccessRecord what, S
   /** The same, with the request id that it was found by: an entry of its own has it blinded alone. */
   Indexed ofRequest(String id) {
     return new Indexed(place, tenant, node, new AccessRecord(what.actor(), what.operation(), what.path(), what.policy(),
-        what.address(), id, what.time(), what.outcome(), what.version(), what.count(), what.last()), target,
+        what.address(), id, what.time(), what.outcome(), what.version(), what.count(), what.last(), what.presenter()),
+        target,
         policyOwner);
   }
 

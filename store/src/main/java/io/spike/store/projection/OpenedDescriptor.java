@@ -15,12 +15,20 @@ import io.spike.store.crypto.Payload;
  * @param reason given by the caller
  * @param clientAddress as the node saw it
  * @param operation where the kind does not say it
+ * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  */
 public record OpenedDescriptor(byte[] salt, byte[] content, String actor, String path, String policy, String reason,
-    String clientAddress, String operation) {
+    String clientAddress, String operation, String presenter) {
+
+  /** Without a presenter. */
+  public OpenedDescriptor(byte[] salt, byte[] content, String actor, String path, String policy, String reason,
+      String clientAddress, String operation) {
+    this(salt, content, actor, path, policy, reason, clientAddress, operation, "");
+  }
 
   static OpenedDescriptor of(Payload.Opened opened, Descriptor message) {
     return new OpenedDescriptor(opened.salt(), opened.content(), message.getActor(), message.getPath(),
-        message.getPolicy(), message.getReason(), message.getClientAddress(), message.getOperation());
+        message.getPolicy(), message.getReason(), message.getClientAddress(), message.getOperation(),
+        message.getPresenter());
   }
 }

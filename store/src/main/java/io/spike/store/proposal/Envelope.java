@@ -30,7 +30,7 @@ record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, B
   /** Who, and by what right; whoever encrypts it adds the rest. */
   static Descriptor.Builder descriptor(Caller caller) {
     return Descriptor.newBuilder().setActor(caller.spiffeId()).setPolicy(caller.policy())
-        .setClientAddress(caller.address());
+        .setClientAddress(caller.address()).setPresenter(caller.presenter());
   }
 
   EncryptedPart encrypted(Descriptor.Builder descriptor) {

@@ -161,6 +161,11 @@ public final class VaultFace implements Face {
     return caller;
   }
 
+  @Override
+  public Optional<SpiffeId> certificate(HttpRequest request) {
+    return Credentials.sent(request).flatMap(_ -> Credentials.certified(request));
+  }
+
   /** Vault's request IDs are UUIDs. */
   @Override
   public String newRequestId() {
