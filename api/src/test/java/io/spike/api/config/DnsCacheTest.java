@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,9 +22,9 @@ class DnsCacheTest {
       DnsCache.limit();
       Path hosts = Path.of(System.getProperty("jdk.net.hosts.file"));
       Files.writeString(hosts, "127.0.0.2 keeper.test\n");
-      InetAddress first = InetAddress.getByName("keeper.test");
+      InetAddress[] first = InetAddress.getAllByName("keeper.test");
       Files.writeString(hosts, "127.0.0.3 keeper.test\n");
-      while (InetAddress.getByName("keeper.test").equals(first)) {
+      while (Arrays.equals(InetAddress.getAllByName("keeper.test"), first)) {
         Thread.sleep(Duration.ofMillis(100));
       }
     }

@@ -1,0 +1,41 @@
+# shellcheck shell=bash
+# Source this from the repository root, as root on Debian. It installs the third-party programs that tests use, and makes a test fail
+# instead of skip when its program is missing. Programs that are already on PATH are used as they are.
+
+tools=$PWD/target/tools
+
+install_debian_packages() {
+  local package missing=()
+  for package in "$@"; do
+    [ "$(dpkg-query -W -f '${db:Status-Status}' "$package" 2> /dev/null)" = installed ] || missing+=("$package")
+  done
+  [ ${#missing[@]} -gt 0 ] || return 0
+  apt-get update -q
+  DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "${missing[@]}"
+}
+
+# Installs program $1 from package $2. Debian has neither Vault nor MinIO.
+install_conda_package() {
+  ! command -v "$1" > /dev/null || return 0
+  if ! command -v micromamba > /dev/null; then
+    echo "test-tools: $1 is missing; put it on PATH, or install micromamba so that it can be fetched from conda-forge" >&2
+    return 1
+  fi
+  [ -x "$tools/$1/bin/$1" ] || micromamba create -q -y -p "$tools/$1" -c conda-forge "$2"
+  ln -sf "$tools/$1/bin/$1" "$tools/bin/$1"
+}
+
+mkdir -p "$tools/bin"
+export PATH=$tools/bin:$PATH:/usr/sbin PYTHONPATH=$tools/python NODE_PATH=$tools/node/node_modules
+
+install_debian_packages ca-certificates rsyslog rsyslog-openssl shellcheck
+python3 -m pip --version > /dev/null 2>&1 || install_debian_packages python3 python3-pip
+command -v npm > /dev/null || install_debian_packages nodejs npm
+install_conda_package vault vault=2.0.1
+install_conda_package minio minio-server
+[ -d "$PYTHONPATH/dotenv" ] || python3 -m pip install -q --target "$PYTHONPATH" hvac==2.4.0 python-dotenv==1.2.4
+[ -d "$NODE_PATH/dotenv" ] || npm install --silent --ignore-scripts --prefix "$tools/node" dotenv@18.0.10
+
+export SPIKE_REQUIRE_TOOLS=true SPIKE_REQUIRE_PYTHON=true
+# Tests give explicit credentials; nothing may ask a cloud's metadata service for others.
+export AWS_EC2_METADATA_DISABLED=true
