@@ -81,7 +81,7 @@ public final class Grants {
   private static boolean allows(PolicySet alone, AccessRecord what) {
     Optional<Permission> wanted = Operation.permission(what.operation());
     // A listing records its prefix, and is allowed name by name.
-    return wanted.isPresent() && !what.operation().equals(Operation.SECRET_LIST.word())
+    return (wanted.isPresent() && !what.operation().equals(Operation.SECRET_LIST.word()))
         ? alone.allowing(what.actor(), judgedPath(what), wanted.get()).isPresent()
         : Stream.of(Permission.LIST, Permission.READ).anyMatch(
             each -> alone.allowsWithin(what.actor(), what.path().substring(0, what.path().lastIndexOf('/') + 1), each));

@@ -154,7 +154,7 @@ public final class Prover {
       support.add(tenant.life().erased());
       removed.getOrDefault(number, Set.of()).forEach(which -> support.add(newestRemoval(number, which)));
     }
-    support.removeIf(at -> at == 0 || at >= first && at <= last);
+    support.removeIf(at -> at == 0 || (at >= first && at <= last));
     return support;
   }
 

@@ -117,16 +117,18 @@ final class IndexBatch {
       lanes(record, requests.apply(record)).forEach(lane -> gone.add(ByteBuffer.wrap(lane.key(record.place()))));
       sum(record, removed);
     }
-    removed.forEach((key, less) -> {
-      byte[] row = index.get(key.array());
-      if (row != null) {
-        Totals known = Totals.decode(row);
-        rows.add(known.newest().sequence() == less.newest().sequence()
-            ? SortedRows.Row.gone(key.array())
-            : new SortedRows.Row(key.array(), known.without(less, less.newest().time()).encode()));
-      }
-    });
+    removed.entrySet().forEach(each -> subtract(each.getKey().array(), each.getValue()));
     gone.forEach(key -> rows.add(SortedRows.Row.gone(key.array())));
+  }
+
+  private void subtract(byte[] key, Totals less) {
+    byte[] row = index.get(key);
+    if (row != null) {
+      Totals known = Totals.decode(row);
+      rows.add(known.newest().sequence() == less.newest().sequence()
+          ? SortedRows.Row.gone(key)
+          : new SortedRows.Row(key, known.without(less, less.newest().time()).encode()));
+    }
   }
 
   /** Adds a row of another kind. */

@@ -200,7 +200,7 @@ class AuditIndexTest {
     for (int tenant : List.of(0, pepsi)) {
       AccessRecord[] told = new AccessRecord[250];
       for (int i = 0; i < told.length; i++) {
-        long time = 10 + 2 * i + tenant;
+        long time = 10 + 2L * i + tenant;
         told[i] = new AccessRecord(APP, "secret get", "db", READER, "", "reused", time, "");
         expected.add(time);
       }
