@@ -93,6 +93,15 @@ class AuditCommandsTest {
   }
 
   @Test
+  void aProofWithoutActorAndPathIsWrittenAndReported() {
+    nexus.answer("/v1/audit/prove", 200, log.json(SECRET).replaceFirst("\"parts\":\\[.*?]", "\"parts\":[]"));
+    Result result = online("audit prove 4");
+    assertThat(result.out()).contains("\"inclusion\"");
+    assertThat(result.err()).contains("shows no actor or path");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+  }
+
+  @Test
   void aBundleThatProvesNothingEndsWithEightAndOneSentence() throws IOException {
     Path forged = file("forged.json", log.json(SECRET).replace("\"path\":\"db/creds\"", "\"path\":\"db/other\""));
     assertThat(offline.run("audit verify " + forged + " --log-key " + log.key())).isEqualTo(new Result(

@@ -58,6 +58,16 @@ class OperatorLogTest {
   }
 
   @Test
+  void entriesThatCannotBeDecryptedAreListedAndReported() {
+    String sealed = ENTRY.replaceFirst("'descriptor':\\{.*?}", "'withheld':'sealed'");
+    nexus.answer(LOG, 200, "{'entries':[" + sealed + "],'next':8,'newest':7}");
+    Result result = shell.run("operator log");
+    assertThat(result.out()).contains("SecretWritten");
+    assertThat(result.err()).contains("entry 1.7 of tenant acme (sealed) has no details");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+  }
+
+  @Test
   void theReasonOfAnEntryEndsItsLine() {
     String restored = ENTRY.replace("SecretWritten", "Unsealed").replace("keeps 10", "from recovery shards")
         .replace("'reason':''", "'reason':'shard 1 by a, shard 3 by b'");

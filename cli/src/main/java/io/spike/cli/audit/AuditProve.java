@@ -12,6 +12,8 @@ import io.spike.cli.ExitCode;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.client.audit.BundleVerifier;
+import io.spike.client.audit.UnprovenException;
 import java.util.List;
 
 /** {@code spike audit prove}. */
@@ -48,13 +50,27 @@ public final class AuditProve extends ClusterVerb {
       from.requireInLog(client);
       if (!to.equals(from))
         to.requireInLog(client);
-      byte[] json = sequences.size() == 1
-          ? JsonText.indented(AuditCodecs.BUNDLE.encode(witness.signed(client, () -> client.prove(sequence),
-              AuditBundle::checkpoint, AuditBundle::withCheckpoint)), INDENT)
-          : AuditCodecs.SPAN.encode(witness.signed(client, () -> client.reports().span(sequence, last),
-              AuditSpan::checkpoint, AuditSpan::withCheckpoint));
-      Evidence.write(file, json, console);
+      if (sequences.size() == 1) {
+        AuditBundle bundle = witness.signed(client, () -> client.prove(sequence), AuditBundle::checkpoint,
+            AuditBundle::withCheckpoint);
+        Evidence.write(file, JsonText.indented(AuditCodecs.BUNDLE.encode(bundle), INDENT), console);
+        requireDetails(bundle);
+      } else {
+        Evidence.write(file, AuditCodecs.SPAN.encode(witness.signed(client, () -> client.reports().span(sequence, last),
+            AuditSpan::checkpoint, AuditSpan::withCheckpoint)), console);
+      }
       return ExitCode.OK;
     };
+  }
+
+  private static void requireDetails(AuditBundle bundle) throws CommandException {
+    try {
+      if (BundleVerifier.lacksDetails(bundle))
+        throw new CommandException(ExitCode.INCOMPLETE, "the proof is valid but shows no actor or path: the tenant or"
+            + " the node is sealed, or they were erased. 'spike operator log --from " + bundle.sequence() + " --to "
+            + bundle.sequence() + "' says which.");
+    } catch (UnprovenException e) {
+      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Not proven: " + e.getMessage() + ".");
+    }
   }
 }

@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Counts the entries that were sent without their details because nobody can read those any more. */
-final class Omissions {
+/** Counts the log entries that were output without their details, because those could not be decrypted. */
+public final class Omissions {
 
   private final Map<String, Gap> gaps = new LinkedHashMap<>();
   private final Consumer<String> notices;
 
   private record Gap(long count, Position first, Position last) {}
 
-  Omissions(Consumer<String> notices) {
+  public Omissions(Consumer<String> notices) {
     this.notices = notices;
   }
 
@@ -37,7 +37,7 @@ final class Omissions {
     return entry.tenantName() == null ? "tenant number " + entry.tenant() : "tenant " + entry.tenantName();
   }
 
-  void sent(LogEntry entry) {
+  public void sent(LogEntry entry) {
     String reason = reason(entry);
     if (reason.isEmpty())
       return;
@@ -45,11 +45,11 @@ final class Omissions {
     Gap gap = gaps.merge(what, new Gap(1, entry.position(), entry.position()),
         (earlier, one) -> new Gap(earlier.count + 1, earlier.first, one.last));
     if (gap.count == 1)
-      notices.accept("entries " + what + " are sent without their details, first at " + entry.position());
+      notices.accept("entries " + what + " are output without their details, first at " + entry.position());
   }
 
   /** One clause; empty for none. */
-  String summary() {
+  public String summary() {
     return gaps.entrySet().stream().map(each -> describe(each.getKey(), each.getValue()))
         .collect(Collectors.joining("; "));
   }

@@ -9,6 +9,7 @@ import io.spike.cli.Console;
 import io.spike.cli.EntryPosition;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
+import io.spike.cli.export.Omissions;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -74,6 +75,7 @@ public final class OperatorLog extends ClusterVerb {
   private static int list(SpikeClient client, Console console, Format format, Wanted wanted) throws CommandException {
     long next = wanted.from;
     boolean started = false;
+    Omissions omissions = new Omissions(wanted.follow ? console::notice : _ -> {});
     while (true) {
       LogAnswer page;
       try {
@@ -88,14 +90,21 @@ public final class OperatorLog extends ClusterVerb {
         continue;
       }
       page.entries().forEach(entry -> print(console.out(), format, entry));
+      page.entries().forEach(omissions::sent);
       console.flush();
       next = page.next();
       boolean atEnd = next > page.newest() || wanted.to != 0 && next > wanted.to;
       if (atEnd && !wanted.follow)
-        return ExitCode.OK;
+        return finish(omissions);
       if (atEnd && !pause())
         return ExitCode.OK;
     }
+  }
+
+  private static int finish(Omissions omissions) throws CommandException {
+    if (!omissions.summary().isEmpty())
+      throw new CommandException(ExitCode.INCOMPLETE, "the listing is incomplete: " + omissions.summary() + ".");
+    return ExitCode.OK;
   }
 
   private static boolean isAway(SpikeException e) {

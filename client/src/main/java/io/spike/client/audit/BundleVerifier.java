@@ -40,6 +40,11 @@ public final class BundleVerifier {
     }
   }
 
+  /** Whether the entry has an actor and a path that the bundle does not reveal, as when its tenant is sealed or erased. */
+  public static boolean lacksDetails(AuditBundle bundle) throws UnprovenException {
+    return bundle.parts().isEmpty() && StoredEntry.read(bundle.entry()).commitments().containsKey(DESCRIPTOR);
+  }
+
   /**
    * What the bundle proves.
    *
