@@ -227,6 +227,11 @@ public enum Operation {
     return needs.permission() != null || this == SECRET_NAMES;
   }
 
+  /** Whether an overloaded node may drop the response and have the client retry: it is everyday work that changes nothing. */
+  public boolean maySkipResponse() {
+    return takesTurns() && needs.permission() != Permission.WRITE;
+  }
+
   boolean isOfOneSecret() {
     return ofOneSecret;
   }

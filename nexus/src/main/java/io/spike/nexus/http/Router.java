@@ -138,10 +138,9 @@ public final class Router extends Handler.Abstract.NonBlocking {
       }
     }
 
-    /** Only everyday reads are shed. Responses to operators may report a change that cannot be repeated. */
     private HttpResponse admitted(Match<?> match, HttpResponse response, Admission.Ticket ticket) {
       try {
-        if (match.route().operation().takesTurns()) {
+        if (match.route().operation().maySkipResponse()) {
           ticket.admitResponse(response.body().length);
         }
         return response;

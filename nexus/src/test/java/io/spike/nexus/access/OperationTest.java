@@ -8,6 +8,12 @@ import org.junit.jupiter.api.Test;
 /** Together with the rules of the pipeline in ArchitectureTest: no route can answer without a record. */
 class OperationTest {
 
+  @Test
+  void theResponseToAWriteIsNeverDroppedUnderLoad() {
+    assertThat(Operation.SECRET_GET.maySkipResponse()).isTrue();
+    assertThat(Operation.SECRET_PUT.maySkipResponse()).isFalse();
+  }
+
   /** What is added is on record unless somebody changes this list. */
   @Test
   void everyAnswerIsRecordedButThoseThatTellNothingOfWhatTheStoreHolds() {
