@@ -207,11 +207,7 @@ public final class Sources {
       if (!known.isVariable(name)) {
         throw new ConfigException(file + ", line " + number + ": unknown name '" + name + "'");
       }
-      String value = line.substring(equals + 1).strip();
-      String earlier = values.put(name, value);
-      if (earlier != null && !earlier.equals(value)) {
-        throw new ConfigException(file + ", line " + number + ": " + name + " is already set to a different value");
-      }
+      values.put(name, line.substring(equals + 1).strip());
     }
     return values;
   }

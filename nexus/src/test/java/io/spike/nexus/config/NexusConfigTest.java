@@ -119,9 +119,6 @@ class NexusConfigTest {
     assertThatThrownBy(() -> read(Map.of(), "--node", "a", "--node=b")).hasMessage("flag --node is given twice");
     assertThatThrownBy(() -> read(Map.of(), "--config", file.toString())).hasMessageContaining("line 1")
         .hasMessageContaining("'SPIKE_NEXUS_NOD'");
-    Files.writeString(file, "SPIKE_NEXUS_NODE=a\nSPIKE_NEXUS_NODE=b\n");
-    assertThatThrownBy(() -> read(Map.of(), "--config", file.toString()))
-        .hasMessage(file + ", line 2: SPIKE_NEXUS_NODE is already set to a different value");
     Files.writeString(file, "\ncanary\n");
     assertThatThrownBy(() -> read(Map.of(), "--config", file.toString()))
         .hasMessage(file + ", line 2: expected VARIABLE=value");
