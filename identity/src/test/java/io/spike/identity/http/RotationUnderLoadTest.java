@@ -31,6 +31,8 @@ class RotationUnderLoadTest {
   private static final Duration LIFE = Duration.ofSeconds(2);
   private static final long LOAD_NANOS = Duration.ofSeconds(7).toNanos();
   private static final int CALLERS = 8;
+  /** In each half of the run; a slow machine takes longer to reach it. */
+  private static final int MIN_REQUESTS = 251;
 
   @TempDir
   Path directory;
@@ -85,9 +87,9 @@ class RotationUnderLoadTest {
       try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
         for (int i = 0; i < CALLERS; i++) {
           callers.execute(() -> {
-            callUntil(start + LOAD_NANOS / 2);
+            callUntil(start + LOAD_NANOS / 2, MIN_REQUESTS);
             half.countDown();
-            callUntil(start + LOAD_NANOS);
+            callUntil(start + LOAD_NANOS, 2 * MIN_REQUESTS);
           });
         }
         half.await();
@@ -95,8 +97,8 @@ class RotationUnderLoadTest {
       }
     }
 
-    private void callUntil(long end) {
-      while (System.nanoTime() < end) {
+    private void callUntil(long end, int requests) {
+      while (System.nanoTime() < end || (answered.get() < requests && failures.isEmpty())) {
         try {
           HttpResponse<String> response = http.send(TestNet.request(port, "/").build(),
               HttpResponse.BodyHandlers.ofString());
