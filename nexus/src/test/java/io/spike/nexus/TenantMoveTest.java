@@ -35,6 +35,7 @@ import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -231,6 +232,24 @@ class TenantMoveTest {
     }
     assertThat(post(to, "/v1/tenants?action=get", "{\"name\":\"merged\"}").body()).contains("\"class\":\"gold\"",
         "\"a\":\"0\"", "\"b\":\"2\"", "\"secrets\":5", "\"policies\":3");
+  }
+
+  @Test
+  void importedRetentionDoesNotExpireTheRecordsOfAnExistingTenant(TestCluster here, @TempDir Path own)
+      throws Exception {
+    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
+    post(from, "/v1/tenants", "{\"name\":\"old\"}");
+    post(from, "/v1/audit/retention", "{\"tenant\":\"old\",\"answers\":1}");
+    try (TestCluster destination = TestCluster.ready(own, 1)) {
+      RawHttps to = destination.client(0, TestCluster.SUPERUSER);
+      post(to, "/v1/tenants", "{\"name\":\"old\"}");
+      destination.passes(Duration.ofDays(2));
+      post(to, "/v1/tenants", "{\"name\":\"advances-log-time\"}");
+      assertThat(losses(take(to, export(from, "old", line(to, "/v1/tenants/import-key")), "", false)))
+          .containsExactly("audit retention");
+      EventStore store = destination.node(0).store();
+      assertThat(store.log().retention(store.tenant("old").orElseThrow()).answers()).isZero();
+    }
   }
 
   private static List<String> losses(List<TenantImportAnswer> answers) {

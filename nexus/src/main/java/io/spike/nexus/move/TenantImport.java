@@ -45,6 +45,8 @@ import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -55,6 +57,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /**
  * Takes over a tenant of another cluster, part by part. What is here already stays as it is, so that any part can come again, and what broke
@@ -200,7 +203,7 @@ public final class TenantImport {
       }
       if (record != null) {
         description(record);
-        retention(record.number());
+        retention(record);
         settings(record.number());
       }
       scopes(known);
@@ -326,7 +329,8 @@ public final class TenantImport {
       }
     }
 
-    private void retention(int tenant) throws Exception {
+    private void retention(Tenant record) throws Exception {
+      int tenant = record.number();
       MovedControls wanted = part.controls();
       RetentionHead here = store.log().retention(tenant);
       if ((wanted.answerDays() == 0 && wanted.denialDays() == 0)
@@ -336,10 +340,20 @@ public final class TenantImport {
       if (here.last() != 0) {
         losses.add(conflict("audit retention in days (answers/denials)", here.answers() + "/" + here.denials(),
             wanted.answerDays() + "/" + wanted.denialDays()));
+      } else if (wouldExpireRecords(record, wanted)) {
+        losses.add(
+            new Loss("audit retention", "it would remove older audit records that the tenant has here; to do that, run"
+                + " 'spike audit retention'"));
       } else if (!dryRun) {
         reached = writer.write(call, step("retention"), tenant, List.of(Wish.of(part.origin().tenant(),
             new AuditEvent.RetentionChanged(wanted.answerDays(), wanted.denialDays())))).position();
       }
+    }
+
+    private boolean wouldExpireRecords(Tenant record, MovedControls wanted) {
+      long now = Math.max(store.state().logTime(), Clocks.nanos(InstantSource.system()));
+      long age = Duration.ofNanos(now - record.created()).toDays();
+      return LongStream.of(wanted.answerDays(), wanted.denialDays()).anyMatch(days -> days > 0 && days <= age);
     }
 
     private static Loss conflict(String what, Object here, Object exported) {
