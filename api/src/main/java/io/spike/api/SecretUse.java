@@ -21,15 +21,16 @@ import org.jspecify.annotations.Nullable;
  * @param state whether the values of the version are still served, by it or by another version
  * @param allowed whether the identity may still read the secret
  * @param carried the other version that {@code state} is about; null if it is about this version itself
+ * @param tokenOf SPIFFE ID of the identity whose token {@code actor} presented, which has these uses too; otherwise empty
  */
 public record SecretUse(String path, String actor, boolean read, boolean exported, long version, long count,
     Instant first, Instant last, String policy, Position grant, State state, boolean allowed,
-    @Nullable Carried carried) {
+    @Nullable Carried carried, String tokenOf) {
 
   /** A use whose state is that of its own version. */
   public SecretUse(String path, String actor, boolean read, boolean exported, long version, long count, Instant first,
       Instant last, String policy, Position grant, State state, boolean allowed) {
-    this(path, actor, read, exported, version, count, first, last, policy, grant, state, allowed, null);
+    this(path, actor, read, exported, version, count, first, last, policy, grant, state, allowed, null, "");
   }
 
   /**
@@ -53,7 +54,7 @@ public record SecretUse(String path, String actor, boolean read, boolean exporte
     SecretUse newest = other.last.isAfter(last) ? other : this;
     return new SecretUse(path, actor, read, exported, version, count + other.count,
         other.first.isBefore(first) ? other.first : first, newest.last, newest.policy, newest.grant, state, allowed,
-        carried);
+        carried, tokenOf);
   }
 
   /** Whether the values of a version are still served. */

@@ -107,7 +107,7 @@ public final class Audit {
 
   /** All pages of a question about uses, added up, newest first. */
   public List<SecretUse> uses(SecretUsesRequest request) {
-    record Kind(String path, String actor, boolean read, boolean exported, long version) {}
+    record Kind(String path, String actor, String tokenOf, boolean read, boolean exported, long version) {}
     Map<Kind, SecretUse> uses = new LinkedHashMap<>();
     String next = "";
     do {
@@ -115,7 +115,8 @@ public final class Audit {
           AuditUseCodecs.USES_ANSWER, SecretUsesAnswer::err);
       page.gaps().forEach(gaps);
       page.uses()
-          .forEach(use -> uses.merge(new Kind(use.path(), use.actor(), use.read(), use.exported(), use.version()),
+          .forEach(use -> uses.merge(
+              new Kind(use.path(), use.actor(), use.tokenOf(), use.read(), use.exported(), use.version()),
               use, SecretUse::and));
       next = page.next();
     } while (!next.isEmpty());

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.spike.api.AuditPage;
 import io.spike.api.AuditRecord;
 import io.spike.api.wire.AuditQueryCodecs;
 import io.spike.identity.SpiffeId;
@@ -21,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -130,6 +132,36 @@ class VaultAuditTest {
         .as("each path was tried once").isNotEmpty().allMatch(record -> record.count() == 1);
     assertThat(records).filteredOn(record -> record.operation().equals("denial overflow"))
         .allMatch(record -> record.path().equals("tenants/" + record.tenant() + "/"));
+  }
+
+  @Test
+  void the_presenter_of_a_token_knows_the_value_and_is_a_rotation_debt() throws Exception {
+    String owner = WORKLOAD + "owner";
+    String presenter = WORKLOAD + "presenter";
+    String path = "vault-audit/presented";
+    AuditCaller auditor = new AuditCaller(cluster, admin);
+    auditor.put(path, "{'a':'1'}");
+    auditor.allowRead("vault-audit-owner", owner, path);
+    RawHttps own = cluster.client(cluster.leader(), owner);
+    String token = tokenHeader(call(own, 200, "POST", "auth/cert/login", ""));
+    call(cluster.client(cluster.leader(), presenter), 200, "GET", "secret/data/" + path, "", token);
+    String newest = call(own, 200, "GET", "secret/data/" + path, "", token).header("X-Spike-Request-Id");
+    awaitRecords("request", newest, 1);
+
+    var presented = tuple(presenter, owner, 1L, false);
+    var owners = tuple(owner, "", 2L, true);
+    assertThat(reads(auditor, "{}", path)).containsExactly(presented);
+    assertThat(reads(auditor, "{'path':'" + path + "'}", path)).containsExactlyInAnyOrder(presented, owners);
+    assertThat(reads(auditor, "{'path':'" + path + "','actor':'" + presenter + "'}", path)).containsExactly(presented);
+    assertThat(reads(auditor, "{'actor':'" + presenter + "'}", path)).containsExactly(presented);
+    assertThat(reads(auditor, "{'actor':'" + owner + "'}", path)).containsExactly(owners);
+    assertThat(auditor.query("{'path':'" + path + "','operation':'secret get','groupBy':'actor'}").groups())
+        .containsExactly(new AuditPage.Group(owner, 2));
+  }
+
+  private static List<Tuple> reads(AuditCaller auditor, String request, String path) throws Exception {
+    return auditor.uses(request).uses().stream().filter(use -> use.read() && use.path().equals(path))
+        .map(use -> tuple(use.actor(), use.tokenOf(), use.count(), use.allowed())).toList();
   }
 
   @Test

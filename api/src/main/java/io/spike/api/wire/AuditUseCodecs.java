@@ -61,13 +61,14 @@ public final class AuditUseCodecs {
     final Field<Boolean> allowed = bool("allowed", SecretUse::allowed);
     final Field<SecretUse.@Nullable Carried> carried = field("carried", Kind.orNull(CARRIED.kind()), SecretUse::carried)
         .optional();
+    final Field<String> tokenOf = text("tokenOf", SecretUse::tokenOf).optional();
 
     @Override
     SecretUse make(Found found) {
       return new SecretUse(found.get(path), found.get(actor), found.get(read), found.get(exported), found.get(version),
           found.get(count),
           found.get(first), found.get(last), found.get(policy), found.get(grant), found.get(state),
-          found.get(allowed), found.get(carried));
+          found.get(allowed), found.get(carried), found.get(tokenOf));
     }
   };
   /** See {@link SecretUsesAnswer}. */

@@ -123,8 +123,15 @@ public final class AuditUses extends ClusterVerb {
     return uses;
   }
 
-  /** Why a version has the state of another one. */
   private static @Nullable String note(SecretUse use) {
+    String carried = carried(use);
+    if (use.tokenOf().isEmpty())
+      return carried;
+    return "with the token of " + use.tokenOf() + (carried == null ? "" : "; " + carried);
+  }
+
+  /** Why a version has the state of another one. */
+  private static @Nullable String carried(SecretUse use) {
     SecretUse.Carried carried = use.carried();
     if (carried == null)
       return null;
@@ -154,7 +161,7 @@ public final class AuditUses extends ClusterVerb {
           .ask(new Asked(client.audit().onGap(gaps), gaps, console, given, span, parsed.values(IGNORE_KEY)));
       Rows rows = new Rows(console.out(), form, SHOWN, "path", "version", "state", "how", "count", "last", "actor",
           "policy", "grant", "first", "allowed", "note");
-      if (uses.stream().anyMatch(use -> use.carried() != null))
+      if (uses.stream().anyMatch(use -> note(use) != null))
         rows.showLastColumn();
       for (SecretUse use : uses) {
         rows.row(use.path(), use.version(), use.state().wire(),

@@ -1,5 +1,6 @@
 package io.spike.nexus.audit;
 
+import io.spike.store.index.Overflows;
 import io.spike.store.proposal.Caller;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,39 +20,44 @@ final class DenialWindows {
 
   /** How many of a caller's denials in a second are recorded one by one. */
   static final int SINGLE = 10;
-  /** How many callers are kept apart. */
+  /** How many callers are kept apart; {@link Overflows#ANY_CALLER} names the number. */
   static final int MAX_CALLERS = 1000;
   /** Distinct aggregates of one caller between two flushes. */
   static final int MAX_AGGREGATES = 20;
   /** Tenants that get their own overflow record of one caller between two flushes. */
   static final int MAX_TENANTS = 10;
-  /** With this many records pending, a caller gets only one more: the overflow record without a tenant. */
+  /** With this many records pending, a caller gets only two more: the overflow records without a path. */
   static final int MAX_PENDING = 4000;
 
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
-  private static final String IN_TENANT = "too many different denials: operations and paths are not recorded";
-  private static final String ANYWHERE = "too many different denials: operations, paths and tenants are not recorded";
 
   private final Caller others;
-  private final Map<String, Window> windows = new HashMap<>();
+  private final Map<Source, Window> windows = new HashMap<>();
   private int pending;
+
+  /** Each presenter of a token counts as a caller of its own, so that overflow records can name it. */
+  private record Source(String actor, String presenter) {
+
+    static Source of(Caller caller) {
+      return new Source(caller.spiffeId(), caller.presenter());
+    }
+  }
 
   private static final class Window {
     private long begin;
     private int recorded;
     private final Map<Denial.Key, Denial> aggregates = new LinkedHashMap<>();
     private final Map<Denial.Key, Denial> overflows = new LinkedHashMap<>();
+    private final Map<Denial.Key, Denial> pathless = new LinkedHashMap<>();
 
     Stream<Denial> folds() {
-      return Stream.concat(aggregates.values().stream(), overflows.values().stream());
+      return Stream.of(aggregates, overflows, pathless).flatMap(folds -> folds.values().stream());
     }
   }
 
   /** {@code self} stands for callers beyond {@link #MAX_CALLERS}. */
   DenialWindows(String self) {
-    this.others = new Caller(self,
-        "more than " + MAX_CALLERS + " callers were denied at a time: callers, operations and paths are not recorded",
-        "");
+    this.others = new Caller(self, Overflows.ANY_CALLER, "");
   }
 
   /** Whether this denial is to be recorded by itself; counted otherwise. */
@@ -73,26 +79,33 @@ final class DenialWindows {
 
   /** Null if there is no room for another caller. */
   private @Nullable Window window(Denial denial) {
-    String caller = denial.caller().spiffeId();
+    Source caller = Source.of(denial.caller());
     return windows.size() < MAX_CALLERS ? windows.computeIfAbsent(caller, _ -> new Window()) : windows.get(caller);
   }
 
   private void fold(Denial denial) {
     Window window = denial.caller().equals(others) ? null : window(denial);
     if (window == null) {
-      overflow(windows.computeIfAbsent(others.spiffeId(), _ -> new Window()), denial, others, others);
+      add(windows.computeIfAbsent(Source.of(others), _ -> new Window()).pathless, denial.overflow(others, ""));
     } else if (denial.isOverflow() || !tryAdd(window.aggregates, denial, MAX_AGGREGATES)) {
-      String caller = denial.caller().spiffeId();
-      overflow(window, denial, new Caller(caller, IN_TENANT, ""), new Caller(caller, ANYWHERE, ""));
+      overflow(window, denial);
     }
   }
 
-  /** Per tenant while there is room, so that the tenant's auditor sees the count. */
-  private void overflow(Window window, Denial denial, Caller inTenant, Caller anywhere) {
+  /** Per tenant while there is room, so that the tenant's auditor sees the count and other tenants' results stay complete. */
+  private void overflow(Window window, Denial denial) {
     String root = denial.tenantRoot();
-    if (root.isEmpty() || !tryAdd(window.overflows, denial.overflow(inTenant, root), MAX_TENANTS)) {
-      add(window.overflows, denial.overflow(anywhere, ""));
+    if (root.isEmpty()) {
+      // An overflow record that is put back keeps its kind.
+      add(window.pathless,
+          denial.isOverflow() ? denial : denial.overflow(caller(denial, Overflows.OUTSIDE_TENANTS), ""));
+    } else if (!tryAdd(window.overflows, denial.overflow(caller(denial, Overflows.IN_TENANT), root), MAX_TENANTS)) {
+      add(window.pathless, denial.overflow(caller(denial, Overflows.ANY_TENANT), ""));
     }
+  }
+
+  private static Caller caller(Denial denial, String reason) {
+    return new Caller(denial.caller().spiffeId(), reason, "", denial.caller().presenter());
   }
 
   private boolean tryAdd(Map<Denial.Key, Denial> folds, Denial denial, int max) {
@@ -120,6 +133,7 @@ final class DenialWindows {
     for (Window window : windows.values()) {
       window.aggregates.clear();
       window.overflows.clear();
+      window.pathless.clear();
     }
     pending = 0;
     return folds;

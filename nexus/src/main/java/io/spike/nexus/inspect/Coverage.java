@@ -3,7 +3,6 @@ package io.spike.nexus.inspect;
 import io.spike.api.AuditGap;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
-import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.RetentionHead;
 import io.spike.store.audit.RetentionHead.Records;
 import io.spike.store.index.AuditFilter;
@@ -50,12 +49,9 @@ final class Coverage {
   /** @param needsDenialDetails whether a mere count of denials is not enough for the question */
   List<AuditGap> gaps(AuditFilter filter, IndexReader found, boolean needsDenialDetails) {
     LogState state = store.state();
-    List<Indexed> marks = found.gaps(filter.since()).stream().filter(gap -> gap.place().sequence() >= filter.from())
-        .toList();
-    Map<Integer, Indexed> missing = missing(marks);
+    Map<Integer, Indexed> missing = missing(filter, found);
     List<AuditGap> gaps = new ArrayList<>();
-    Collection<Integer> tenants = tenants(filter, state);
-    for (int number : tenants) {
+    for (int number : tenants(filter, state)) {
       Tenant tenant = state.tenants().get(number);
       if (tenant == null || !existedDuring(tenant, filter)) {
         continue;
@@ -68,8 +64,7 @@ final class Coverage {
       }
     }
     if (needsDenialDetails && selects(filter, Records.DENIALS)) {
-      marks.stream().filter(mark -> mayHideMatches(mark, filter, tenants)).findFirst()
-          .ifPresent(newest -> gaps.add(aggregated(filter, newest)));
+      found.overflow(filter).ifPresent(time -> gaps.add(aggregated(filter, time)));
     }
     return gaps;
   }
@@ -143,14 +138,14 @@ final class Coverage {
   }
 
   /** The newest gap of each tenant. When the missing requests began is not known, so the end of the filter excludes none. */
-  private static Map<Integer, Indexed> missing(List<Indexed> marks) {
+  private static Map<Integer, Indexed> missing(AuditFilter filter, IndexReader found) {
     Map<Integer, Indexed> newest = new HashMap<>();
-    for (Indexed gap : marks) {
-      if (gap.what().operation().equals(Indexed.GAP)) {
+    found.gaps(filter.since(), gap -> {
+      if (gap.place().sequence() >= filter.from()) {
         Matcher lost = LOST_OF.matcher(gap.what().path());
         newest.putIfAbsent(lost.find() ? Integer.parseInt(lost.group(1)) : gap.tenant(), gap);
       }
-    }
+    });
     return newest;
   }
 
@@ -160,20 +155,11 @@ final class Coverage {
             + " are missing from the log; spike audit query --operation '" + Indexed.GAP + "' lists them");
   }
 
-  /** An overflow record without a path may count denials of any tenant, and of other callers. */
-  private boolean mayHideMatches(Indexed mark, AuditFilter filter, Collection<Integer> tenants) {
-    AccessRecord what = mark.what();
-    return what.operation().equals(Indexed.OVERFLOW) && (filter.until() == 0 || what.time() < filter.until())
-        && (filter.to() == 0 || mark.place().sequence() <= filter.to())
-        && (what.path().isEmpty() || ((filter.actor().isEmpty() || filter.actor().equals(what.actor()))
-            && tenants.contains(store.tenant(TenantPath.tenantOfPrefix(what.path())).orElse(SYSTEM))));
-  }
-
-  private AuditGap aggregated(AuditFilter filter, Indexed newest) {
+  private AuditGap aggregated(AuditFilter filter, long time) {
     Integer confined = filter.tenant();
     return new AuditGap(AuditGap.DENIALS_AGGREGATED, confined == null ? "" : name(confined),
-        "a burst of denials, last at " + Clocks.instant(newest.place().time())
-            + ", was counted without paths and operations; --outcome done or a later --since gives a complete result");
+        "a burst of denials at " + Clocks.instant(time)
+            + " was counted without paths and operations; --outcome done or a later --since gives a complete result");
   }
 
   private long logTime(long sequence) {

@@ -122,7 +122,7 @@ public final class SecretUses {
           : exports.of(asked.path(), _ -> true);
       Map<String, List<SummedUse>> byPath = Stream.concat(uses.uses().stream(), exported.stream())
           .filter(use -> tenant == null || use.newest().tenant() == tenant)
-          .filter(use -> asked.actor().isEmpty() || use.newest().what().isBy(asked.actor()))
+          .filter(use -> asked.actor().isEmpty() || use.identity().equals(asked.actor()))
           .collect(Collectors.groupingBy(use -> use.newest().what().path()));
       List<SecretUse> all = new ArrayList<>();
       byPath.forEach((path, those) -> all.addAll(ofPath(path, those)));
@@ -142,7 +142,7 @@ public final class SecretUses {
         String path = next.get();
         Predicate<String> revoked = actor -> !mayRead(actor, path);
         Stream<SummedUse> direct = found.usesOf(path).stream().filter(use -> use.newest().place().time() >= since
-            && (until == 0 || use.first() < until) && revoked.test(actor(use)));
+            && (until == 0 || use.first() < until) && revoked.test(use.identity()));
         ofPath(path, Stream.concat(direct, exports.of(path, revoked).stream()).toList()).stream()
             .filter(use -> use.state() == State.CURRENT).forEach(uses::add);
         last = path;
@@ -161,7 +161,7 @@ public final class SecretUses {
       }
       Map<Long, Exposure.Found> versions = exposure.of(path, versions(uses));
       return uses.stream().map(use -> use(use, isOfWholeTenant(use)
-          ? new Exposure.Found(worstExported(path, actor(use)), null)
+          ? new Exposure.Found(worstExported(path, use.identity()), null)
           : Objects.requireNonNull(versions.get(use.newest().what().version())))).toList();
     }
 
@@ -183,16 +183,12 @@ public final class SecretUses {
       if (carried != null && !mayRead(call.principal().toString(), newest.path())) {
         carried = new SecretUse.Carried(carried.version(), carried.keyCount(), List.of(), carried.assumed());
       }
-      return new SecretUse(newest.path(), newest.actor(), exported || use.newest().isRead(), exported,
+      return new SecretUse(newest.path(), use.identity(), exported || use.newest().isRead(), exported,
           newest.version(), use.count(), Clocks.instant(use.first()), Clocks.instant(use.newest().place().time()),
           newest.policy(), grants.policy(use.newest()).map(SecretUses.this::position).orElse(NONE), exposed.state(),
-          mayRead(newest.actor(), isOfWholeTenant(use) ? TenantRestore.example(newest.path()) : newest.path()),
-          carried);
+          mayRead(use.identity(), isOfWholeTenant(use) ? TenantRestore.example(newest.path()) : newest.path()),
+          carried, use.tokenOf());
     }
-  }
-
-  private static String actor(SummedUse use) {
-    return use.newest().what().actor();
   }
 
   private static boolean isOfWholeTenant(SummedUse use) {

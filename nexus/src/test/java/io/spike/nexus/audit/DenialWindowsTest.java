@@ -3,6 +3,7 @@ package io.spike.nexus.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.spike.store.index.Overflows;
 import io.spike.store.proposal.Caller;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,6 +141,32 @@ class DenialWindowsTest {
         .containsExactly(tuple("tenants/acme/", 5, ""), tuple("tenants/globex/", 1, ""), tuple("", 1, ""));
     windows.flush(SECOND, _ -> false);
     assertThat(windows.folds()).as("the same IDs, so that a retry is recorded once").isEqualTo(folds);
+  }
+
+  @Test
+  void overflow_outside_of_tenants_stays_apart_from_overflow_that_lost_its_tenant() {
+    for (int i = 0; i < DenialWindows.MAX_AGGREGATES + 3; i++) {
+      windows.putBack(denial("a", "secret get", "db/" + i));
+    }
+    for (int i = 0; i < DenialWindows.MAX_TENANTS + 2; i++) {
+      windows.putBack(denial("a", "secret get", "tenants/t" + i + "/db"));
+    }
+    windows.flush(SECOND, _ -> false);
+
+    assertThat(windows.folds()).filteredOn(fold -> fold.resource().isEmpty())
+        .extracting(fold -> fold.caller().policy(), Denial::count)
+        .containsExactly(tuple(Overflows.OUTSIDE_TENANTS, 3), tuple(Overflows.ANY_TENANT, 2));
+  }
+
+  @Test
+  void overflow_names_the_presenter_of_a_token() {
+    for (int i = 0; i < DenialWindows.MAX_AGGREGATES + 3; i++) {
+      windows.putBack(denial("a", "secret get", "db/" + i).presentedBy("b"));
+    }
+
+    assertThat(windows.folds()).filteredOn(Denial::isOverflow)
+        .extracting(fold -> fold.caller().spiffeId(), fold -> fold.caller().presenter(), Denial::count)
+        .containsExactly(tuple("a", "b", 3));
   }
 
   @Test

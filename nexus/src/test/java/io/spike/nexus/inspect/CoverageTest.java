@@ -16,6 +16,7 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.AuditIndex;
 import io.spike.store.index.Indexed;
+import io.spike.store.index.Overflows;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.proposal.Caller;
@@ -29,8 +30,10 @@ import io.spike.store.tenant.TenantWish;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
 class CoverageTest {
 
   private static final Caller NODE = new Caller("spiffe://spike.ist/spike/nexus", "role", "");
+  private static final String APP = "spiffe://spike.ist/workload/app";
+  private static final String OTHER = "spiffe://spike.ist/workload/other";
 
   @TempDir
   Path directory;
@@ -145,6 +150,66 @@ class CoverageTest {
     assertThat(gaps(ofPath("tenants/acme/db", AuditFilter.DONE))).isEmpty();
     assertThat(gaps(ofPath("tenants/other/db", ""))).isEmpty();
     assertThat(gaps(AuditFilter.ALL)).as("the count is in the result").isEmpty();
+  }
+
+  private void overflow(int tenant, Caller caller) throws IOException {
+    apply(store.encrypt(tenant, caller, "r" + clock, clock + 1_000_000_000, store.state(),
+        List.of(new DenialWish("", Indexed.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock)))));
+    clock += 1_000_000_000;
+  }
+
+  private boolean isIncomplete(@Nullable Integer tenant, String actor, String path) {
+    return !gaps(new AuditFilter(tenant, actor, path, "", "secret get", "", "", "", "", 0, 0, 0, 0)).isEmpty();
+  }
+
+  @Test
+  void overflowOutsideOfTenantsIsNoGapOfATenant() throws IOException {
+    overflow(0, new Caller(APP, Overflows.OUTSIDE_TENANTS, ""));
+    follow();
+    assertThat(isIncomplete(acme, "", "")).isFalse();
+    assertThat(isIncomplete(acme, "", "tenants/acme/db")).isFalse();
+    assertThat(isIncomplete(null, "", "tenants/acme/db")).isFalse();
+    assertThat(isIncomplete(null, OTHER, "db")).isFalse();
+    assertThat(isIncomplete(null, APP, "db")).isTrue();
+    assertThat(isIncomplete(null, "", "")).isTrue();
+  }
+
+  @Test
+  void overflowThatLostItsTenantIsAGapOfItsActorAndPresenterInEveryTenant() throws IOException {
+    overflow(0, new Caller(APP, Overflows.ANY_TENANT, "", "spiffe://spike.ist/presenter"));
+    follow();
+    assertThat(isIncomplete(acme, "", "tenants/acme/db")).isTrue();
+    assertThat(isIncomplete(acme, APP, "tenants/acme/db")).isTrue();
+    assertThat(isIncomplete(acme, "spiffe://spike.ist/presenter", "tenants/acme/db")).isTrue();
+    assertThat(isIncomplete(acme, OTHER, "tenants/acme/db")).isFalse();
+
+    overflow(0, new Caller(NODE.spiffeId(), Overflows.ANY_CALLER, ""));
+    follow();
+    assertThat(isIncomplete(acme, OTHER, "tenants/acme/db")).isTrue();
+  }
+
+  @Test
+  void theSearchForOverflowIsBoundedAndSkipsOtherTenantsAndActors() throws IOException {
+    int other = createTenant("other");
+    long before = clock;
+    Caller app = new Caller(APP, Overflows.IN_TENANT, "");
+    overflow(acme, app);
+    follow();
+    AuditFilter earlier = new AuditFilter(null, "", "tenants/acme/db", "", "", "", "", "", "", 0, before, 0, 0);
+    assertThat(gaps(earlier)).isEmpty();
+
+    for (int i = 0; i < 1000; i++) {
+      overflow(acme, app);
+    }
+    follow();
+    assertThat(gaps(earlier)).as("assumed past the limit").containsExactly("denials_aggregated ");
+    assertThat(isIncomplete(acme, APP, "")).isTrue();
+    assertThat(isIncomplete(acme, OTHER, "")).isFalse();
+    assertThat(isIncomplete(other, "", "")).isFalse();
+    assertThat(isIncomplete(null, "", "db")).isFalse();
+    List<Indexed> readByEveryQuestion = new ArrayList<>();
+    index.read().gaps(0, readByEveryQuestion::add);
+    assertThat(readByEveryQuestion).isEmpty();
   }
 
   private static AuditFilter ofPath(String path, String outcome) {

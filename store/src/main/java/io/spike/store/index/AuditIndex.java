@@ -44,7 +44,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
   /** Rows of one write: a frame may hold thousands of records. */
   private static final int MOST_ROWS = 50_000;
   /** Rises when rows change: an index of another number is built anew. */
-  private static final int FORMAT = 5;
+  private static final int FORMAT = 6;
   /** Entries that are worth a write. */
   private static final int MANY = 500;
   /** Milliseconds. */

@@ -75,7 +75,11 @@ final class IndexBatch {
     List<byte[]> keys = new ArrayList<>();
     keys.add(Totals.seen(record.tenant(), actor));
     if (record.isUse()) {
-      keys.add(Totals.use(names.of(Lane.PATH, what.path()), actor, record.isRead(), what.version()));
+      byte[] use = Totals.use(names.of(Lane.PATH, what.path()), actor, record.isRead(), what.version());
+      keys.add(use);
+      if (!what.presenter().isEmpty()) {
+        keys.add(Totals.presented(use, names.of(Lane.ACTOR, what.presenter())));
+      }
     }
     if (what.outcome().isEmpty() && record.isByPolicy()) {
       keys.add(Totals.granted(names.granted(record.policyOwner(), what.policy())));
@@ -93,8 +97,10 @@ final class IndexBatch {
     if (!tenant.isEmpty()) {
       lanes.add(Lane.ofTenant(tenant, names));
     }
-    if (what.operation().equals(Indexed.GAP) || what.operation().equals(Indexed.OVERFLOW)) {
+    if (what.operation().equals(Indexed.GAP)) {
       lanes.add(Lane.GAPS);
+    } else if (what.operation().equals(Indexed.OVERFLOW)) {
+      lanes.addAll(Overflows.lanes(what, names));
     }
     lanes.add(new Lane(Lane.ACTOR, names.of(Lane.ACTOR, what.actor())));
     if (!what.presenter().isEmpty()) {

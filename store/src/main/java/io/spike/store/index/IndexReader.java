@@ -18,7 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -30,6 +32,8 @@ public final class IndexReader {
   private static final int SYSTEM = 0;
   /** Records that are opened together. */
   private static final int TOGETHER = 200;
+  /** Overflow records of one lane that a question examines. */
+  static final int MAX_OVERFLOWS = 1000;
 
   private final SortedRows rows;
   private final Unsealed open;
@@ -73,15 +77,36 @@ public final class IndexReader {
     return lacking.contains(tenant) || open.isClosed(tenant);
   }
 
-  /** The records that stand for missing ones and are not older than {@code since}, newest first. */
-  public List<Indexed> gaps(long since) {
-    List<Indexed> gaps = new ArrayList<>();
-    AuditFilter filter = new AuditFilter(null, "", "", "", "", "", "", "", "", since, 0, 0, 0);
+  /** Gives {@code taker} the records that stand for missing ones and are not older than {@code since}, newest first. */
+  public void gaps(long since, Consumer<Indexed> taker) {
     Indexed.Place last = null;
     do {
-      last = walk(Optional.of(Lane.GAPS), filter, last, TOGETHER, gaps::add);
+      last = walk(Optional.of(Lane.GAPS), since(since), last, TOGETHER, gap -> {
+        taker.accept(gap);
+        return true;
+      });
     } while (last != null);
-    return gaps;
+  }
+
+  /**
+   * The time of the newest overflow record that may count denials which {@code filter} selects; empty if there is none. The search is
+   * bounded: if it gives up, a match is assumed where it stopped.
+   */
+  public OptionalLong overflow(AuditFilter filter) {
+    return Overflows.lanes(filter, open.tenants(), names).stream()
+        .flatMap(lane -> Stream.ofNullable(walk(Optional.of(lane), since(filter.since()), null, MAX_OVERFLOWS,
+            overflow -> !overlaps(overflow, filter))))
+        .mapToLong(Indexed.Place::time).max();
+  }
+
+  /** A record that ends after {@code until} may begin before it, so the search cannot start there. */
+  private static boolean overlaps(Indexed overflow, AuditFilter filter) {
+    return (filter.until() == 0 || overflow.what().time() < filter.until())
+        && filter.holdsEntry(overflow.place().sequence(), overflow.tenant());
+  }
+
+  private static AuditFilter since(long since) {
+    return new AuditFilter(null, "", "", "", "", "", "", "", "", since, 0, 0, 0);
   }
 
   private Indexed.@Nullable Place walk(Optional<Lane> lane, AuditFilter filter, Indexed.@Nullable Place after, int most,
@@ -281,13 +306,17 @@ public final class IndexReader {
         return new Uses(all, null);
       }
     }
-    record Kind(String path, String actor, boolean read, long version) {}
+    record Kind(String path, String actor, String presenter, boolean read, long version) {}
     Map<Kind, SummedUse> counted = new HashMap<>();
     Indexed.Place next = walk(filter, after, most, record -> {
       if (record.isUse()) {
         AccessRecord what = record.what();
-        counted.merge(new Kind(what.path(), what.actor(), record.isRead(), what.version()),
+        counted.merge(new Kind(what.path(), what.actor(), "", record.isRead(), what.version()),
             new SummedUse(record, what.count(), what.time()), SummedUse::and);
+        if (!what.presenter().isEmpty()) {
+          counted.merge(new Kind(what.path(), what.actor(), what.presenter(), record.isRead(), what.version()),
+              new SummedUse(record, what.count(), what.time(), true), SummedUse::and);
+        }
       }
       return true;
     });
@@ -320,15 +349,17 @@ public final class IndexReader {
   }
 
   private List<SummedUse> uses(byte[] prefix) {
-    List<Totals> totals = new ArrayList<>();
-    rows.scan(prefix, prefix, (_, value) -> totals.add(Totals.decode(value)));
+    record Row(Totals totals, boolean presented) {}
+    List<Row> found = new ArrayList<>();
+    rows.scan(prefix, prefix, (key, value) -> found.add(new Row(Totals.decode(value), Totals.isPresented(key))));
     Map<Indexed.Place, Indexed> newest = new HashMap<>();
-    records(totals.stream().map(Totals::newest).toList()).forEach(record -> newest.put(record.place(), record));
+    records(found.stream().map(row -> row.totals.newest()).toList())
+        .forEach(record -> newest.put(record.place(), record));
     List<SummedUse> uses = new ArrayList<>();
-    for (Totals each : totals) {
-      Indexed record = newest.get(each.newest());
+    for (Row row : found) {
+      Indexed record = newest.get(row.totals.newest());
       if (record != null) {
-        uses.add(new SummedUse(record, each.count(), each.first()));
+        uses.add(new SummedUse(record, row.totals.count(), row.totals.first(), row.presented));
       }
     }
     return uses;

@@ -22,6 +22,8 @@ record Lane(byte table, long id) {
   static final byte REQUEST = 'q';
   /** Records that stand for missing ones. */
   static final byte GAP = 'x';
+  /** Records that only count denials; see {@link Overflows}. */
+  static final byte OVERFLOW = 'o';
 
   private static final String TENANTS = "tenants/";
   private static final int MOST_FOLDERS = 2;

@@ -17,7 +17,7 @@ final class Removals {
   /** Holds what {@link #DELETED} held when the last complete compaction began. */
   private static final byte[] COMPACTED = {'y', 1};
   private static final Set<Byte> WITH_TENANT = Set.of(RecordBlock.TABLE, Lane.TIME, Lane.ACTOR, Lane.PATH, Lane.FOLDER,
-      Lane.REQUEST, Lane.GAP);
+      Lane.REQUEST, Lane.GAP, Lane.OVERFLOW);
   private static final Set<Byte> TOTALS = Set.of(Totals.USED, Totals.GRANTED);
   private static final int MOST_ROWS = 10_000;
 

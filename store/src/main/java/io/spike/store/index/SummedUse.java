@@ -1,18 +1,34 @@
 package io.spike.store.index;
 
 /**
- * How often somebody read, or wrote, one version of a secret.
+ * How often somebody read, or wrote, one version of a secret. A request with another identity's token is a use by both identities.
  *
  * @param newest the newest record of it: it names who, what and why
  * @param count how often
  * @param first when for the first time, nanoseconds since 1970; the last time is that of {@code newest}
+ * @param presented whether these are the uses of the record's presenter, with the token of its actor
  */
-public record SummedUse(Indexed newest, long count, long first) {
+public record SummedUse(Indexed newest, long count, long first, boolean presented) {
+
+  /** Uses by the record's actor. */
+  public SummedUse(Indexed newest, long count, long first) {
+    this(newest, count, first, false);
+  }
+
+  /** SPIFFE ID of who knows the values by these uses. */
+  public String identity() {
+    return presented ? newest.what().presenter() : newest.what().actor();
+  }
+
+  /** SPIFFE ID of the owner of the token that {@link #identity} presented; empty if it acted as itself. */
+  public String tokenOf() {
+    return presented ? newest.what().actor() : "";
+  }
 
   /** Both together, of the same reader and version. */
   public SummedUse and(SummedUse other) {
     return new SummedUse(other.newest.place().time() > newest.place().time() ? other.newest : newest,
         count + other.count,
-        Math.min(first, other.first));
+        Math.min(first, other.first), presented);
   }
 }

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
  */
 record Totals(long count, long first, Indexed.Place newest) {
 
-  /** Uses of secrets: {@code u8 table ‖ u64 path ‖ u64 actor ‖ u8 read ‖ ~u64 version}. */
+  /** Uses of secrets: {@code u8 table ‖ u64 path ‖ u64 actor ‖ u8 read ‖ ~u64 version}, then {@code u64 presenter} for a presenter's. */
   static final byte USED = 'u';
   /** What a policy allowed: {@code u8 table ‖ u64 rule}. */
   static final byte GRANTED = 'g';
@@ -23,10 +23,20 @@ record Totals(long count, long first, Indexed.Place newest) {
   static final byte NODE = 'n';
 
   private static final int BYTES = 8 * 4 + 4;
+  private static final int USE_KEY = 1 + 8 + 8 + 1 + 8;
 
   static byte[] use(long path, long actor, boolean read, long version) {
-    return ByteBuffer.allocate(1 + 8 + 8 + 1 + 8).put(USED).putLong(path).putLong(actor).put((byte) (read ? 1 : 0))
+    return ByteBuffer.allocate(USE_KEY).put(USED).putLong(path).putLong(actor).put((byte) (read ? 1 : 0))
         .putLong(~version).array();
+  }
+
+  /** The row of those among the uses at the key {@code use} for which {@code presenter} presented the actor's token. */
+  static byte[] presented(byte[] use, long presenter) {
+    return ByteBuffer.allocate(USE_KEY + 8).put(use).putLong(presenter).array();
+  }
+
+  static boolean isPresented(byte[] key) {
+    return key[0] == USED && key.length > USE_KEY;
   }
 
   /** What the rows of all uses of a path begin with. */

@@ -317,8 +317,11 @@ class AuditIndexTest {
     index.read().walk(new AuditFilter(pepsi, "", "", "", "", "missing", "", "", "", 0, 0, 0, 0), null, 100,
         record -> missing.add(record.what().count() + " " + record.what().path()));
     assertThat(missing).containsExactly("3 answers 3 to 5 of nexus-1");
-    assertThat(index.read().gaps(0)).extracting(Indexed::tenant).containsExactly(pepsi);
-    assertThat(index.read().gaps(f.clock + 1)).isEmpty();
+    List<Indexed> gaps = new ArrayList<>();
+    index.read().gaps(f.clock + 1, gaps::add);
+    assertThat(gaps).isEmpty();
+    index.read().gaps(0, gaps::add);
+    assertThat(gaps).extracting(Indexed::tenant).containsExactly(pepsi);
   }
 
   @Test
