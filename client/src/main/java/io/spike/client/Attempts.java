@@ -168,11 +168,25 @@ final class Attempts implements AutoCloseable {
 
     /** A node that responds knows why the cluster does not serve; a refused connection says only that one node is down. */
     private Failure mostInformative() {
+      Failure best = failures.sequencedValues().getLast();
       for (Failure failure : failures.sequencedValues().reversed()) {
         if (failure.status() != 0)
           return failure;
+        if (isUnreachable(best))
+          best = isUnreachable(failure) ? best : failure;
       }
-      return failures.sequencedValues().getLast();
+      return best;
+    }
+
+    private static boolean isUnreachable(Failure failure) {
+      return failure.status() == 0 && failure.verdict() == Verdict.ELSEWHERE;
+    }
+
+    /** In the first seconds without a quorum, a live node still waits for an election and does not respond in time. */
+    private boolean suggestsLostQuorum(Failure last) {
+      boolean timedOut = last.reason() == Reason.TIMEOUT
+          || (last.cause() instanceof HttpTimeoutException && !isUnreachable(last));
+      return timedOut && 2 * failures.values().stream().filter(Call::isUnreachable).count() > failures.size();
     }
 
     HttpResponse<byte[]> once(URI address) {
@@ -309,6 +323,11 @@ final class Attempts implements AutoCloseable {
       String text = last.address().getAuthority() + " " + last.text();
       if (settings.addresses().size() > 1 && last.verdict() != Verdict.FINAL) {
         text = "none of " + settings.addresses().size() + " addresses served the request; " + text;
+      }
+      if (suggestsLostQuorum(last)) {
+        return new SpikeException(
+            text + "; most nodes are unreachable, so the cluster may have lost quorum: run 'spike status'",
+            Kind.NOT_READY, last, requestId, unknown);
       }
       return new SpikeException(text, kind(last.status(), last.reason()), last, requestId, unknown);
     }

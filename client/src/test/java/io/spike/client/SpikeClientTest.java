@@ -486,6 +486,16 @@ class SpikeClientTest {
   }
 
   @Test
+  void aTimeoutOfTheLastLiveNodeIsReportedAsLostQuorum() throws IOException {
+    URI survivor = node(Reply.notReady(Reason.TIMEOUT)).address();
+    URI[] addresses = {closedPort(), closedPort(), survivor};
+    SpikeException failure = failureOf(
+        () -> client(Duration.ofSeconds(2), addresses).list());
+    assertThat(failure.kind()).isEqualTo(SpikeException.Kind.NOT_READY);
+    assertThat(failure).hasMessageContaining(survivor.getAuthority()).hasMessageContaining("lost quorum");
+  }
+
+  @Test
   void aClusterThatWasNeverBootstrappedIsNotWaitedFor() throws IOException {
     FakeNode first = node(Reply.notReady(Reason.UNINITIALIZED));
     FakeNode second = node(Reply.notReady(Reason.UNINITIALIZED));
