@@ -12,6 +12,7 @@ import io.spike.nexus.RawHttps.Answer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,9 @@ class AuditCompletenessTest {
     assertReasons("complete-shut", from, AuditGap.TENANT_SEALED);
     assertThat(admin.post("/v1/audit/why", denied).header("X-Spike-Message")).contains("the search is incomplete");
     assertThat(admin.uses("{'path':'tenants/complete-open/db'}").gaps()).isEmpty();
+    assertThat(
+        admin.ask("/v1/audit/who-can", "{'path':'tenants/complete-open/db'}", AuditUseCodecs.WHO_CAN_ANSWER).gaps())
+        .isEmpty();
     assertThat(admin.query("{'until':'2020-01-01T00:00:00Z'}").gaps()).isEmpty();
     assertThat(gapsOfAllQuestions(new AuditCaller(cluster, AuditCaller.SCOPED + "complete-open/role/auditor"),
         "tenants/complete-open/db", from).values()).allMatch(List::isEmpty);
@@ -96,6 +100,21 @@ class AuditCompletenessTest {
         .containsExactly("tenant break-glass", "tenant close", "tenant unseal", "tenant seal", "tenant resume",
             "tenant suspend", "tenant create");
     auditor.ok("/v1/audit/prove", "{'sequence':" + acts.getLast().position().sequence() + "}");
+  }
+
+  @Test
+  void requestsToASuspendedOrSealedTenantAreRecordedForItsAuditor() throws Exception {
+    admin.put("tenants/complete-tried/db", "{}");
+    for (List<String> actions : List.of(List.of("suspend", "resume"), List.of("seal", "unseal"))) {
+      admin.tenant(actions.getFirst(), "complete-tried");
+      assertThat(admin.post("/v1/store/secrets?action=get", "{'path':'tenants/complete-tried/db'}").status())
+          .isEqualTo(423);
+      admin.tenant(actions.getLast(), "complete-tried");
+    }
+    AuditCaller auditor = new AuditCaller(cluster, AuditCaller.SCOPED + "complete-tried/role/auditor");
+    Awaitility.await().atMost(TestCluster.PATIENCE).untilAsserted(
+        () -> assertThat(auditor.query("{'operation':'secret get'}").records()).extracting(AuditRecord::outcome)
+            .containsExactlyInAnyOrder("tenant_suspended", "tenant_sealed"));
   }
 
   @Test

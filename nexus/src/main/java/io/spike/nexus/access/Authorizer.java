@@ -92,7 +92,8 @@ public final class Authorizer {
         : Optional.empty();
   }
 
-  private Ruling judge(Access access) {
+  /** Judges the access as if its tenant served. */
+  Ruling judge(Access access) {
     Principal principal = access.principal();
     Operation operation = access.operation();
     Optional<Scope> scope = principal.scope();

@@ -45,6 +45,11 @@ public final class Rights {
     return caller(authorizer.judge(access, view));
   }
 
+  /** The caller as the record will have it, for an access that only the tenant's state prevents. */
+  public Caller ignoringTenantState() throws DeniedException, TenantClosedException {
+    return caller(authorizer.judge(access));
+  }
+
   /** Throws where super rights do not allow the access as well. */
   public void requireSuper() throws DeniedException, TenantClosedException {
     caller(authorizer.judgeSuper(access));

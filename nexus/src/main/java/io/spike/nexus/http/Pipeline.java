@@ -6,6 +6,7 @@ import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Rights;
+import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.audit.Answer;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.Call;
@@ -156,7 +157,15 @@ final class Pipeline {
       Instant deadline, RequestNotes notes) throws Exception {
     notes.about(route.subject().apply(request));
     Rights rights = rights(face, route, route.resource().apply(request), in, notes);
-    notes.allowed(rights, judge(rights, deadline));
+    try {
+      notes.allowed(rights, judge(rights, deadline));
+    } catch (TenantClosedException e) {
+      // Auditors must see who tried while it was suspended or sealed. An erased tenant's paths must not return to the log.
+      if (e.state() != Tenant.State.ERASED) {
+        notes.allowed(rights, rights.ignoringTenantState());
+      }
+      throw e;
+    }
     Optional<Tenant> tenant = authorizer.tenant(rights.access(), view.get());
     if (tenant.isPresent()) {
       rates.take(tenant.get(), System.nanoTime());

@@ -240,9 +240,8 @@ public final class SecretUses {
           .map(policy -> new WhoCanAnswer.Admitting(owner, policy.name() + " version " + policy.version(),
               policy.text().spiffeIdPattern(), position(policy)))
           .forEach(patterns::add));
-      // Identities come from the records of all tenants.
-      AuditFilter sightings = new AuditFilter(confined, "", "", "", "", "", "", "", "", 0, 0, 0, 0);
-      return new WhoCanAnswer(able, patterns, null, trail.gaps(sightings, found));
+      // The patterns say who can; identities are examples of them. So only unreadable policies make the result incomplete.
+      return new WhoCanAnswer(able, patterns, null, new Coverage(store).ifClosed(tenant).stream().toList());
     });
   }
 
