@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The first secret of the README, typed into a shell beside the cluster's directory with nothing set up. */
 @ExtendWith(SharedCluster.class)
@@ -25,6 +26,12 @@ class FirstSecretIT {
   @BeforeEach
   void openAShell(Cluster cluster) {
     home = cluster.directory().resolveSibling("");
+  }
+
+  @Test
+  void aCommandWithLogbackOnItsClassPathPrintsNoDebugLines(@TempDir Path directory) {
+    String file = directory.resolve("spike.backup").toString();
+    assertThat(run("operator", "backup", "save", file)).doesNotContain("DEBUG");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.spike.cli;
 
 import io.spike.api.config.DnsCache;
+import io.spike.cli.dev.DevMain;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import io.spike.cli.line.Parser;
@@ -15,6 +16,9 @@ public final class Spike {
   /** Runs one command and ends the process with its {@link ExitCode}. */
   public static void main(String[] arguments) {
     DnsCache.limit();
+    // Some commands run with Logback on the class path, which would print debug lines to standard output.
+    if (!Programs.named(arguments))
+      System.setProperty("logback.configurationFile", DevMain.LOGGING);
     Console console = Console.ofProcess();
     int exitCode = runLegible(arguments, console);
     console.out().flush();

@@ -21,7 +21,7 @@ class EscapedOutputTest {
   }
 
   @Test
-  void auditRecordsAreEscapedInTablesAndExactInDataFormats() throws Exception {
+  void auditRecordsAreEscapedInTablesAndCsvAndExactInJsonAndYaml() throws Exception {
     try (FakeNexus nexus = new FakeNexus()) {
       nexus.answer("/v1/audit/query", 200, "{'records':[{'position':'1.9','time':'2026-01-02T03:04:05Z',"
           + "'last':'2026-01-02T03:04:06Z','count':1,'tenant':'','actor':'spiffe://a/b','operation':'secret list',"
@@ -29,7 +29,7 @@ class EscapedOutputTest {
           + "'next':''}");
       Shell shell = Shell.connectedTo(nexus.address());
       assertThat(shell.run("audit query").out()).hasLineCount(2).contains(ESCAPED);
-      assertThat(shell.run("audit query --csv").out()).contains("\"" + HOSTILE + "\"").endsWith("\r\n");
+      assertThat(shell.run("audit query --csv").out()).hasLineCount(2).contains(ESCAPED).endsWith("\r\n");
       assertThat(parsed(shell.run("audit query -f json").out()).toString()).contains(HOSTILE);
       assertThat(parsed(shell.run("audit query -f yaml").out()).toString()).contains(HOSTILE);
     }

@@ -150,7 +150,7 @@ class ProvenQueryTest {
     log.expire(answers);
     Files.writeString(Path.of(file), log.span(answers, answers));
     assertThat(verify()).isEqualTo(new Result(ExitCode.VERIFICATION_FAILED, "", "Error: Not proven: the span lacks "
-        + "what is told by 1 of its entries; where records are not kept for ever, --removed accepts that.\n"));
+        + "what is told by 1 of its entries; retention or the erasure of a tenant removed that. --removed accepts it.\n"));
     assertThat(verify("--removed").out()).contains("Closed     1 of them are without what they tell\n");
     assertThat(python()).startsWith("8 not proven").contains("lacks what is told by 1 of its entries");
     assertThat(python("--removed")).startsWith("0 proven");

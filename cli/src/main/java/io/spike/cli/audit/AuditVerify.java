@@ -95,7 +95,7 @@ public final class AuditVerify implements Verb {
   private static void requireWhole(String what, long closed, Parsed parsed) throws CommandException {
     if (closed > 0 && !parsed.has(REMOVED))
       throw new CommandException(ExitCode.VERIFICATION_FAILED, "Not proven: the " + what + " lacks what is told by "
-          + closed + " of its entries; where records are not kept for ever, " + REMOVED + " accepts that.");
+          + closed + " of its entries; retention or the erasure of a tenant removed that. " + REMOVED + " accepts it.");
   }
 
   /** Who else signed the head, and when; null where nobody is asked for. */

@@ -3,6 +3,7 @@ package io.spike.cli.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.AuditGap;
+import io.spike.api.Printable;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.JsonText;
 import io.spike.cli.CommandException;
@@ -109,7 +110,7 @@ final class Rows {
       case CSV -> {
         List<String> cells = new ArrayList<>();
         for (Object value : values) {
-          cells.add(csv(text(value)));
+          cells.add(csv(Printable.line(text(value))));
         }
         writeCsv(cells);
       }
@@ -137,13 +138,14 @@ final class Rows {
     switch (form) {
       case TABLE -> out.println("INCOMPLETE: " + gap.reason() + (gap.tenant().isEmpty() ? "" : " " + gap.tenant()));
       case CSV ->
-        out.writeBytes((csv("INCOMPLETE: " + gap.message()) + ",".repeat(columns - 1) + "\r\n").getBytes(UTF_8));
+        out.writeBytes(
+            (csv(Printable.line("INCOMPLETE: " + gap.message())) + ",".repeat(columns - 1) + "\r\n").getBytes(UTF_8));
       case JSON, YAML -> new Rows(out, form, 0, "incomplete", "tenant", "message").row(gap.reason(), gap.tenant(),
           gap.message());
     }
   }
 
-  /** As bytes, because CSV has no escapes and must stay exact. */
+  /** As bytes, because the console would escape the line ending. */
   private void writeCsv(List<String> cells) {
     out.writeBytes((String.join(",", cells) + "\r\n").getBytes(UTF_8));
   }

@@ -18,7 +18,7 @@ import java.util.List;
 public final class DevMain {
 
   /** Logback's configuration for programs that speak for themselves. */
-  static final String LOGGING = "io/spike/cli/dev/logback.xml";
+  public static final String LOGGING = "io/spike/cli/dev/logback.xml";
 
   private static final String HELP = "--help";
   private static final List<DevVerb> BELOW = List.of(new DevPs(),
