@@ -29,7 +29,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Who did what, who could, and what that means for secrets; from {@link SpikeClient#audit()}, and fails as that does. While the index of
@@ -44,7 +43,8 @@ public final class Audit {
   private final Consumer<AuditGap> gaps;
 
   Audit(SpikeClient client) {
-    this(client, gap -> LoggerFactory.getLogger(Audit.class).warn("an audit result is incomplete: {}", gap.message()));
+    this(client, gap -> System.getLogger(Audit.class.getName()).log(System.Logger.Level.WARNING,
+        "an audit result is incomplete: {0}", gap.message()));
   }
 
   private Audit(SpikeClient client, Consumer<AuditGap> gaps) {
