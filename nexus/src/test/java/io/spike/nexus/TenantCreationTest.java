@@ -18,7 +18,8 @@ class TenantCreationTest {
       assertThat(pilot.post("/v1/store/secrets", "{\"path\":\"tenants/pepsi/db\",\"values\":{}}").status())
           .isEqualTo(404);
       for (String route : new String[]{"data", "metadata"}) {
-        RawHttps.Answer vaults = pilot.text("POST", "/v1/pepsi/secret/" + route + "/db", "{\"data\":{}}");
+        RawHttps.Answer vaults = pilot.text("POST", "/v1/pepsi/secret/" + route + "/db",
+            route.equals("data") ? "{\"data\":{}}" : "{\"max_versions\":1}");
         assertThat(vaults.status()).isEqualTo(404);
         assertThat(vaults.body()).isEqualTo("{\"errors\":[\"namespace not found\"]}");
       }

@@ -124,7 +124,8 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
   /** The tenant whose trail it belongs in; the system tenant where the resource names none that exists. */
   private Place place(Denial denial) {
     String root = denial.tenantRoot();
-    Optional<Integer> tenant = root.isEmpty() ? Optional.empty() : store.tenant(root.split("/", -1)[1]);
+    // The lookup also fails fast on a node without keys; an uninitialized one would otherwise wait for a feature level.
+    Optional<Integer> tenant = store.tenant(root.isEmpty() ? "" : root.split("/", -1)[1]);
     return tenant.map(number -> new Place(number, denial.resource().substring(root.length())))
         .orElseGet(() -> new Place(SYSTEM, denial.resource()));
   }
