@@ -25,17 +25,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class FollowerAppender extends GrpcLogAppender {
 
+  private final ReplicaStateMachine machine;
   private final Wakeup wakeup = new Wakeup();
   /** Used by the appender's thread only. */
   private long sentCommit = RaftLog.INVALID_LOG_INDEX;
 
-  FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+  FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower, ReplicaStateMachine machine) {
     super(server, state, follower);
+    this.machine = machine;
   }
 
   @Override
   public void run() throws IOException {
-    ReplicaStateMachine machine = (ReplicaStateMachine) getServer().getStateMachine();
     Runnable listener = wakeup::signal;
     machine.addApplyListener(listener);
     try {

@@ -33,7 +33,10 @@ final class MendedGrpc implements RpcType {
 
       @Override
       public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-        return new FollowerAppender(server, state, follower);
+        // The benchmark's baseline runs plain Ratis with the same settings and a state machine of its own.
+        return server.getStateMachine() instanceof ReplicaStateMachine machine
+            ? new FollowerAppender(server, state, follower, machine)
+            : super.newLogAppender(server, state, follower);
       }
     };
   }
