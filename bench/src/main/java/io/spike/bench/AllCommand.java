@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class AllCommand extends BenchVerb {
 
   /** Nearly warm by then; later steps go on from there. */
-  private static final int MOST_STRETCHES = 20;
+  private static final int MAX_RANGES = 20;
   private int seconds;
   private int rounds;
   private int warmUp;
@@ -43,7 +43,7 @@ final class AllCommand extends BenchVerb {
         .with(Flag.value("N", "Rounds of what a goal rests on; the rest has one, and a shorter warm-up", "--rounds")
             .withDefault(3))
         .with(Flag.value("N",
-            "Seconds, as those of each scenario's own command, " + MOST_STRETCHES
+            "Seconds, as those of each scenario's own command, " + MAX_RANGES
                 + " times at most, and once where an earlier step ran the same code",
             "--warm-up").withDefault(3))
         .with(Flag.value("N", "How many secrets are many", "--many").withDefault(1000000))
@@ -139,7 +139,7 @@ final class AllCommand extends BenchVerb {
   private Shared shared() throws BenchException, InterruptedException {
     Shared there = shared;
     if (there == null) {
-      there = new Shared(OwnCluster.start(Bench.launcher(), Bench.workDirectory()), new Session(MOST_STRETCHES));
+      there = new Shared(OwnCluster.start(Bench.launcher(), Bench.workDirectory()), new Session(MAX_RANGES));
       shared = there;
     }
     return there;
@@ -151,7 +151,7 @@ final class AllCommand extends BenchVerb {
     if (there == null)
       return;
     try (SpikeClient client = SpikeClient.open(there.cluster().settings())) {
-      Wholeness.await(client);
+      ClusterHealth.await(client);
     } catch (BenchException | RuntimeException e) {
       complain(e);
       hangUp();

@@ -38,7 +38,7 @@ final class BaselineCommand extends BenchVerb {
     List<Series> references = new ArrayList<>(List.of(BenchCommand.disk(directory, seconds)));
     for (Baseline kind : Baseline.values()) {
       Subject subject = BaselineSubject.of(kind, directory, valueBytes);
-      Round first = WarmUp.run(subject, BaselineOptions.WRITERS, WARM_UP, WarmUp.MOST, this::say);
+      Round first = WarmUp.run(subject, BaselineOptions.WRITERS, WARM_UP, WarmUp.MAX, this::say);
       references.add(Turns.run(List.of(subject), BaselineOptions.WRITERS, Duration.ZERO, Duration.ofSeconds(seconds), 1,
           0, this::say).getFirst().withErrorsOf(first));
     }

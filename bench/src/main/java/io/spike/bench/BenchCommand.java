@@ -25,15 +25,15 @@ final class BenchCommand extends BenchVerb {
   static final String DISK = "disk";
 
   /** Requests under way on one connection, somewhat below what a node takes. */
-  private static final int MOST_TO_SHARE = 1000;
+  private static final int MAX_TO_SHARE = 1000;
   private static final int DISK_SECONDS = 3;
-  private static final int MOST_A_SECOND = 1_000_000;
+  private static final int MAX_PER_SECOND = 1_000_000;
   /** The code on both sides is compiled at this load before anything counts. */
   private static final int FIRST_WARM_UP_CALLERS = 32;
 
   private final Scenario scenario;
   private @Nullable Cluster shared;
-  private Session session = new Session(WarmUp.MOST);
+  private Session session = new Session(WarmUp.MAX);
   private @Nullable Report report;
 
   private List<Integer> concurrency = List.of();
@@ -70,7 +70,7 @@ final class BenchCommand extends BenchVerb {
         .with(Flag
             .value("N", "Seconds at " + FIRST_WARM_UP_CALLERS
                 + " in flight before the first round, again until compilers are quiet and the rate no longer grows, "
-                + WarmUp.MOST + " times at most; each round has a fifth of that of its own", "--warm-up")
+                + WarmUp.MAX + " times at most; each round has a fifth of that of its own", "--warm-up")
             .withDefault(10))
         .with(Flag.value("N", "Rounds for each number in flight, their median counts", "--rounds").withDefault(1))
         .with(Flag.value("N",
@@ -190,8 +190,8 @@ final class BenchCommand extends BenchVerb {
       throw CommandException.usage("--our-client is for 'write', 'read' and 'mix'.");
     if (ourClient && bare)
       throw CommandException.usage("--our-client does not go with --bare, which it does not ask.");
-    if (!(rate >= 0 && rate <= MOST_A_SECOND))
-      throw CommandException.usage("--rate is not from 0 to " + MOST_A_SECOND + ".");
+    if (!(rate >= 0 && rate <= MAX_PER_SECOND))
+      throw CommandException.usage("--rate is not from 0 to " + MAX_PER_SECOND + ".");
     if (baseline.hasGoal() && !(hasBaseline() && concurrency.contains(BaselineOptions.WRITERS)))
       throw CommandException
           .usage("--at-least is for 'write' with " + BaselineOptions.WRITERS + " in flight and the baseline.");
@@ -313,7 +313,7 @@ final class BenchCommand extends BenchVerb {
 
   /** As many to each node as {@code callers} need who share them. */
   static int connections(int callers) {
-    return 1 + callers / MOST_TO_SHARE;
+    return 1 + callers / MAX_TO_SHARE;
   }
 
   /** What the disk below {@code directory} does. */

@@ -9,7 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 /** Joins what many callers write at once, so that it is written once. Thread-safe. */
 final class Combiner implements Baseline.Writer, AutoCloseable {
 
-  private static final int MOST = 256;
+  private static final int MAX = 256;
   /** One is on its way while the next fills. */
   private static final int UNDER_WAY = 2;
 
@@ -57,7 +57,7 @@ final class Combiner implements Baseline.Writer, AutoCloseable {
   /** All that wait, once somebody does; one thread at a time, or two would share them. */
   private synchronized List<Waiting> next() throws InterruptedException {
     List<Waiting> batch = new ArrayList<>(List.of(queue.take()));
-    queue.drainTo(batch, MOST - 1);
+    queue.drainTo(batch, MAX - 1);
     return batch;
   }
 

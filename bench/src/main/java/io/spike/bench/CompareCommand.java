@@ -32,7 +32,7 @@ final class CompareCommand extends BenchVerb {
   private static final String GOAL = "goal";
   private static final String GOALS = "%-50s %36s %36s   %s%n";
   private static final String ROW = " %9s %10s %10s %7s %17s %17s %17s%n";
-  private static final int LEAST_WIDTH = 10;
+  private static final int MIN_WIDTH = 10;
 
   /** What two files must have in common, by the names of their fields. */
   private static final Set<String> CONDITIONS = Set.of("valueBytes", "asked", "cpus");
@@ -86,7 +86,7 @@ final class CompareCommand extends BenchVerb {
       throw new BenchException(before + " and " + after + " have nothing in common");
     int width = common.stream().mapToInt(key -> Objects.requireNonNull(right.get(key)).word(WHAT).length()).max()
         .orElse(0);
-    String name = "%-" + Math.max(width, LEAST_WIDTH) + "s";
+    String name = "%-" + Math.max(width, MIN_WIDTH) + "s";
     StringBuilder out = new StringBuilder(String.format(Locale.ROOT, name + ROW, "", "in flight", "ops/s", "then",
         "ratio", "p50 ms, then", "p99 ms, then", "servers ms, then"));
     for (String key : common) {
@@ -108,12 +108,12 @@ final class CompareCommand extends BenchVerb {
     if (!common.isEmpty())
       out.append(String.format(Locale.ROOT, "%n" + GOALS, "goals", "", "then", ""));
     for (Measured goal : common) {
-      out.append(String.format(Locale.ROOT, GOALS, goal.word(GOAL), judged(goal),
-          judged(Objects.requireNonNull(right.get(goal.word(GOAL)))), goal.word("aim")));
+      out.append(String.format(Locale.ROOT, GOALS, goal.word(GOAL), authorized(goal),
+          authorized(Objects.requireNonNull(right.get(goal.word(GOAL)))), goal.word("aim")));
     }
   }
 
-  private static String judged(Measured goal) {
+  private static String authorized(Measured goal) {
     String span = goal.get("lowest") < goal.get("highest")
         ? " (" + number(goal.get("lowest"), 2) + " - " + number(goal.get("highest"), 2) + ")"
         : "";

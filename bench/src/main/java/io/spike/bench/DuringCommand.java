@@ -21,7 +21,7 @@ final class DuringCommand extends BenchVerb {
   /** Enough to see a pause of some milliseconds, and no load that is felt. */
   private static final int CALLERS = 4;
   private static final Duration PAUSE = Duration.ofMillis(50);
-  private static final int MOST_SECONDS = 600;
+  private static final int MAX_SECONDS = 600;
   private List<String> command = List.of();
   private Duration patience = Duration.ZERO;
 
@@ -39,8 +39,8 @@ final class DuringCommand extends BenchVerb {
   public void read(Parsed given) throws CommandException {
     command = given.arguments(1, Integer.MAX_VALUE);
     int seconds = given.number("--patience");
-    if (seconds <= 0 || seconds > MOST_SECONDS)
-      throw CommandException.usage("--patience is not from 1 to " + MOST_SECONDS + ".");
+    if (seconds <= 0 || seconds > MAX_SECONDS)
+      throw CommandException.usage("--patience is not from 1 to " + MAX_SECONDS + ".");
     patience = Duration.ofSeconds(seconds);
   }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** A server of Vault's KV version 2, asked as its clients ask. Thread-safe. */
 final class KvServer {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final HttpClient client;
   private final URI base;
@@ -50,7 +50,7 @@ final class KvServer {
 
   /** The body of a success; anything else is thrown. */
   String call(String method, String path, String body) throws IOException {
-    HttpRequest request = HttpRequest.newBuilder(base.resolve("/v1/" + path)).timeout(PATIENCE)
+    HttpRequest request = HttpRequest.newBuilder(base.resolve("/v1/" + path)).timeout(TIMEOUT)
         .header("X-Vault-Token", token)
         .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body)).build();
     try {

@@ -36,7 +36,7 @@ record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
         int missed = 0;
         for (int i = 1; i <= times && missed < MISSED_IN_A_ROW; i++) {
           try {
-            Wholeness.await(client);
+            ClusterHealth.await(client);
             String which = i + " of " + times + ": ";
             end(dev, puts, pause -> {
               pauses.recordValue(pause.toNanos());

@@ -37,7 +37,7 @@ final class NoisyCommand extends BenchVerb {
   private static final int VALUE_BYTES = 256;
   private static final int SECRETS = 1000;
   private static final int WARM_UP_CALLERS = 32;
-  private static final int MOST_STRETCHES = 20;
+  private static final int MAX_RANGES = 20;
   /** What a node does differently while more than one tenant asks has begun by then. */
   private static final Duration SETTLING = Duration.ofSeconds(1);
   private static final ToDoubleFunction<Round> P50 = round -> round.millis(50);
@@ -61,7 +61,7 @@ final class NoisyCommand extends BenchVerb {
         .with(Flag.value("N", "Rounds of each, their medians count", "--rounds").withDefault(5))
         .with(Flag.value("N",
             "Seconds before the first round, again until compilers are quiet and the rate no longer grows, "
-                + MOST_STRETCHES + " times at most",
+                + MAX_RANGES + " times at most",
             "--warm-up").withDefault(5))
         .with(Flag.value("N", "Requests of the quiet tenant a second, each timed from when it was due", "--rate")
             .withDefault(100))
@@ -121,7 +121,7 @@ final class NoisyCommand extends BenchVerb {
 
   private Report measure(Cluster cluster, Load.Operation quiet, Load.Operation noisy)
       throws BenchException, InterruptedException {
-    WarmUp.run(WARM_UP_CALLERS, Duration.ofSeconds(warmUp), MOST_STRETCHES, noisy, cluster::processes, this::say);
+    WarmUp.run(WARM_UP_CALLERS, Duration.ofSeconds(warmUp), MAX_RANGES, noisy, cluster::processes, this::say);
     List<Round> noise = new ArrayList<>();
     Subject alone = new Subject(ALONE, "a quiet tenant alone", quiet, cluster::processes, cluster.directory());
     Subject beside = new Subject(BESIDE, "a quiet tenant beside a noisy one", quiet, cluster::processes,

@@ -71,7 +71,7 @@ final class Puts implements AutoCloseable {
   /** Waits until some more are acknowledged; throws when that takes too long. */
   void awaitMore() throws BenchException, InterruptedException {
     long before = count.get();
-    Wholeness.await("puts are acknowledged", () -> count.get() > before + SOME);
+    ClusterHealth.await("puts are acknowledged", () -> count.get() > before + SOME);
   }
 
   private void put() {

@@ -12,13 +12,13 @@ import java.util.Set;
 final class Session {
 
   /** Stretches after which a first warm-up ends in any case. */
-  private final int mostStretches;
+  private final int maxRanges;
   private final Map<Integer, Secrets> secrets = new HashMap<>();
   private final Set<String> done = new HashSet<>();
 
   /** One of a cluster that nobody has measured yet. */
-  Session(int mostStretches) {
-    this.mostStretches = mostStretches;
+  Session(int maxRanges) {
+    this.maxRanges = maxRanges;
   }
 
   /** Those with values of that size. */
@@ -33,6 +33,6 @@ final class Session {
 
   /** How many stretches a subject is warmed up for at most: one where the code it runs is warm. */
   int stretches(Subject subject) {
-    return subject.code().isEmpty() || isFirst(subject.code()) ? mostStretches : 1;
+    return subject.code().isEmpty() || isFirst(subject.code()) ? maxRanges : 1;
   }
 }

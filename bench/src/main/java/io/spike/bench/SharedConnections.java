@@ -76,10 +76,10 @@ final class SharedConnections implements Poster, AutoCloseable {
 
     SharedConnection open() throws IOException, BenchException {
       SharedConnection there = connection;
-      return there == null || there.isEnding() ? openAnew() : there;
+      return there == null || there.isEnding() ? reopen() : there;
     }
 
-    private synchronized SharedConnection openAnew() throws IOException, BenchException {
+    private synchronized SharedConnection reopen() throws IOException, BenchException {
       SharedConnection there = connection;
       if (there != null && !there.isEnding())
         return there;

@@ -161,7 +161,7 @@ final class TenantsCommand extends BenchVerb {
     together(nodes.stream().<Callable<String>>map(node -> () -> processes.ask("stop", node.name())).toList());
     long begin = System.nanoTime();
     together(nodes.stream().<Callable<String>>map(node -> () -> processes.ask("start", node.name())).toList());
-    Wholeness.await(client);
+    ClusterHealth.await(client);
     if (!secret.isEmpty()) {
       try (SecretValues values = client.get(secret)) {
         if (values == null)

@@ -91,7 +91,7 @@ final class VaultCommand extends BenchVerb {
           operation(other.server(), what), () -> Stream.of(other.process().toHandle()), cluster.directory()));
     }
     for (Subject subject : subjects) {
-      WarmUp.run(subject, concurrency, WARM_UP, WarmUp.MOST, this::say);
+      WarmUp.run(subject, concurrency, WARM_UP, WarmUp.MAX, this::say);
     }
     return Turns.run(subjects, concurrency, Duration.ofSeconds(1), Duration.ofSeconds(seconds), rounds, 0, this::say);
   }

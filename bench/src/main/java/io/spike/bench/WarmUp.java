@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 /**
  * When code is warm: machines differ fourfold in how long they compile, so a fixed time measures the compiler on some.
  * Done when compilers take less than a twentieth of the processors and none of the last four rates was a fiftieth above the best before
- * it, or after {@link #MOST} stretches unless told otherwise. Rates alone do not tell: where four processes share two cores compilers are
+ * it, or after {@link #MAX} stretches unless told otherwise. Rates alone do not tell: where four processes share two cores compilers are
  * busy for minutes, each rate is hardly above the last, and one lucky one ends it.
  */
 final class WarmUp {
 
   /** Rates after which nobody waits any longer. */
-  static final int MOST = 60;
+  static final int MAX = 60;
   private static final int WITHOUT_GROWTH = 4;
   private static final double GROWTH = 1.02;
   private static final double QUIET = 0.05;
@@ -36,7 +36,7 @@ final class WarmUp {
    * Runs {@code operation} until it is warm.
    *
    * @param stretch how long before the rate is looked at; zero: not at all
-   * @param most how many stretches at most, {@link #MOST} unless there is reason
+   * @param most how many stretches at most, {@link #MAX} unless there is reason
    * @param servers the processes that serve it, as they are now; this one is watched, too
    * @param say is told each rate
    * @return the last stretch, with the errors of all

@@ -146,10 +146,10 @@ final class Workload implements AutoCloseable {
 
   private void measure(Cluster cluster, String key, String title, String code, Load.Operation operation) {
     subjects.add(
-        new Subject(key, title, operation, cluster::processes, cluster.directory(), this::connectAnew, code));
+        new Subject(key, title, operation, cluster::processes, cluster.directory(), this::reconnect, code));
   }
 
-  private Subject.Open connectAnew() throws BenchException {
+  private Subject.Open reconnect() throws BenchException {
     for (SharedConnections each : connections) {
       each.renew();
     }

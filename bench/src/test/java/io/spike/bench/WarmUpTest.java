@@ -15,7 +15,7 @@ class WarmUpTest {
 
   @Test
   void slowStretchesAmongGrowingOnesAreNotTheEnd() {
-    WarmUp warmUp = new WarmUp(WarmUp.MOST);
+    WarmUp warmUp = new WarmUp(WarmUp.MAX);
     for (double rate : new double[]{400, 390, 600, 800, 780, 700, 790, 850}) {
       warmUp.add(rate, 0);
       assertThat(warmUp.isDone()).isFalse();
@@ -24,7 +24,7 @@ class WarmUpTest {
 
   @Test
   void fourStretchesThatAreHardlyFasterThanTheBestAreTheEnd() {
-    WarmUp warmUp = new WarmUp(WarmUp.MOST);
+    WarmUp warmUp = new WarmUp(WarmUp.MAX);
     for (double rate : new double[]{1000, 1015, 1005, 1012}) {
       warmUp.add(rate, 0);
       assertThat(warmUp.isDone()).isFalse();
@@ -35,7 +35,7 @@ class WarmUpTest {
 
   @Test
   void smallStepsTogetherAreGrowth() {
-    WarmUp warmUp = new WarmUp(WarmUp.MOST);
+    WarmUp warmUp = new WarmUp(WarmUp.MAX);
     double rate = 1000;
     for (int i = 0; i < 12; i++) {
       warmUp.add(rate *= 1.015, 0);
@@ -45,9 +45,9 @@ class WarmUpTest {
 
   @Test
   void aRateThatGrowsForEverIsNotWaitedFor() {
-    WarmUp warmUp = new WarmUp(WarmUp.MOST);
+    WarmUp warmUp = new WarmUp(WarmUp.MAX);
     double rate = 1;
-    for (int i = 0; i < WarmUp.MOST; i++) {
+    for (int i = 0; i < WarmUp.MAX; i++) {
       assertThat(warmUp.isDone()).isFalse();
       warmUp.add(rate *= 2, 0);
     }
@@ -56,7 +56,7 @@ class WarmUpTest {
 
   @Test
   void codeIsNotWarmWhileCompilersAreBusy() {
-    WarmUp warmUp = new WarmUp(WarmUp.MOST);
+    WarmUp warmUp = new WarmUp(WarmUp.MAX);
     for (int i = 0; i < 10; i++) {
       warmUp.add(1000, 0.2);
       assertThat(warmUp.isDone()).isFalse();
@@ -69,12 +69,12 @@ class WarmUpTest {
   void whatFailsWhileItWarmsUpIsNotForgotten() throws InterruptedException {
     AtomicInteger calls = new AtomicInteger();
     List<String> said = new ArrayList<>();
-    Round warm = WarmUp.run(2, Duration.ofMillis(20), WarmUp.MOST, () -> {
+    Round warm = WarmUp.run(2, Duration.ofMillis(20), WarmUp.MAX, () -> {
       if (calls.incrementAndGet() == 1)
         throw new IllegalStateException("once");
     }, Stream::empty, said::add);
     assertThat(warm.errors()).containsOnly(Map.entry("once", 1L));
-    assertThat(said).hasSizeBetween(5, WarmUp.MOST).allMatch(line -> line.startsWith("warming up for 0 s: "));
+    assertThat(said).hasSizeBetween(5, WarmUp.MAX).allMatch(line -> line.startsWith("warming up for 0 s: "));
   }
 
   @Test

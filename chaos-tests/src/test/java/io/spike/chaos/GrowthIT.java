@@ -21,15 +21,15 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
 class GrowthIT {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(20);
   private static final int NODES = 5;
 
   private static void add(Cluster cluster, SpikeClient client, String name) {
     cluster.spike("dev", "add").orFail();
-    await(name + " asks to join").atMost(PATIENCE).until(() -> state(client, name).equals(MemberDetails.ASKING));
+    await(name + " asks to join").atMost(TIMEOUT).until(() -> state(client, name).equals(MemberDetails.ASKING));
     client.members().add(name);
-    await(name + " votes").atMost(PATIENCE).until(() -> state(client, name).equals(MemberDetails.VOTER));
+    await(name + " votes").atMost(TIMEOUT).until(() -> state(client, name).equals(MemberDetails.VOTER));
   }
 
   private static String state(SpikeClient client, String name) {
@@ -47,7 +47,7 @@ class GrowthIT {
     long term = client.cluster().term();
     cluster.stop(name);
     cluster.start(name);
-    await(name + " is back").atMost(PATIENCE).until(() -> isWhole(client.cluster()));
+    await(name + " is back").atMost(TIMEOUT).until(() -> isWhole(client.cluster()));
     return client.cluster().term() - term;
   }
 
@@ -61,7 +61,7 @@ class GrowthIT {
         for (int i = 2; i <= NODES; i++) {
           add(cluster, spike, "nexus-" + i);
         }
-        await("all serve").atMost(PATIENCE).until(() -> isWhole(spike.cluster()));
+        await("all serve").atMost(TIMEOUT).until(() -> isWhole(spike.cluster()));
         long grown = load.count();
         List<String> names = spike.cluster().nodes().stream().map(ClusterNode::name).toList();
         assertThat(names).hasSize(NODES);

@@ -33,7 +33,7 @@ class KeyRotationIT {
   private static final List<String> NODES = List.of("nexus-1", "nexus-2", "nexus-3");
   private static final String RECOVER = "spiffe://spike.ist/spike/pilot/role/recover";
   private static final int KILLS = 10;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String WAITS = "waits for 'spike operator recover'";
   private static final String REWRAPS = "still to be wrapped anew";
   private static final int TENANTS = 1000;
@@ -74,7 +74,7 @@ class KeyRotationIT {
     int rotations = Scale.NIGHTLY ? 20 : 2;
     PutLoad puts = PutLoad.start(client, "chaos/root/", 8, Duration.ofMillis(5));
     try (puts) {
-      await().atMost(PATIENCE).until(() -> puts.count() > 100);
+      await().atMost(TIMEOUT).until(() -> puts.count() > 100);
       long before = System.nanoTime();
       GetLoad gets = GetLoad.start(client, "chaos/root/1", 4, Duration.ofMillis(5));
       try (gets) {
@@ -82,10 +82,10 @@ class KeyRotationIT {
           client.rotate(RotateRequest.root(true));
           awaitClosed(client);
           // Refused until everything is encrypted anew that the one before left.
-          await().atMost(PATIENCE).until(() -> rotatesTenant(client));
+          await().atMost(TIMEOUT).until(() -> rotatesTenant(client));
         }
         long written = puts.count();
-        await().atMost(PATIENCE).until(() -> puts.count() > written + 50);
+        await().atMost(TIMEOUT).until(() -> puts.count() > written + 50);
       }
       assertThat(puts.failures()).isEmpty();
       assertThat(gets.failures()).isEmpty();
@@ -100,7 +100,7 @@ class KeyRotationIT {
   private void atEveryStep(Cluster cluster, SpikeClient client) throws Exception {
     cluster.signal("keeper-3", "STOP");
     client.rotate(RotateRequest.root(false));
-    await().atMost(PATIENCE).until(() -> taken(cluster, "keeper-1") == taken(cluster, "keeper-2")
+    await().atMost(TIMEOUT).until(() -> taken(cluster, "keeper-1") == taken(cluster, "keeper-2")
         && taken(cluster, "keeper-1") > taken(cluster, "keeper-3"));
     assertThat(rotation(client)).contains("the Keepers are given their new shards");
     NODES.forEach(cluster::kill);
@@ -108,7 +108,7 @@ class KeyRotationIT {
     cluster.signal("keeper-3", "CONT");
     cluster.start("keeper-1");
     startAll(cluster, client);
-    await().atMost(PATIENCE).until(() -> rotation(client).contains(WAITS));
+    await().atMost(TIMEOUT).until(() -> rotation(client).contains(WAITS));
     killAndStart(cluster, client, "keeper-2");
     cluster.spikeAs(RECOVER, "operator", "recover", "--dir", directory.resolve("shards").toString()).orFail();
     awaitClosed(client);
@@ -124,7 +124,7 @@ class KeyRotationIT {
         client.put("tenants/rewrapped-" + i + "/a", values);
       }
       client.rotate(RotateRequest.root(true));
-      await().atMost(PATIENCE).until(() -> rotation(client).contains(REWRAPS));
+      await().atMost(TIMEOUT).until(() -> rotation(client).contains(REWRAPS));
       killAndStart(cluster, client, "keeper-2");
       awaitClosed(client);
       for (int i = 0; i < TENANTS; i++) {
@@ -147,10 +147,10 @@ class KeyRotationIT {
       for (String step : List.of("TenantKeyRotated", ENCRYPTED_ANEW, RETIRED)) {
         long from = client.log(1, 1, "").newest() + 1;
         client.rotate(RotateRequest.tenant("rotated"));
-        await().atMost(PATIENCE).pollInterval(POLL).until(() -> entries(client, from, step) > 0);
+        await().atMost(TIMEOUT).pollInterval(POLL).until(() -> entries(client, from, step) > 0);
         int before = entries(client, from, ENCRYPTED_ANEW);
         killAndStart(cluster, client, "keeper-1");
-        await().atMost(PATIENCE).until(() -> entries(client, from, RETIRED) == 1);
+        await().atMost(TIMEOUT).until(() -> entries(client, from, RETIRED) == 1);
         steps.append(steps.isEmpty() ? "" : ", ").append(before).append(" of ")
             .append(entries(client, from, ENCRYPTED_ANEW));
       }
@@ -177,13 +177,13 @@ class KeyRotationIT {
       tenantRotations += rotatesTenant(client) ? 1 : 0;
       client.rotate(RotateRequest.root(true));
       long until = System.nanoTime() + random.nextLong(1_500_000_000L);
-      await().atMost(PATIENCE).until(() -> System.nanoTime() >= until);
+      await().atMost(TIMEOUT).until(() -> System.nanoTime() >= until);
       steps.append(i == 0 ? "" : " / ")
           .append(rotation(client).isEmpty() ? "closed" : rotation(client).split("[,;]")[0]);
       killAndStart(cluster, client, "keeper-" + (1 + i % 3));
       awaitClosed(client);
     }
-    await().atMost(PATIENCE).until(() -> rotatesTenant(client));
+    await().atMost(TIMEOUT).until(() -> rotatesTenant(client));
     Evidence.keep("the same %d times at random moments, a tenant's key rotated beside %d of them: %s", KILLS,
         tenantRotations, steps);
   }
@@ -210,7 +210,7 @@ class KeyRotationIT {
   }
 
   private static void awaitClosed(SpikeClient client) {
-    await().atMost(PATIENCE).until(() -> rotation(client).isEmpty());
+    await().atMost(TIMEOUT).until(() -> rotation(client).isEmpty());
   }
 
   private static String rotation(SpikeClient client) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SleepIT {
 
   private static final Duration ASLEEP = Duration.ofSeconds(75);
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String PATH = "dev/sleep";
 
   @Test
@@ -28,13 +28,13 @@ class SleepIT {
       cluster.sleep(ASLEEP);
       long woken = System.nanoTime();
       try (SecretValues values = SecretValues.of(Map.of("value", "awake")); Cluster.Client client = cluster.client()) {
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> client.spike().put(PATH, values));
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> client.spike().put(PATH, values));
       }
       Evidence.keep("all processes asleep for %d s: the first write after %d ms", ASLEEP.toSeconds(),
           Duration.ofNanos(System.nanoTime() - woken).toMillis());
       for (String node : new String[]{"nexus-1", "nexus-2", "nexus-3"}) {
         try (Cluster.Client client = cluster.client(node)) {
-          await(node).atMost(PATIENCE).ignoreExceptions().until(() -> {
+          await(node).atMost(TIMEOUT).ignoreExceptions().until(() -> {
             try (SecretValues found = Objects.requireNonNull(client.spike().get(PATH, 0))) {
               return found.toMap().equals(Map.of("value", "awake"));
             }

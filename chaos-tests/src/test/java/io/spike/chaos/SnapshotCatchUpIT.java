@@ -17,14 +17,14 @@ class SnapshotCatchUpIT {
   private static final int CALLERS = 64;
   private static final Duration LIMIT = Duration.ofMinutes(20);
   /** What one write is in the Raft log, at least. */
-  private static final int LEAST_BYTES = 256;
+  private static final int MIN_BYTES = 256;
 
   @TempDir
   private Path directory = Path.of("");
 
   @Test
   void itComesBackByASnapshotUnsealsItselfAndServes() throws Exception {
-    int segment = Scale.MISSED_WRITES * LEAST_BYTES / 4;
+    int segment = Scale.MISSED_WRITES * MIN_BYTES / 4;
     try (Cluster cluster = Cluster.start(directory.resolve("cluster"), "--set", "SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES=20",
         "--set", "SPIKE_NEXUS_RAFT_KEPT_ENTRIES=5", "--set", "SPIKE_NEXUS_RAFT_SEGMENT_BYTES=" + segment);
         Cluster.Client client = cluster.client()) {

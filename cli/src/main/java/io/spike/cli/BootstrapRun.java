@@ -35,7 +35,7 @@ final class BootstrapRun {
     System.setProperty("logback.configurationFile", DevMain.LOGGING);
     Consumer<String> said = line -> console.err().println("spike bootstrap: " + line);
     ForeignVariables.warnings(console.environment()).forEach(said);
-    Surroundings around = Surroundings.of(console, addresses);
+    ConnectionConfig around = ConnectionConfig.of(console, addresses);
     for (Role role : new Role[]{Role.BOOTSTRAP, Role.KEEPER, Role.NEXUS}) {
       said.accept(around.roles().description(role));
     }

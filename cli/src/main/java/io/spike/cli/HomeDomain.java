@@ -7,6 +7,6 @@ public final class HomeDomain {
 
   /** As the environment has it, or the development cluster that is used. */
   public static String of(Console console) throws CommandException {
-    return Surroundings.rolesFor(console).trustDomain();
+    return ConnectionConfig.rolesFor(console).trustDomain();
   }
 }

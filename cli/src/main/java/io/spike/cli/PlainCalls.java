@@ -16,15 +16,15 @@ import java.time.Duration;
  */
 public record PlainCalls(HttpClient client, URI address, SvidSource identity) implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** The same node and identity as every command's; throws with one sentence that names what is missing. */
   public static PlainCalls open(Console console, Parsed parsed) throws CommandException {
-    Surroundings around = Surroundings.of(console, parsed.values(GlobalOptions.ADDR));
+    ConnectionConfig around = ConnectionConfig.of(console, parsed.values(GlobalOptions.ADDR));
     try {
-      SvidSource identity = WorkloadSvidSource.open(around.socket(), PATIENCE, _ -> true);
+      SvidSource identity = WorkloadSvidSource.open(around.socket(), TIMEOUT, _ -> true);
       HttpClient client = HttpClient.newBuilder().sslContext(Tls.client(identity, around.roles()::isNexus))
-          .sslParameters(Tls.parameters()).connectTimeout(PATIENCE).build();
+          .sslParameters(Tls.parameters()).connectTimeout(TIMEOUT).build();
       return new PlainCalls(client, around.addresses().getFirst(), identity);
     } catch (IdentityUnavailableException e) {
       throw new CommandException(ExitCode.UNAVAILABLE, e.getMessage() + ".");

@@ -31,7 +31,7 @@ public final class Spike {
 
   private static int runLegible(String[] arguments, Console console) {
     try {
-      Legible.check(arguments, console.environment(), System.getProperty("sun.jnu.encoding", ""));
+      LocaleCheck.check(arguments, console.environment(), System.getProperty("sun.jnu.encoding", ""));
     } catch (CommandException e) {
       return failed(e, console);
     }

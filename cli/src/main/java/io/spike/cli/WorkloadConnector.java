@@ -18,7 +18,7 @@ final class WorkloadConnector implements Connector {
 
   @Override
   public SpikeClient connect(Console console, GlobalOptions options) throws CommandException {
-    Surroundings around = Surroundings.of(console, options.addresses());
+    ConnectionConfig around = ConnectionConfig.of(console, options.addresses());
     try {
       Identity identity = identity(around.socket(), options.timeout(), around.roles());
       return SpikeClient.open(ClientSettings.of(around.addresses(), identity, new IsNexus(around.roles()))
@@ -30,7 +30,7 @@ final class WorkloadConnector implements Connector {
 
   @Override
   public SpikeClient connectForLong(Console console, GlobalOptions options) throws CommandException {
-    Surroundings around = Surroundings.of(console, options.addresses());
+    ConnectionConfig around = ConnectionConfig.of(console, options.addresses());
     try {
       SpiffeId chosen = identity(around.socket(), options.timeout(), around.roles()).id();
       // It ends with the process.

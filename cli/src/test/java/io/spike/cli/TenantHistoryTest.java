@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a tenant brings along of its old log, judged by both verifiers with neither cluster. */
 class TenantHistoryTest {
 
-  private static final int MOST = 4;
+  private static final int MAX = 4;
 
   @TempDir
   private static Path directory;
@@ -82,7 +82,7 @@ class TenantHistoryTest {
 
   @Test
   void whoWroteWhatAndEachTextOfAPolicyIsProvenAndNoValueIsTold() throws Exception {
-    for (int most : List.of(1, MOST, 1000)) {
+    for (int most : List.of(1, MAX, 1000)) {
       write(log.history(most));
       assertThat(Files.readString(file)).doesNotContain("canary");
       Shell.Result proven = verify();
@@ -99,7 +99,7 @@ class TenantHistoryTest {
 
   @Test
   void noEntryAndNoPageCanBeLeftOut() throws Exception {
-    List<AuditHistory> pages = log.history(MOST);
+    List<AuditHistory> pages = log.history(MAX);
     for (int page = 0; page < pages.size(); page++) {
       AuditHistory whole = pages.get(page);
       refused(replaced(pages, page, List.of()),
@@ -114,7 +114,7 @@ class TenantHistoryTest {
   @Test
   void aNumberThatNoTenantCanHaveIsNotCutDownToOneThatIsSigned() throws Exception {
     for (long more : List.of(1L << 32, -1L << 32)) {
-      refused(log.history(MOST).stream()
+      refused(log.history(MAX).stream()
           .map(page -> new AuditHistory(page.format(), page.logKey(), page.checkpoint(), page.tenant() + more,
               page.first(), page.last(), page.beside(), page.entries(), page.signature()))
           .toList(), "which cannot be a tenant's number");
@@ -123,7 +123,7 @@ class TenantHistoryTest {
 
   @Test
   void aHistoryThatCannotBeReadTwiceIsNoForgery() throws Exception {
-    write(log.history(MOST));
+    write(log.history(MAX));
     Path pipe = directory.resolve("pipe");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
     Process writer = new ProcessBuilder("sh", "-c", "cat \"$0\" > \"$1\"", file.toString(), pipe.toString()).start();

@@ -24,7 +24,7 @@ final class ConnectionGate {
   private static final int HANDSHAKES = 8;
   /** Where one will do: a second goes on while the first waits for a slow answer. */
   private static final int HANDSHAKES_OF_ONE = 2;
-  private static final int MOST_CONNECTIONS = 1024;
+  private static final int MAX_CONNECTIONS = 1024;
   /** Half of what a node takes on one connection: the JDK's client fails what is above that. */
   private static final int STREAMS = 512;
   private static final int EVERYBODY = 1 << 20;
@@ -67,7 +67,7 @@ final class ConnectionGate {
     }
     String connection = answer.connectionLabel().orElse("");
     int turns = 1;
-    if (connections.size() < MOST_CONNECTIONS && connections.add(connection))
+    if (connections.size() < MAX_CONNECTIONS && connections.add(connection))
       turns++;
     boolean ends = answer.headers().firstValue("connection").orElse("").equalsIgnoreCase("close");
     if (ends && connections.remove(connection))

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class Pool {
 
   private static final int RETIRED = Integer.MIN_VALUE;
-  private static final Duration MOST_AGE = Duration.ofMinutes(20);
+  private static final Duration MAX_AGE = Duration.ofMinutes(20);
   private static final int LIFE_PARTS = 3;
   private static final Duration POSTPONED = Duration.ofSeconds(1);
 
@@ -122,7 +122,7 @@ final class Pool {
       return;
     SSLSession session = answer.sslSession().orElseThrow();
     long life = Math.min(lifeMillis(session.getLocalCertificates()), lifeMillis(peerOf(session)));
-    long age = Math.clamp(life / LIFE_PARTS, 0, MOST_AGE.toMillis());
+    long age = Math.clamp(life / LIFE_PARTS, 0, MAX_AGE.toMillis());
     due.compareAndSet(0, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(age) | 1);
   }
 

@@ -83,7 +83,7 @@ final class StreamedCall {
 
   /** Passes the body of an answer 200 on; of another it keeps what there is. Silence ends both. */
   BodyHandler<byte[]> answers(BodyHandler<byte[]> others) {
-    return SilenceLimit.of(info -> {
+    return ReadTimeout.of(info -> {
       connected.run();
       return info.statusCode() == OK ? passing() : others.apply(info);
     }, silence.toNanos());

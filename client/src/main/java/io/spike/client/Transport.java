@@ -72,7 +72,7 @@ final class Transport implements AutoCloseable {
     Pool pool = acquire();
     try {
       HttpResponse<byte[]> answer = pool.send(address, request,
-          streamed == null ? SilenceLimit.of(WHOLE, patience) : streamed.answers(WHOLE), streamed, patience);
+          streamed == null ? ReadTimeout.of(WHOLE, patience) : streamed.answers(WHOLE), streamed, patience);
       check(answer);
       pool.sawAnswer(answer);
       return answer;

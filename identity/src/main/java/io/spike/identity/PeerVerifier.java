@@ -1,6 +1,6 @@
 package io.spike.identity;
 
-import io.spike.identity.BelievedPeers.Peer;
+import io.spike.identity.VerifiedPeerCache.Peer;
 import io.spike.identity.SpiffeCertificates.Direction;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -21,7 +21,7 @@ public final class PeerVerifier {
   private static final String CACHE_KEY = "io.spike.identity.peer";
 
   private final SvidSource source;
-  private final BelievedPeers believed = new BelievedPeers();
+  private final VerifiedPeerCache believed = new VerifiedPeerCache();
 
   /** Judges by the bundles that {@code source} holds at the time of each call. */
   public PeerVerifier(SvidSource source) {

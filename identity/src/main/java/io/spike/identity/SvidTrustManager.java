@@ -17,7 +17,7 @@ final class SvidTrustManager extends X509ExtendedTrustManager {
 
   private final SvidSource source;
   private final Predicate<SpiffeId> peers;
-  private final BelievedPeers believed = new BelievedPeers();
+  private final VerifiedPeerCache believed = new VerifiedPeerCache();
 
   SvidTrustManager(SvidSource source, Predicate<SpiffeId> peers) {
     this.source = source;

@@ -128,7 +128,7 @@ public final class WorkloadSvidSource implements SvidSource {
           update(WorkloadApi.nextMessage(stream, deadline));
           updates++;
           refusals = 0;
-          deadline = System.nanoTime() + patienceNanos();
+          deadline = System.nanoTime() + timeoutNanos();
         }
       } catch (IOException e) {
         failed(e);
@@ -173,7 +173,7 @@ public final class WorkloadSvidSource implements SvidSource {
   }
 
   /** Renewal is due at half of a life; three quarters of what remains is more than patient. */
-  private long patienceNanos() {
+  private long timeoutNanos() {
     long remainingMillis = current().chain().getFirst().getNotAfter().getTime() - System.currentTimeMillis();
     return Math.max(remainingMillis * 3 / 4, 1_000) * 1_000_000;
   }

@@ -33,7 +33,7 @@ class WorkloadSvidSourceTest {
   private static final SpiffeId NEXUS = SpiffeId.parse("spiffe://spike.ist/spike/nexus");
   private static final SpiffeId PILOT = SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser");
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration AWAIT_LIMIT = Duration.ofMinutes(1);
 
   @TempDir
   Path directory;
@@ -161,7 +161,7 @@ class WorkloadSvidSourceTest {
       assertThat(shown.chooseEngineClientAlias(new String[]{"EC"}, null, null)).isNotNull();
 
       registrations.withdraw();
-      await().atMost(PATIENCE).until(() -> source.current().isWithdrawn());
+      await().atMost(AWAIT_LIMIT).until(() -> source.current().isWithdrawn());
       assertThat(source.problem().orElseThrow()).contains("PermissionDenied: no identity issued");
       assertThat(source.current().id()).isEqualTo(NEXUS);
       assertThat(shown.chooseEngineClientAlias(new String[]{"EC"}, null, null)).isNull();
@@ -169,7 +169,7 @@ class WorkloadSvidSourceTest {
           .hasMessage("the identity of this process, " + NEXUS + ", was withdrawn");
 
       registrations.grant();
-      await().atMost(PATIENCE).until(() -> !source.current().isWithdrawn());
+      await().atMost(AWAIT_LIMIT).until(() -> !source.current().isWithdrawn());
       assertThat(source.problem()).isEmpty();
       believed.checkClientTrusted(peer, "EC");
       assertThat(shown.chooseEngineClientAlias(new String[]{"EC"}, null, null)).isNotNull();
@@ -186,7 +186,7 @@ class WorkloadSvidSourceTest {
       await().until(() -> source.problem().isPresent());
       assertThat(source.current().id()).isEqualTo(NEXUS);
       assertThat(source.problem().orElseThrow()).contains("none of the identities issued fits here: " + PILOT);
-      await().atMost(PATIENCE).until(() -> source.current().isWithdrawn());
+      await().atMost(AWAIT_LIMIT).until(() -> source.current().isWithdrawn());
     }
   }
 

@@ -163,8 +163,8 @@ public final class Bootstrap {
   }
 
   private void contributeAll(KeeperClient keepers, SecretBytes key) throws BootstrapException, InterruptedException {
-    try (var deal = Shamir.deal(key, settings.threshold, settings.shares, random)) {
-      var shards = deal.shards(key);
+    try (var shareSet = Shamir.shareSet(key, settings.threshold, settings.shares, random)) {
+      var shards = shareSet.shards(key);
       try {
         for (var shard : shards) {
           contribute(keepers, shard);

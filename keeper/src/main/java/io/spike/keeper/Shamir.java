@@ -29,16 +29,16 @@ public final class Shamir {
 
   /**
    * A fresh deal for {@code key}, checked once by combining its first shards. Throws {@link IllegalArgumentException}
-   * for a key that {@link #checkKey} refuses or numbers that {@link Deal} refuses.
+   * for a key that {@link #checkKey} refuses or numbers that {@link ShareSet} refuses.
    */
-  public static Deal deal(SecretBytes key, int threshold, int shares, SecureRandom random) {
+  public static ShareSet shareSet(SecretBytes key, int threshold, int shares, SecureRandom random) {
     checkKey(key);
     byte[] coefficients = new byte[Math.max(0, threshold - 1) * P256Scalars.BYTES];
     for (int at = 0; at < coefficients.length; at += P256Scalars.BYTES) {
       drawScalar(random, coefficients, at);
     }
-    var deal = new Deal(threshold, shares, SecretBytes.take(coefficients));
-    var shards = deal.shards(key);
+    var shareSet = new ShareSet(threshold, shares, SecretBytes.take(coefficients));
+    var shards = shareSet.shards(key);
     try (var again = combine(shards.subList(0, threshold))) {
       if (!key.use(again::matches)) {
         throw new IllegalStateException("the shards of a new deal do not give its key back");
@@ -46,7 +46,7 @@ public final class Shamir {
     } finally {
       shards.forEach(Shard::close);
     }
-    return deal;
+    return shareSet;
   }
 
   /**

@@ -2,7 +2,7 @@ package io.spike.keeper;
 
 import io.spike.api.KeeperState;
 import io.spike.keeper.Readings.Reading;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +39,7 @@ public final class ShardCollector implements AutoCloseable {
 
   private final KeeperClient keepers;
   private final int threshold;
-  private final Supplier<List<DealCommitments>> deals;
+  private final Supplier<List<ShareCommitments>> shareSets;
   private final KeeperReports reports;
   /** By root epoch, then by the Keeper's place; before there is a deal the epoch is 0. */
   private final Map<Integer, Map<Integer, SecretBytes>> held = new TreeMap<>();
@@ -50,13 +50,13 @@ public final class ShardCollector implements AutoCloseable {
   /**
    * @param keepers stays with the caller
    * @param threshold k while no deal is known
-   * @param deals those of the applied state that open it, the current one first, asked at each round; none before
+   * @param shareSets those of the applied state that open it, the current one first, asked at each round; none before
    *     initialization
    */
-  public ShardCollector(KeeperClient keepers, int threshold, Supplier<List<DealCommitments>> deals) {
+  public ShardCollector(KeeperClient keepers, int threshold, Supplier<List<ShareCommitments>> shareSets) {
     this.keepers = keepers;
     this.threshold = threshold;
-    this.deals = deals;
+    this.shareSets = shareSets;
     this.reports = new KeeperReports(keepers, LOG);
   }
 
@@ -104,14 +104,14 @@ public final class ShardCollector implements AutoCloseable {
   /** One round, as {@link #collect}; empty when it gave no key. */
   public synchronized Optional<SecretBytes> attempt(Predicate<SecretBytes> check) throws InterruptedException {
     rounds++;
-    List<DealCommitments> known = deals.get();
+    List<ShareCommitments> known = shareSets.get();
     forgetAllBut(known);
     List<KeeperReport> newest = List.of();
-    for (DealCommitments deal : known) {
-      var latest = read(deal.rootEpoch());
-      var shards = byCommitment(deal, latest);
+    for (ShareCommitments shareSet : known) {
+      var latest = read(shareSet.rootEpoch());
+      var shards = byCommitment(shareSet, latest);
       newest = newest.isEmpty() ? latest : better(newest, latest);
-      var key = agreed(shards, deal.threshold(), check);
+      var key = agreed(shards, shareSet.threshold(), check);
       if (key.isPresent()) {
         return found(newest, key);
       }
@@ -177,7 +177,7 @@ public final class ShardCollector implements AutoCloseable {
     return held.computeIfAbsent(epoch, _ -> new TreeMap<>());
   }
 
-  private List<Shard> byCommitment(DealCommitments known, List<KeeperReport> latest) {
+  private List<Shard> byCommitment(ShareCommitments known, List<KeeperReport> latest) {
     var shards = new TreeMap<Integer, Shard>();
     heldOf(known.rootEpoch()).forEach((place, value) -> {
       var index = known.indexOf(value);
@@ -217,7 +217,8 @@ public final class ShardCollector implements AutoCloseable {
 
   private static Optional<SecretBytes> candidate(List<Shard> shards, int needed, Predicate<SecretBytes> check) {
     int tries = 0;
-    for (var choice = new Choice(shards.size(), needed); choice.valid() && tries < MAX_CANDIDATES; choice.advance()) {
+    for (var choice = new Combinations(shards.size(), needed); choice.valid() && tries < MAX_CANDIDATES; choice
+        .advance()) {
       var key = tried(choice.of(shards), check);
       if (key.isPresent()) {
         return key;
@@ -241,11 +242,11 @@ public final class ShardCollector implements AutoCloseable {
   }
 
   /** What was collected of a deal that opens nothing any more, or before there was one. */
-  private void forgetAllBut(List<DealCommitments> known) {
+  private void forgetAllBut(List<ShareCommitments> known) {
     held.entrySet().removeIf(ofEpoch -> {
       boolean gone = known.isEmpty()
           ? ofEpoch.getKey() != HeldShards.UNNAMED
-          : known.stream().noneMatch(deal -> deal.rootEpoch() == ofEpoch.getKey());
+          : known.stream().noneMatch(shareSet -> shareSet.rootEpoch() == ofEpoch.getKey());
       if (gone) {
         ofEpoch.getValue().values().forEach(SecretBytes::close);
       }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterProposals;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.log.BatchFrame;
@@ -41,7 +41,7 @@ class BareKeyHashTest {
   void aStateThatHoldsTheHashOfTheKeyGivesItToWhoeverHasOneShare() {
     byte[] state = new byte[500];
     new SecureRandom().nextBytes(state);
-    System.arraycopy(SpikeDeal.sha256(ROOT), 0, state, 123, 32);
+    System.arraycopy(SpikeShareSet.sha256(ROOT), 0, state, 123, 32);
     for (int i = 0; i < SPIKES_SHARES.size(); i++) {
       assertThat(givesTheKey(state, SPIKES_SHARES.get(i), i + 1)).isTrue();
     }
@@ -49,9 +49,10 @@ class BareKeyHashTest {
 
   @Test
   void nothingThatWeStoreOrReplicateGivesItWithAnyShareOfOursOrSpikes(@TempDir Path directory) throws IOException {
-    try (SecretBytes key = SecretBytes.copyOf(ROOT); Deal deal = Shamir.deal(key, 2, 3, new SecureRandom())) {
-      List<Shard> shards = deal.shards(key);
-      byte[] state = stateUnder(key, deal, shards, directory);
+    try (SecretBytes key = SecretBytes.copyOf(ROOT);
+        ShareSet shareSet = Shamir.shareSet(key, 2, 3, new SecureRandom())) {
+      List<Shard> shards = shareSet.shards(key);
+      byte[] state = stateUnder(key, shareSet, shards, directory);
       for (int i = 0; i < shards.size(); i++) {
         assertThat(givesTheKey(state, shards.get(i).value().copy(), i + 1)).as("our shard %d", i + 1).isFalse();
         assertThat(givesTheKey(state, SPIKES_SHARES.get(i), i + 1)).as("SPIKE's shard %d", i + 1).isFalse();
@@ -61,12 +62,13 @@ class BareKeyHashTest {
   }
 
   /** What the Raft log carries, and the files of the store, of a cluster that was initialized under this key. */
-  private static byte[] stateUnder(SecretBytes key, Deal deal, List<Shard> shards, Path directory) throws IOException {
+  private static byte[] stateUnder(SecretBytes key, ShareSet shareSet, List<Shard> shards, Path directory)
+      throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     try (EventStore store = EventStore.open(directory); RootKey root = new RootKey(key.duplicate(), CLUSTER, 1)) {
-      List<byte[]> commitments = DealCommitments.of(CLUSTER, 1, 2, shards.stream().map(Shard::value).toList())
+      List<byte[]> commitments = ShareCommitments.of(CLUSTER, 1, 2, shards.stream().map(Shard::value).toList())
           .stored();
-      byte[] initialize = deal.coefficients()
+      byte[] initialize = shareSet.coefficients()
           .use(coefficients -> ClusterProposals.initialize(root, 2, commitments, coefficients, CALLER));
       all.writeBytes(applied(store, 0, initialize));
       assertThat(store.unseal(key.duplicate())).isTrue();

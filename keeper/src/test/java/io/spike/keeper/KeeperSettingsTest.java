@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class KeeperSettingsTest {
 
-  private static final Map<String, String> LEAST = Map.of("SPIFFE_ENDPOINT_SOCKET", "unix:///run/agent.sock");
+  private static final Map<String, String> MIN = Map.of("SPIFFE_ENDPOINT_SOCKET", "unix:///run/agent.sock");
 
   @Test
   void theDefaultsAreSpikes() throws Exception {
-    var settings = KeeperSettings.parse(List.of(), LEAST);
+    var settings = KeeperSettings.parse(List.of(), MIN);
     assertThat(settings.listen().getPort()).isEqualTo(8443);
     assertThat(settings.listen().getAddress().isAnyLocalAddress()).isTrue();
     assertThat(settings.health()).isNull();
@@ -61,12 +61,12 @@ class KeeperSettingsTest {
 
   @Test
   void whatIsWrongIsNamed() {
-    refused("unknown flag '--lisen'", LEAST, "--lisen", ":1");
-    refused("unknown flag 'start'", LEAST, "start");
-    refused("flag --listen needs a value", LEAST, "--listen");
-    refused("flag --listen is given twice", LEAST, "--listen", ":1", "--listen=:2");
-    refused("--listen is 'localhost:', which is not :port or host:port", LEAST, "--listen", "localhost:");
-    refused("--listen is ':70000', which is not :port or host:port", LEAST, "--listen=:70000");
+    refused("unknown flag '--lisen'", MIN, "--lisen", ":1");
+    refused("unknown flag 'start'", MIN, "start");
+    refused("flag --listen needs a value", MIN, "--listen");
+    refused("flag --listen is given twice", MIN, "--listen", ":1", "--listen=:2");
+    refused("--listen is 'localhost:', which is not :port or host:port", MIN, "--listen", "localhost:");
+    refused("--listen is ':70000', which is not :port or host:port", MIN, "--listen=:70000");
     refused("SPIKE_KEEPER_HEALTH_PORT is 'x', which is not :port or host:port",
         Map.of("SPIKE_KEEPER_HEALTH_PORT", "x"));
     refused("SPIKE_SPIFFE_SOURCE_TIMEOUT: 'soon' is not a duration", Map.of("SPIKE_SPIFFE_SOURCE_TIMEOUT", "soon"));

@@ -27,8 +27,8 @@ class ShamirTest {
   void anyThresholdOfSharesGivesTheKeyAndOneLessDoesNot(int shares) {
     for (int threshold = 1; threshold <= shares; threshold++) {
       byte[] bytes = scalar(new Random(31L * shares + threshold));
-      try (var key = SecretBytes.copyOf(bytes); var deal = Shamir.deal(key, threshold, shares, RANDOM)) {
-        var all = deal.shards(key);
+      try (var key = SecretBytes.copyOf(bytes); var shareSet = Shamir.shareSet(key, threshold, shares, RANDOM)) {
+        var all = shareSet.shards(key);
         for (var subset : sample(SpikeVectorsTest.subsets(all, threshold))) {
           assertThat(combined(subset)).isEqualTo(bytes);
         }
@@ -46,9 +46,9 @@ class ShamirTest {
   @Test
   void aDealGivesTheSameShardsAgainFromItsCoefficients() {
     try (var key = Shamir.newKey(RANDOM);
-        var deal = Shamir.deal(key, 3, 5, RANDOM);
-        var again = new Deal(3, 5, deal.coefficients().duplicate())) {
-      var first = deal.shards(key);
+        var shareSet = Shamir.shareSet(key, 3, 5, RANDOM);
+        var again = new ShareSet(3, 5, shareSet.coefficients().duplicate())) {
+      var first = shareSet.shards(key);
       var second = again.shards(key);
       for (int i = 0; i < first.size(); i++) {
         assertThat(second.get(i).value().copy()).isEqualTo(first.get(i).value().copy());
@@ -59,8 +59,8 @@ class ShamirTest {
   @Test
   void twoDealsOfOneKeyShareNoShard() {
     try (var key = Shamir.newKey(RANDOM);
-        var one = Shamir.deal(key, 2, 3, RANDOM);
-        var other = Shamir.deal(key, 2, 3, RANDOM)) {
+        var one = Shamir.shareSet(key, 2, 3, RANDOM);
+        var other = Shamir.shareSet(key, 2, 3, RANDOM)) {
       for (int i = 0; i < 3; i++) {
         assertThat(one.shards(key).get(i).value().copy()).isNotEqualTo(other.shards(key).get(i).value().copy());
       }
@@ -71,10 +71,10 @@ class ShamirTest {
   @Test
   void underSpikesPolynomialTheKeysHashAndOneShareGiveTheKeyAndUnderOursTheyDoNot() {
     byte[] rootKey = scalar(new Random(7));
-    var hash = new BigInteger(1, SpikeDeal.sha256(rootKey));
+    var hash = new BigInteger(1, SpikeShareSet.sha256(rootKey));
     try (var key = SecretBytes.copyOf(rootKey);
-        var spikes = SpikeDeal.current(rootKey, 2, 3);
-        var ours = Shamir.deal(key, 2, 3, RANDOM)) {
+        var spikes = SpikeShareSet.current(rootKey, 2, 3);
+        var ours = Shamir.shareSet(key, 2, 3, RANDOM)) {
       for (int i = 0; i < 3; i++) {
         var step = hash.multiply(BigInteger.valueOf(i + 1));
         var stolen = new BigInteger(1, spikes.shards(key).get(i).value().copy()).subtract(step);
@@ -82,7 +82,7 @@ class ShamirTest {
         var failed = new BigInteger(1, ours.shards(key).get(i).value().copy()).subtract(step);
         assertThat(failed.mod(P256Scalars.ORDER)).isNotEqualTo(new BigInteger(1, rootKey));
       }
-      assertThat(ours.coefficients().matches(SpikeDeal.sha256(rootKey))).isFalse();
+      assertThat(ours.coefficients().matches(SpikeShareSet.sha256(rootKey))).isFalse();
     }
   }
 
@@ -109,19 +109,19 @@ class ShamirTest {
     try (var key = Shamir.newKey(RANDOM);
         var large = SecretBytes.copyOf(ORDER);
         var shortKey = SecretBytes.copyOf(new byte[31])) {
-      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.deal(key, 4, 3, RANDOM))
+      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(key, 4, 3, RANDOM))
           .withMessage("the threshold, 4, is not in 1..3");
-      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.deal(key, 0, 3, RANDOM))
+      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(key, 0, 3, RANDOM))
           .withMessage("the threshold, 0, is not in 1..3");
-      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.deal(key, 1, 256, RANDOM))
+      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(key, 1, 256, RANDOM))
           .withMessage("the number of shares, 256, is not in 1..255");
-      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.deal(large, 2, 3, RANDOM))
+      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(large, 2, 3, RANDOM))
           .withMessage("the root key is not below the order of P-256");
-      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.deal(shortKey, 2, 3, RANDOM))
+      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(shortKey, 2, 3, RANDOM))
           .withMessage("a root key has 32 bytes, not 31");
-      assertThatIllegalArgumentException().isThrownBy(() -> new Deal(2, 3, large))
+      assertThatIllegalArgumentException().isThrownBy(() -> new ShareSet(2, 3, large))
           .withMessage("coefficient 1 is not below the order of P-256");
-      assertThatIllegalArgumentException().isThrownBy(() -> new Deal(3, 3, key));
+      assertThatIllegalArgumentException().isThrownBy(() -> new ShareSet(3, 3, key));
     }
   }
 
@@ -137,9 +137,9 @@ class ShamirTest {
 
   @Test
   void nothingSecretIsPrinted() {
-    try (var key = Shamir.newKey(RANDOM); var deal = Shamir.deal(key, 2, 3, RANDOM)) {
-      assertThat(deal).hasToString("Deal[2 of 3]");
-      assertThat(deal.shards(key).get(1)).hasToString("Shard[2]");
+    try (var key = Shamir.newKey(RANDOM); var shareSet = Shamir.shareSet(key, 2, 3, RANDOM)) {
+      assertThat(shareSet).hasToString("Deal[2 of 3]");
+      assertThat(shareSet.shards(key).get(1)).hasToString("Shard[2]");
     }
   }
 

@@ -3,7 +3,7 @@ package io.spike.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.KeeperState;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
 import java.net.URI;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ class ShardCollectorTest {
   private KeeperClient client;
   private SecretBytes key;
   private List<Shard> shards;
-  private DealCommitments deal;
+  private ShareCommitments shareSet;
 
   @BeforeEach
   void start() throws Exception {
@@ -31,8 +31,8 @@ class ShardCollectorTest {
     addresses.add(Lab.nowhere());
     client = lab.client(lab.nexus(), addresses);
     key = lab.opened(Shamir.newKey(Lab.RANDOM));
-    shards = Shamir.deal(key, 2, 4, Lab.RANDOM).shards(key);
-    deal = commitments(shards);
+    shards = Shamir.shareSet(key, 2, 4, Lab.RANDOM).shards(key);
+    shareSet = commitments(shards);
   }
 
   @AfterEach
@@ -44,7 +44,7 @@ class ShardCollectorTest {
   void enoughShardsOfTheDealGiveTheKeyAndTheStateOfEachKeeperIsKnown() throws Exception {
     give(1, shards.get(0));
     give(3, shards.get(2));
-    try (var collector = collector(List.of(deal)); var found = collector.attempt(this::isKey).orElseThrow()) {
+    try (var collector = collector(List.of(shareSet)); var found = collector.attempt(this::isKey).orElseThrow()) {
       assertThat(isKey(found)).isTrue();
       assertThat(states(collector)).containsExactly(KeeperState.HOLDS_SHARD, KeeperState.EMPTY,
           KeeperState.HOLDS_SHARD, KeeperState.UNREACHABLE);
@@ -54,11 +54,11 @@ class ShardCollectorTest {
 
   @Test
   void aStaleShardIsNamedAndLeftOutAndADuplicateCountsOnce() throws Exception {
-    var stale = Shamir.deal(key, 2, 4, Lab.RANDOM).shards(key);
+    var stale = Shamir.shareSet(key, 2, 4, Lab.RANDOM).shards(key);
     give(1, stale.get(0));
     give(2, shards.get(1));
     give(3, shards.get(1));
-    try (var collector = collector(List.of(deal))) {
+    try (var collector = collector(List.of(shareSet))) {
       assertThat(collector.attempt(this::isKey)).isEmpty();
       assertThat(states(collector)).containsExactly(KeeperState.WRONG_SHARD, KeeperState.HOLDS_SHARD,
           KeeperState.HOLDS_SHARD, KeeperState.UNREACHABLE);
@@ -72,7 +72,7 @@ class ShardCollectorTest {
   void underAKnownDealAShardCountsUnderItsCommitmentNotItsKeeper() throws Exception {
     give(1, shards.get(2));
     give(2, shards.get(0));
-    try (var collector = collector(List.of(deal))) {
+    try (var collector = collector(List.of(shareSet))) {
       assertThat(collector.attempt(this::isKey)).isPresent();
     }
   }
@@ -106,7 +106,7 @@ class ShardCollectorTest {
     var two = List.of(Lab.address(fleeting), addresses.get(1));
     var pair = lab.client(lab.nexus(), two);
     pair.contribute(1, shards.get(0).value(), false);
-    try (var collector = new ShardCollector(pair, 2, () -> List.of(deal))) {
+    try (var collector = new ShardCollector(pair, 2, () -> List.of(shareSet))) {
       assertThat(collector.attempt(this::isKey)).isEmpty();
       fleeting.close();
       pair.contribute(2, shards.get(1).value(), false);
@@ -118,10 +118,10 @@ class ShardCollectorTest {
   @Test
   void whileTwoDealsAreOpenEitherGivesItsKey() throws Exception {
     var nextKey = lab.opened(Shamir.newKey(Lab.RANDOM));
-    var nextDeal = lab.opened(Shamir.deal(nextKey, 2, 3, Lab.RANDOM));
-    var nextShards = nextDeal.shards(nextKey);
-    var next = DealCommitments.of(new byte[16], 2, 2, nextShards.stream().map(Shard::value).toList());
-    try (var collector = collector(List.of(next, deal))) {
+    var nextShareSet = lab.opened(Shamir.shareSet(nextKey, 2, 3, Lab.RANDOM));
+    var nextShards = nextShareSet.shards(nextKey);
+    var next = ShareCommitments.of(new byte[16], 2, 2, nextShards.stream().map(Shard::value).toList());
+    try (var collector = collector(List.of(next, shareSet))) {
       client.contribute(1, shards.get(0).value(), 1, 0);
       client.contribute(1, nextShards.get(0).value(), 2, 1);
       client.contribute(2, shards.get(1).value(), 1, 0);
@@ -138,7 +138,7 @@ class ShardCollectorTest {
 
   @Test
   void collectingGoesOnVisiblyUntilEnoughShardsAreThere() throws Exception {
-    try (var collector = collector(List.of(deal)); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (var collector = collector(List.of(shareSet)); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var found = threads.submit(() -> collector.collect(this::isKey));
       Awaitility.await().atMost(Lab.TIMEOUT)
           .until(() -> collector.status().rounds() >= 1 && collector.status().next().isPresent());
@@ -151,7 +151,7 @@ class ShardCollectorTest {
     }
   }
 
-  private ShardCollector collector(List<DealCommitments> known) {
+  private ShardCollector collector(List<ShareCommitments> known) {
     return new ShardCollector(client, 2, () -> known);
   }
 
@@ -167,7 +167,7 @@ class ShardCollectorTest {
     return collector.status().keepers().stream().map(KeeperReport::state).toList();
   }
 
-  static DealCommitments commitments(List<Shard> shards) {
-    return DealCommitments.of(Lab.CLUSTER_ID, 1, 2, shards.stream().map(Shard::value).toList());
+  static ShareCommitments commitments(List<Shard> shards) {
+    return ShareCommitments.of(Lab.CLUSTER_ID, 1, 2, shards.stream().map(Shard::value).toList());
   }
 }

@@ -13,33 +13,33 @@ import io.spike.keeper.KeeperClient;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.audit.Audit;
-import io.spike.nexus.audit.CheckpointDuty;
+import io.spike.nexus.audit.CheckpointTask;
 import io.spike.nexus.audit.Denials;
-import io.spike.nexus.backup.BackupDuty;
+import io.spike.nexus.backup.BackupTask;
 import io.spike.nexus.backup.BackupRequests;
 import io.spike.nexus.backup.BackupSpool;
 import io.spike.nexus.cipher.CipherKeyImport;
 import io.spike.nexus.cipher.TenantCipher;
 import io.spike.nexus.cluster.ClusterReport;
-import io.spike.nexus.cluster.DiskDuty;
-import io.spike.nexus.cluster.Facts;
-import io.spike.nexus.cluster.FeatureLevelDuty;
+import io.spike.nexus.cluster.DiskTask;
+import io.spike.nexus.cluster.NodeStatus;
+import io.spike.nexus.cluster.FeatureLevelTask;
 import io.spike.nexus.cluster.Membership;
-import io.spike.nexus.cluster.Neighbours;
+import io.spike.nexus.cluster.PeerStatusCache;
 import io.spike.nexus.cluster.NodeState;
-import io.spike.nexus.cluster.ZoneDuty;
-import io.spike.nexus.comparison.ComparisonDuty;
+import io.spike.nexus.cluster.ZoneTask;
+import io.spike.nexus.comparison.ComparisonTask;
 import io.spike.nexus.comparison.Comparisons;
 import io.spike.nexus.config.ClusterMember;
 import io.spike.nexus.config.NexusConfig;
-import io.spike.nexus.erasure.ErasureDuty;
-import io.spike.nexus.erasure.IndexCompactionDuty;
-import io.spike.nexus.erasure.PruningDuty;
-import io.spike.nexus.erasure.RetentionDuty;
-import io.spike.nexus.face.Services;
-import io.spike.nexus.face.probe.ProbeHandler;
-import io.spike.nexus.face.spike.SpikeFace;
-import io.spike.nexus.face.vault.VaultFace;
+import io.spike.nexus.erasure.ErasureTask;
+import io.spike.nexus.erasure.IndexCompactionTask;
+import io.spike.nexus.erasure.PruningTask;
+import io.spike.nexus.erasure.RetentionTask;
+import io.spike.nexus.api.Services;
+import io.spike.nexus.api.probe.ProbeHandler;
+import io.spike.nexus.api.spike.SpikeApi;
+import io.spike.nexus.api.vault.VaultKvApi;
 import io.spike.nexus.http.Router;
 import io.spike.nexus.inspect.AuditTrail;
 import io.spike.nexus.inspect.Differences;
@@ -51,8 +51,8 @@ import io.spike.nexus.inspect.SecretUses;
 import io.spike.nexus.inspect.Simulation;
 import io.spike.nexus.inspect.Unused;
 import io.spike.nexus.journal.Journal;
-import io.spike.nexus.journal.JournalDuty;
-import io.spike.nexus.journal.KeptAnswers;
+import io.spike.nexus.journal.JournalTask;
+import io.spike.nexus.journal.AccessJournal;
 import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.kv.KvNames;
 import io.spike.nexus.kv.KvSecrets;
@@ -67,7 +67,7 @@ import io.spike.nexus.policy.PolicyChecks;
 import io.spike.nexus.proof.LogProofs;
 import io.spike.nexus.seal.HoldersShards;
 import io.spike.nexus.seal.KeyRotations;
-import io.spike.nexus.seal.LeaderDuty;
+import io.spike.nexus.seal.LeaderTask;
 import io.spike.nexus.seal.RecoveryShards;
 import io.spike.nexus.seal.Restoration;
 import io.spike.nexus.seal.RootRotations;
@@ -86,13 +86,13 @@ import io.spike.nexus.tenant.PartCounting;
 import io.spike.nexus.tenant.PartLimits;
 import io.spike.nexus.tenant.RecordRetention;
 import io.spike.nexus.tenant.TenantErasing;
-import io.spike.nexus.tenant.TenantLife;
+import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.nexus.tenant.Tenants;
-import io.spike.nexus.token.JwtDoor;
+import io.spike.nexus.token.JwtAuthenticator;
 import io.spike.nexus.token.Tokens;
 import io.spike.nexus.watch.Watches;
 import io.spike.raft.Halt;
-import io.spike.raft.Heirs;
+import io.spike.raft.TransferCandidates;
 import io.spike.raft.RaftNode;
 import io.spike.raft.RaftSettings;
 import io.spike.raft.Recovery;
@@ -122,12 +122,12 @@ public final class NexusNode implements AutoCloseable {
   private static final Duration MAX_RAFT_CONNECTION = Duration.ofMinutes(15);
   private static final Duration HAND_OVER = Duration.ofSeconds(3);
 
-  private final StartedParts parts;
+  private final StartedComponents parts;
   private final EventStore store;
   private final RaftNode raft;
   private final NodeState state;
   private final Journal journal;
-  private final SpikeFace spike;
+  private final SpikeApi spike;
   private final MtlsServer http;
   private final Optional<MtlsServer> vaultHttp;
   private final Optional<PlainServer> health;
@@ -147,7 +147,7 @@ public final class NexusNode implements AutoCloseable {
   /** As {@link #start(NexusConfig, SvidSource, AuditStream)}, with other Raft settings. */
   static NexusNode start(NexusConfig config, SvidSource identity, AuditStream told,
       UnaryOperator<RaftSettings> adjusted) throws IOException {
-    StartedParts parts = new StartedParts();
+    StartedComponents parts = new StartedComponents();
     try {
       return new NexusNode(config, identity, told, adjusted, parts);
     } catch (IOException | RuntimeException e) {
@@ -157,7 +157,7 @@ public final class NexusNode implements AutoCloseable {
   }
 
   private NexusNode(NexusConfig config, SvidSource identity, AuditStream told, UnaryOperator<RaftSettings> adjusted,
-      StartedParts parts) throws IOException {
+      StartedComponents parts) throws IOException {
     this.parts = parts;
     ClusterMember self = config.self();
     String id = identity.current().id().toString();
@@ -185,10 +185,11 @@ public final class NexusNode implements AutoCloseable {
     Comparisons comparisons = new Comparisons(self.name(), () -> raft().members(),
         ThreadLocalRandom.current().nextLong(), () -> store.state().raft().index());
     store.log().compareWith(comparisons::reached);
-    Heirs heirs = new Heirs(peer -> Facts.decode(peer.facts()).fitness(config.zones().leading()));
+    TransferCandidates candidates = new TransferCandidates(
+        peer -> NodeStatus.decode(peer.facts()).fitness(config.zones().leading()));
     raft = parts.add(RaftNode.start(settings, store.replica(), identity,
-        config.roles()::isNexus, () -> state.facts().encode(), heirs));
-    state.locate(parts.add(new Neighbours(raft)));
+        config.roles()::isNexus, () -> state.facts().encode(), candidates));
+    state.locate(parts.add(new PeerStatusCache(raft)));
     // What is derived from the log beside it. It is told of nothing any more before Raft, and so the log, closes.
     parts.add(store.projections()).add(index);
     Reader reader = new Reader(store, deadline -> raft.confirmRead(raft.shortenWithoutQuorum(deadline)), clock);
@@ -200,8 +201,8 @@ public final class NexusNode implements AutoCloseable {
     journal = parts.add(Journal.open(directory(config, "journal"), clock,
         tenant -> store.log().accesses(tenant, self.name()).start()));
     RecordingMode.OfTenant modes = tenant -> RecordingMode.of(store.state(), tenant);
-    JournalDuty recording = parts
-        .add(new JournalDuty(journal, store, writer, clock, self.name(), id, modes));
+    JournalTask recording = parts
+        .add(new JournalTask(journal, store, writer, clock, self.name(), id, modes));
 
     // Keys: from Keepers, or from recovery shards.
     KeeperClient keepers = parts.add(new KeeperClient(identity, config.roles(), config.keepers()));
@@ -211,36 +212,36 @@ public final class NexusNode implements AutoCloseable {
     Restoration restoration = parts.add(new Restoration(store, raft, reader, writer, holders));
 
     // What the node does by itself from here on.
-    parts.add(new CheckpointDuty(store, raft, clock, id));
+    parts.add(new CheckpointTask(store, raft, clock, id));
     RootRotations rotations = new RootRotations(store, writer, keepers, config.threshold(), clock,
         config.rootRotationInterval(), id);
     TenantRotations tenantRotations = new TenantRotations(store, writer, clock, config.tenantRotationInterval(),
-        TenantRotations.MOST_ENTRIES, id);
-    LeaderDuty duty = parts
-        .add(new LeaderDuty(store, raft, keepers, rotations, tenantRotations, config.keeperUpdateInterval(), id));
-    DiskDuty disk = parts.add(new DiskDuty(raft, heirs, config.dataDirectory(), store.log()));
+        TenantRotations.MAX_ENTRIES, id);
+    LeaderTask task = parts
+        .add(new LeaderTask(store, raft, keepers, rotations, tenantRotations, config.keeperUpdateInterval(), id));
+    DiskTask disk = parts.add(new DiskTask(raft, candidates, config.dataDirectory(), store.log()));
     state.forecastBy(disk);
-    ZoneDuty zones = parts.add(new ZoneDuty(store, raft, config.zones(), config.threshold()));
-    parts.add(new FeatureLevelDuty(store, raft, id));
-    ErasureDuty erasing = parts.add(new ErasureDuty(store, raft, self.name(), config.erasureInterval()));
+    ZoneTask zones = parts.add(new ZoneTask(store, raft, config.zones(), config.threshold()));
+    parts.add(new FeatureLevelTask(store, raft, id));
+    ErasureTask erasing = parts.add(new ErasureTask(store, raft, self.name(), config.erasureInterval()));
     parts.add(new TenantErasing(store, raft, writer, () -> raft().members(), id));
     PartCounting partCounting = parts.add(new PartCounting(store, raft, writer, id));
-    parts.add(new PruningDuty(store, raft, writer, config.pruningDelay(), id));
-    parts.add(new RetentionDuty(store, raft, writer, config.pruningDelay(), id));
-    parts.add(new IndexCompactionDuty(index, config.erasureInterval()));
-    parts.add(new ComparisonDuty(store, raft, comparisons, clock, pace(config.comparison())));
+    parts.add(new PruningTask(store, raft, writer, config.pruningDelay(), id));
+    parts.add(new RetentionTask(store, raft, writer, config.pruningDelay(), id));
+    parts.add(new IndexCompactionTask(index, config.erasureInterval()));
+    parts.add(new ComparisonTask(store, raft, comparisons, clock, pace(config.comparison())));
 
     // What it tells of itself.
     state.attach(new NodeState.Parts(() -> Optional.of(raft.status()), unsealing::reason,
         restoration::progress, erasing::obstacle,
-        () -> Stream.of(comparisons.dispute(), duty.wrongShards(), zones.warning(), disk.warning())
+        () -> Stream.of(comparisons.dispute(), task.wrongShards(), zones.warning(), disk.warning())
             .flatMap(Optional::stream)
             .reduce((a, b) -> a + "; " + b),
-        () -> duty.keepers().or(() -> Optional.of(collector.status().keepers())), journal::backlog, told::dropped,
+        () -> task.keepers().or(() -> Optional.of(collector.status().keepers())), journal::backlog, told::dropped,
         disk::free, raft::clockOffsets));
 
     BackupSpool backups = BackupSpool.in(directory(config, "backup"), store, settings.freeSpaceMin());
-    BackupDuty backupDuty = parts.add(new BackupDuty(store, raft, backups, config.backups()));
+    BackupTask backupTask = parts.add(new BackupTask(store, raft, backups, config.backups()));
 
     // What it serves.
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
@@ -251,7 +252,7 @@ public final class NexusNode implements AutoCloseable {
     AuditTrail trail = new AuditTrail(store, index, reader, () -> raft().members());
     SecretImport secretImport = new SecretImport(store, tenants, reader, writer, config.maxSecretVersions());
     Policies policies = new Policies(store, tenants, reader, writer);
-    TenantLife tenantLife = new TenantLife(store, tenants, reader, writer);
+    TenantLifecycle tenantLife = new TenantLifecycle(store, tenants, reader, writer);
     Services services = new Services(state,
         new Secrets(store, tenants, reader, writer, secretNames, config.maxSecretVersions()),
         secretImport,
@@ -259,7 +260,7 @@ public final class NexusNode implements AutoCloseable {
         new SecretVersions(store, reader, secretNames, trail::lastRead),
         new KvSecrets(store, tenants, reader, writer, clock, config.maxSecretVersions()), new KvNames(store, reader),
         new Tokens(store, reader, writer, clock, config.logins().tokenLife()),
-        new JwtDoor(identity, config.logins().jwtAudience(), config.logins().jwtTenant()),
+        new JwtAuthenticator(identity, config.logins().jwtAudience(), config.logins().jwtTenant()),
         policies,
         new PolicyChecks(store, tenants, reader, authorizer),
         new TenantCipher(store, tenants, reader, config.maxCipherBytes(), config.dataDirectory().resolve("spool")),
@@ -269,8 +270,8 @@ public final class NexusNode implements AutoCloseable {
         new LogProofs(store, reader),
         watches, new Reports(new Differences(store, reader), new Reasons(store, trail, authorizer),
             new Simulation(store, trail, authorizer)),
-        new ClusterReport(state, raft, config.keepers(), comparisons::suspicion, backupDuty::status, store.log()),
-        new Membership(store, raft, heirs, reader, writer, state),
+        new ClusterReport(state, raft, config.keepers(), comparisons::suspicion, backupTask::status, store.log()),
+        new Membership(store, raft, candidates, reader, writer, state),
         new Sealing(store, reader, writer, collector),
         new RecoveryShards(store, reader, writer, restoration, config.maxShardIndex()),
         new KeyRotations(store, reader, rotations, tenantRotations),
@@ -281,14 +282,14 @@ public final class NexusNode implements AutoCloseable {
         new TenantRestore(store, reader, writer, clock), new TenantExport(store, reader, AuditCodecs.HISTORY::encode),
         new TenantImport(store, reader, writer, secretImport, policies, tenantLife, ValuesJson::areValues),
         new TenantKeyHolding(store, reader, writer, restoration, tenantRotations));
-    spike = SpikeFace.of(services, config.lite());
+    spike = SpikeApi.of(services, config.lite());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
     metrics.zones(zones::warning);
     if (!config.backups().target().isEmpty()) {
-      metrics.backups(backupDuty::proven);
+      metrics.backups(backupTask::proven);
     }
-    VaultFace vault = new VaultFace(services, spike.roots());
-    Audit audit = new Audit(denials, new KeptAnswers(store, journal, recording, modes));
+    VaultKvApi vault = new VaultKvApi(services, spike.roots());
+    Audit audit = new Audit(denials, new AccessJournal(store, journal, recording, modes));
     Router router = new Router(config.lite() ? List.of(spike) : List.of(vault, spike), authorizer, audit, line -> {
       told.tell(line);
       metrics.answered(line);
@@ -321,8 +322,8 @@ public final class NexusNode implements AutoCloseable {
     }
   }
 
-  private static ComparisonDuty.Settings pace(NexusConfig.Comparison comparison) {
-    return new ComparisonDuty.Settings(comparison.interval(), comparison.scrubInterval(),
+  private static ComparisonTask.Settings pace(NexusConfig.Comparison comparison) {
+    return new ComparisonTask.Settings(comparison.interval(), comparison.scrubInterval(),
         comparison.scrubBytesPerSecond());
   }
 
@@ -373,7 +374,7 @@ public final class NexusNode implements AutoCloseable {
   }
 
   /** For tests of this module. */
-  SpikeFace spike() {
+  SpikeApi spike() {
     return spike;
   }
 
@@ -395,11 +396,11 @@ public final class NexusNode implements AutoCloseable {
   /** Hands leadership over, finishes the requests under way, then stops everything; idempotent. */
   @Override
   public void close() {
-    handOver();
+    transferLeadership();
     parts.close();
   }
 
-  private void handOver() {
+  private void transferLeadership() {
     if (raft.status().role() == io.spike.raft.Role.LEADER) {
       try {
         raft.transferLeadership(null, HAND_OVER).join();

@@ -16,7 +16,7 @@ import io.spike.nexus.cluster.Membership;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.DeniedException;
-import io.spike.nexus.access.Rights;
+import io.spike.nexus.access.Permissions;
 import io.spike.nexus.audit.Answer;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.Call;
@@ -29,7 +29,7 @@ import io.spike.nexus.seal.RecoveryShards;
 import io.spike.nexus.seal.Sealing;
 import io.spike.nexus.seal.TenantKeyHolding;
 import io.spike.nexus.tenant.OperatorGrants;
-import io.spike.nexus.tenant.TenantLife;
+import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
 import java.time.Instant;
@@ -52,9 +52,9 @@ class ArchitectureTest {
   }
 
   private static final String PIPELINE = "io.spike.nexus.http.Pipeline";
-  private static final String FACES = "io.spike.nexus.face..";
+  private static final String APIS = "io.spike.nexus.api..";
   /** Tells strangers that the node is there, and nothing else. */
-  private static final String PROBES = "io.spike.nexus.face.probe..";
+  private static final String PROBES = "io.spike.nexus.api.probe..";
   private static final String HTTP = "io.spike.nexus.http..";
   private static final String CODECS = "io.spike.api.wire..";
   private static final String JETTY = "org.eclipse.jetty..";
@@ -66,11 +66,11 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule ONLY_THE_PIPELINE_MAKES_CALLS = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
-      .should().callConstructor(Call.class, Rights.class, String.class, ReadMode.class, Instant.class)
-      .orShould().callConstructor(Rights.class, Authorizer.class, Access.class, String.class);
+      .should().callConstructor(Call.class, Permissions.class, String.class, ReadMode.class, Instant.class)
+      .orShould().callConstructor(Permissions.class, Authorizer.class, Access.class, String.class);
 
   @ArchTest
-  static final ArchRule ONLY_RIGHTS_ASK_THE_AUTHORIZER = noClasses().that().doNotBelongToAnyOf(Rights.class)
+  static final ArchRule ONLY_RIGHTS_ASK_THE_AUTHORIZER = noClasses().that().doNotBelongToAnyOf(Permissions.class)
       .should().callMethod(Authorizer.class, "judge", Access.class, LogState.class);
 
   @ArchTest
@@ -83,7 +83,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule ONLY_WHAT_WRITES_ENTRIES_SAYS_THAT_ONE_TELLS_OF_THE_CALL = noClasses().that()
       .doNotBelongToAnyOf(Writer.class, Sealing.class, RecoveryShards.class, KeyRotations.class,
-          TenantKeyHolding.class, TenantLife.class, OperatorGrants.class, Membership.class)
+          TenantKeyHolding.class, TenantLifecycle.class, OperatorGrants.class, Membership.class)
       .should().callMethod(Call.class, "isDoneByEntry");
 
   @ArchTest
@@ -92,7 +92,7 @@ class ArchitectureTest {
       .should().dependOnClassesThat().haveFullyQualifiedName("io.spike.nexus.http.Failures");
 
   @ArchTest
-  static final ArchRule A_FACE_HAS_NO_WAY_BEHIND_THE_SERVICES = noClasses().that().resideInAPackage(FACES)
+  static final ArchRule APIS_DO_NOT_BYPASS_THE_SERVICES = noClasses().that().resideInAPackage(APIS)
       .and().resideOutsideOfPackage(PROBES)
       .should().dependOnClassesThat().belongToAnyOf(EventStore.class, Reader.class, Writer.class)
       .orShould().dependOnClassesThat().resideInAnyPackage(JETTY, "io.spike.raft..");
@@ -102,13 +102,13 @@ class ArchitectureTest {
       .should().dependOnClassesThat().resideInAPackage(JETTY);
 
   @ArchTest
-  static final ArchRule SERVICES_KNOW_NO_FACE = noClasses().that()
+  static final ArchRule SERVICES_DO_NOT_DEPEND_ON_APIS = noClasses().that()
       .resideInAnyPackage("io.spike.nexus.secret..", "io.spike.nexus.policy..", "io.spike.nexus.cipher..",
           "io.spike.nexus.tenant..", "io.spike.nexus.move..", "io.spike.nexus.inspect..", "io.spike.nexus.proof..",
           "io.spike.nexus.cluster..", "io.spike.nexus.kv..", "io.spike.nexus.token..", "io.spike.nexus.watch..",
           "io.spike.nexus.backup..",
           "io.spike.nexus.seal..", "io.spike.nexus.log..", "io.spike.nexus.call..", "io.spike.nexus.access..")
-      .should().dependOnClassesThat().resideInAnyPackage(FACES, HTTP)
+      .should().dependOnClassesThat().resideInAnyPackage(APIS, HTTP)
       .orShould().dependOnClassesThat(resideInAPackage(CODECS).and(not(type(GoTime.class))));
 
   @ArchTest

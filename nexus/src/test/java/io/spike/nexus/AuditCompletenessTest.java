@@ -112,7 +112,7 @@ class AuditCompletenessTest {
       admin.tenant(actions.getLast(), "complete-tried");
     }
     AuditCaller auditor = new AuditCaller(cluster, AuditCaller.SCOPED + "complete-tried/role/auditor");
-    Awaitility.await().atMost(TestCluster.PATIENCE).untilAsserted(
+    Awaitility.await().atMost(TestCluster.TIMEOUT).untilAsserted(
         () -> assertThat(auditor.query("{'operation':'secret get'}").records()).extracting(AuditRecord::outcome)
             .containsExactlyInAnyOrder("tenant_suspended", "tenant_sealed"));
   }

@@ -147,7 +147,7 @@ class ClusterSealTest {
   private static void assertStillReplicates(TestCluster cluster) throws Exception {
     NexusNode leader = cluster.node(cluster.leader());
     byte[] proposal = leader.store().control().erasure("nexus-9", 1);
-    Outcome outcome = Outcome.decode(leader.raft().submit(proposal, Instant.now().plus(TestCluster.PATIENCE)).join());
+    Outcome outcome = Outcome.decode(leader.raft().submit(proposal, Instant.now().plus(TestCluster.TIMEOUT)).join());
     long sequence = switch (outcome) {
       case Outcome.Accepted accepted -> accepted.sequence();
       case Outcome.Refused refused -> throw new AssertionError("refused: " + refused);

@@ -7,7 +7,7 @@ import io.spike.api.VerifyRequest;
 import io.spike.api.wire.KeeperCodecs;
 import io.spike.keeper.Bootstrap;
 import io.spike.keeper.BootstrapException;
-import io.spike.keeper.Deal;
+import io.spike.keeper.ShareSet;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
@@ -47,8 +47,8 @@ class InitializationTest {
 
   private static void contribute(TestCluster cluster, SecretBytes key, int... keepers) throws Exception {
     try (KeeperClient client = new KeeperClient(cluster.identity(TestCluster.BOOTSTRAP), cluster.roles,
-        cluster.keeperUrls()); Deal deal = Shamir.deal(key, 2, 3, RANDOM)) {
-      for (Shard shard : deal.shards(key)) {
+        cluster.keeperUrls()); ShareSet shareSet = Shamir.shareSet(key, 2, 3, RANDOM)) {
+      for (Shard shard : shareSet.shards(key)) {
         if (Arrays.stream(keepers).anyMatch(index -> index == shard.index())) {
           client.contribute(shard.index(), shard.value(), true);
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.Routes;
 import io.spike.nexus.RawHttps.Answer;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.face.spike.SpikeRoute;
+import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.entry.Entry;

@@ -8,7 +8,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.access.Rights;
+import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
@@ -19,9 +19,9 @@ import io.spike.store.entry.Header;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,7 @@ class Invariant10RightsInForceTest {
   private static final Caller ALICE = new Caller(TestCluster.SUPERUSER, "superuser", "127.0.0.1");
   private static final String PATH = "db/creds";
 
-  private final List<LogState> judgedOn = new ArrayList<>();
+  private final List<LogState> authorizedOn = new ArrayList<>();
   private final AtomicReference<Duration> clockAhead = new AtomicReference<>(Duration.ZERO);
 
   private static NexusNode node(TestCluster cluster, boolean leads) {
@@ -67,21 +67,21 @@ class Invariant10RightsInForceTest {
   /** Creates a tenant and waits until {@code node} knows it. */
   private static int create(NexusNode node, String name) throws Exception {
     Outcome.Accepted created = new Writer(node.store(), node.raft()::submit, Instant::now).write("create " + name,
-        List.of(new TenantWish.CreateTenant(name)), soon(), _ -> new Writer.Judged(0, ALICE));
+        List.of(new TenantMutation.CreateTenant(name)), soon(), _ -> new Writer.Authorized(0, ALICE));
     node.store().await(created.sequence()).join();
     return node.store().tenant(name).orElseThrow();
   }
 
-  private static Wish wish() {
-    return Wish.of(PATH, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
+  private static Mutation mutation() {
+    return Mutation.of(PATH, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
         "{}".getBytes(StandardCharsets.US_ASCII));
   }
 
   /** Says yes on what it is shown first, while the tenant begins behind its back; what it says later is {@code then}. */
   private Writer.Judge overtaken(NexusNode node, String tenant, Writer.Judge then) {
     return view -> {
-      judgedOn.add(view);
-      return judgedOn.size() == 1 ? new Writer.Judged(create(node, tenant), ALICE) : then.on(view);
+      authorizedOn.add(view);
+      return authorizedOn.size() == 1 ? new Writer.Authorized(create(node, tenant), ALICE) : then.on(view);
     };
   }
 
@@ -96,14 +96,14 @@ class Invariant10RightsInForceTest {
       throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "overtaken-" + leads;
-    Outcome.Accepted accepted = writer(node).write("r-" + name, List.of(wish()), soon(), overtaken(node, name,
-        _ -> new Writer.Judged(node.store().tenant(name).orElseThrow(), ALICE)));
+    Outcome.Accepted accepted = writer(node).write("r-" + name, List.of(mutation()), soon(), overtaken(node, name,
+        _ -> new Writer.Authorized(node.store().tenant(name).orElseThrow(), ALICE)));
     int tenant = node.store().tenant(name).orElseThrow();
-    assertThat(judgedOn).hasSize(2);
-    assertThat(judgedOn.get(0).authorization(tenant)).isZero();
-    assertThat(judgedOn.get(1).authorization(tenant)).isPositive();
+    assertThat(authorizedOn).hasSize(2);
+    assertThat(authorizedOn.get(0).authorization(tenant)).isZero();
+    assertThat(authorizedOn.get(1).authorization(tenant)).isPositive();
     Header header = header(node.store(), accepted);
-    assertThat(header.tenantAuthorization()).isEqualTo(judgedOn.get(1).authorization(tenant));
+    assertThat(header.tenantAuthorization()).isEqualTo(authorizedOn.get(1).authorization(tenant));
     assertThat(header.validUntil()).as("the same request").isGreaterThan(header.logTime());
     assertThat(node.store().secret(tenant, PATH).orElseThrow().highest()).isEqualTo(1);
   }
@@ -113,10 +113,10 @@ class Invariant10RightsInForceTest {
   void aWriteThatTheNewRightsForbidIsRefusedAndLeavesNoEntry(boolean leads, TestCluster cluster) throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "revoked-" + leads;
-    assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(wish()), soon(), overtaken(node, name, _ -> {
+    assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), soon(), overtaken(node, name, _ -> {
       throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "not any more");
     }))).isInstanceOf(Failure.class).hasMessage("not any more");
-    assertThat(judgedOn).hasSize(2);
+    assertThat(authorizedOn).hasSize(2);
     assertNothingWritten(cluster, name);
   }
 
@@ -125,12 +125,12 @@ class Invariant10RightsInForceTest {
   void aWriteIsJudgedAgainUntilItsDeadlineAndNotBeyond(boolean leads, TestCluster cluster) throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "late-" + leads;
-    assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(wish()), soon(), view -> {
-      Writer.Judged judged = overtaken(node, name, ALWAYS_TOO_LATE).on(view);
+    assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), soon(), view -> {
+      Writer.Authorized authorized = overtaken(node, name, ALWAYS_TOO_LATE).on(view);
       clockAhead.set(Duration.ofHours(1));
-      return judged;
+      return authorized;
     })).isInstanceOf(TimeoutException.class).hasMessage("the deadline passed while the write was judged again");
-    assertThat(judgedOn).hasSize(1);
+    assertThat(authorizedOn).hasSize(1);
     assertNothingWritten(cluster, name);
   }
 
@@ -157,7 +157,8 @@ class Invariant10RightsInForceTest {
     String name = "read-" + leads;
     LogState answeredOn = readWhile(node, cluster, "tenants/" + name + "/" + PATH, name);
     int tenant = node.store().tenant(name).orElseThrow();
-    assertThat(judgedOn.getFirst().authorization(tenant)).as("what was read under old rights is thrown away").isZero();
+    assertThat(authorizedOn.getFirst().authorization(tenant)).as("what was read under old rights is thrown away")
+        .isZero();
     assertThat(answeredOn.authorization(tenant)).isPositive();
   }
 
@@ -169,7 +170,7 @@ class Invariant10RightsInForceTest {
       create(node, "somebody-else");
     }
     LogState answeredOn = readWhile(node, cluster, path, "beside-" + path.length());
-    assertThat(judgedOn).containsExactly(answeredOn);
+    assertThat(authorizedOn).containsExactly(answeredOn);
   }
 
   @Test
@@ -177,21 +178,21 @@ class Invariant10RightsInForceTest {
     NexusNode node = node(cluster, true);
     Call call = call(cluster, "tenants/given-anew/" + PATH, "given-anew");
     reader(node).read(call, view -> {
-      judgedOn.add(view.state());
-      if (judgedOn.size() == 1) {
+      authorizedOn.add(view.state());
+      if (authorizedOn.size() == 1) {
         call.isGivenBy("policy revoked version 1", "given-anew");
         create(node, "given-anew");
       }
       return "";
     });
-    assertThat(judgedOn).hasSize(2);
+    assertThat(authorizedOn).hasSize(2);
     assertThat(call.givenBy()).isEmpty();
     assertThat(call.giver()).isEmpty();
   }
 
   private static Call call(TestCluster cluster, String path, String request) {
     Authorizer authorizer = new Authorizer(cluster.roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty());
-    Rights rights = new Rights(authorizer,
+    Permissions rights = new Permissions(authorizer,
         new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.SECRET_GET, path),
         "127.0.0.1");
     return new Call(rights, request, ReadMode.DEFAULT, soon());
@@ -200,8 +201,8 @@ class Invariant10RightsInForceTest {
   /** Reads at {@code path} while a tenant begins; what the answer was judged on. */
   private LogState readWhile(NexusNode node, TestCluster cluster, String path, String begins) throws Exception {
     return reader(node).read(call(cluster, path, begins), view -> {
-      judgedOn.add(view.state());
-      if (judgedOn.size() == 1) {
+      authorizedOn.add(view.state());
+      if (authorizedOn.size() == 1) {
         create(node, begins);
       }
       return view.state();

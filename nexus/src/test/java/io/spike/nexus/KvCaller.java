@@ -6,7 +6,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.access.Rights;
+import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.kv.KvSecrets;
@@ -49,7 +49,7 @@ final class KvCaller {
 
   Call call(Operation operation, String path) {
     Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), operation, path);
-    return new Call(new Rights(authorizer, access, ""), UUID.randomUUID().toString(), ReadMode.DEFAULT,
+    return new Call(new Permissions(authorizer, access, ""), UUID.randomUUID().toString(), ReadMode.DEFAULT,
         Call.deadlineFromNow());
   }
 

@@ -7,7 +7,7 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.kv.KvSecret;
 import io.spike.nexus.kv.KvSecrets;
-import io.spike.store.note.SecretTerms;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ class KvRacesTest {
     other.secrets().remove(other.call(Operation.SECRET_DESTROY, path), TenantPath.parse(path));
   }
 
-  private SecretTerms terms(String path) throws Exception {
+  private MetadataFields terms(String path) throws Exception {
     return other.secrets().describe(other.call(Operation.SECRET_METADATA, path), TenantPath.parse(path)).value().own();
   }
 

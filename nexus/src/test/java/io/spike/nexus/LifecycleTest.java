@@ -170,7 +170,7 @@ class LifecycleTest {
         Thread starting = Thread.ofPlatform().start(start);
         HttpRequest ready = HttpRequest.newBuilder(URI.create("http://" + health + "/ready")).build();
         try {
-          Awaitility.await().atMost(TestCluster.PATIENCE).ignoreExceptions()
+          Awaitility.await().atMost(TestCluster.TIMEOUT).ignoreExceptions()
               .until(() -> plain.send(ready, HttpResponse.BodyHandlers.discarding()).statusCode() == 503);
           assertThat(start).isNotDone();
         } finally {

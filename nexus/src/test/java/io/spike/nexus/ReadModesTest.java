@@ -9,7 +9,7 @@ import io.spike.nexus.RawHttps.Answer;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.access.Rights;
+import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.log.Reader;
@@ -86,7 +86,7 @@ class ReadModesTest {
     NexusNode node = cluster.node(cluster.leader());
     Reader reader = new Reader(node.store(), node.raft()::confirmRead, InstantSource.system());
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), node.store()::allowing, node.store()::tenant);
-    Rights rights = new Rights(authorizer,
+    Permissions rights = new Permissions(authorizer,
         new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.SECRET_GET, "any"),
         "127.0.0.1");
     List<byte[]> read = new ArrayList<>();

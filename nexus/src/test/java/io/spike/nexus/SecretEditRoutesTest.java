@@ -7,7 +7,7 @@ import io.spike.nexus.RawHttps.Answer;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.access.Rights;
+import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.log.Reader;
@@ -168,7 +168,8 @@ class SecretEditRoutesTest {
     String after = "";
     int pages = 0;
     do {
-      Call call = new Call(new Rights(authorizer, access, ""), "id", ReadMode.DEFAULT, Instant.now().plusSeconds(9));
+      Call call = new Call(new Permissions(authorizer, access, ""), "id", ReadMode.DEFAULT,
+          Instant.now().plusSeconds(9));
       SecretNames.Page page = names.find(call, new SecretNames.Wanted("canary", true, "", false, after, 10)).value();
       assertThat(page.names()).isEmpty();
       assertThat(page.next()).doesNotContain("canary");

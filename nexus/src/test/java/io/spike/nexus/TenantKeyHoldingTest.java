@@ -10,7 +10,7 @@ import io.spike.api.TenantKeyRequest;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.api.wire.OperatorCodecs;
 import io.spike.api.wire.TenantCodecs;
-import io.spike.keeper.Deal;
+import io.spike.keeper.ShareSet;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
 import io.spike.nexus.RawHttps.Answer;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A tenant whose holders have its key: what the operator has opens all others and not this one. */
 class TenantKeyHoldingTest {
 
-  private static final int MOST_REPEATS = 1000;
+  private static final int MAX_REPEATS = 1000;
   private static final String SECRETS = "/v1/store/secrets";
   private static final String GET = SECRETS + "?action=get";
   private static final String KEY = "/v1/tenants/key";
@@ -45,11 +45,11 @@ class TenantKeyHoldingTest {
   @TempDir
   Path data;
 
-  private static SortedMap<Integer, byte[]> deal(int threshold, int shares) {
+  private static SortedMap<Integer, byte[]> shareSet(int threshold, int shares) {
     SecureRandom random = new SecureRandom();
     SortedMap<Integer, byte[]> all = new TreeMap<>();
-    try (SecretBytes key = Shamir.newKey(random); Deal deal = Shamir.deal(key, threshold, shares, random)) {
-      for (Shard shard : deal.shards(key)) {
+    try (SecretBytes key = Shamir.newKey(random); ShareSet shareSet = Shamir.shareSet(key, threshold, shares, random)) {
+      for (Shard shard : shareSet.shards(key)) {
         all.put(shard.index(), shard.value().copy());
         shard.close();
       }
@@ -73,7 +73,7 @@ class TenantKeyHoldingTest {
   private static Answer returned(RawHttps who) {
     try {
       Answer answer = send(who, "?action=return", 0, new TreeMap<>());
-      for (int again = 0; answer.status() == 503 && again < MOST_REPEATS; again++) {
+      for (int again = 0; answer.status() == 503 && again < MAX_REPEATS; again++) {
         answer = send(who, "?action=return", 0, new TreeMap<>());
       }
       return answer;
@@ -129,7 +129,7 @@ class TenantKeyHoldingTest {
 
   @Test
   void afterARestartOfAllNodesTheOthersAreServedAndThisOneOnceEnoughHoldersGaveTheirShards() throws Exception {
-    SortedMap<Integer, byte[]> shards = deal(2, 3);
+    SortedMap<Integer, byte[]> shards = shareSet(2, 3);
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       RawHttps operator = cluster.client(0, TestCluster.SUPERUSER);
       RawHttps own = cluster.client(1, OWN);
@@ -192,7 +192,7 @@ class TenantKeyHoldingTest {
       put(cluster.client(0, TestCluster.SUPERUSER), "tenants/held/db");
       ok(own.post("/v1/acl/policy", "{\"name\":\"app\",\"spiffeidPattern\":\"^" + TestCluster.STRANGER
           + "$\",\"pathPattern\":\"^db$\",\"permissions\":[\"read\",\"list\"]}"));
-      ok(send(own, "", 2, deal(2, 3)));
+      ok(send(own, "", 2, shareSet(2, 3)));
       awaitKeyEverywhere(cluster);
 
       RawHttps workload = cluster.client(2, TestCluster.STRANGER);
@@ -220,7 +220,7 @@ class TenantKeyHoldingTest {
       Answer written = operator.post(SECRETS, "{\"path\":\"tenants/held/team/db\",\"values\":{}}");
       ok(written);
       String entry = written.header("X-Spike-Position").substring("1.".length());
-      ok(send(cluster.client(0, OWN), "", 2, deal(2, 3)));
+      ok(send(cluster.client(0, OWN), "", 2, shareSet(2, 3)));
       awaitKeyEverywhere(cluster);
       for (int i = 0; i < 3; i++) {
         cluster.stop(i);
@@ -254,7 +254,7 @@ class TenantKeyHoldingTest {
       }
     }
     SortedMap<Integer, byte[]> mixed = new TreeMap<>(shards);
-    mixed.put(3, deal(2, 3).get(3));
+    mixed.put(3, shareSet(2, 3).get(3));
     assertThat(send(cluster.client(0, OWN), "", 2, mixed).header("X-Spike-Message"))
         .isEqualTo("shard 3 does not give the same key as those before it");
     assertThat(send(cluster.client(0, OWN), "", 4, shards).header("X-Spike-Message"))

@@ -400,14 +400,14 @@ class TenantMoveTest {
     part[part.length / 2] ^= 1;
     assertThat(to.post("/v1/tenants/import", request(part, "", false)).status()).isEqualTo(400);
 
-    String wish = "{\"name\":\"sealed-up\",\"taker\":\"" + taker + "\"}";
+    String mutation = "{\"name\":\"sealed-up\",\"taker\":\"" + taker + "\"}";
     for (String id : List.of(TestCluster.STRANGER, SCOPED + "other", SCOPED + "sealed-up/part",
         SCOPED + "sealed-up/role/auditor")) {
-      assertThat(here.client(0, id).post("/v1/tenants/export", wish).status()).as(id).isEqualTo(401);
+      assertThat(here.client(0, id).post("/v1/tenants/export", mutation).status()).as(id).isEqualTo(401);
     }
     post(from, "/v1/tenants?action=close", "{\"name\":\"sealed-up\"}");
-    assertThat(from.post("/v1/tenants/export", wish).status()).isEqualTo(401);
-    assertThat(from.post("/v1/tenants/export", wish.replace("spike-import+", "spike-import+0")).status())
+    assertThat(from.post("/v1/tenants/export", mutation).status()).isEqualTo(401);
+    assertThat(from.post("/v1/tenants/export", mutation.replace("spike-import+", "spike-import+0")).status())
         .isEqualTo(401);
     assertThat(there.client(0, SCOPED + "sealed-up").post("/v1/tenants/import", request(part, "", false)).status())
         .isEqualTo(401);

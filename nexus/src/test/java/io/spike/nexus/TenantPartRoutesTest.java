@@ -8,7 +8,7 @@ import io.spike.api.wire.TenantPartCodecs;
 import io.spike.nexus.RawHttps.Answer;
 import io.spike.nexus.log.Writer;
 import io.spike.store.proposal.Caller;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.scope.ScopeEvent.ScopeLimited;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -118,10 +118,10 @@ class TenantPartRoutesTest {
     int beside = node.store().tenant("beside").orElseThrow();
     Writer writer = new Writer(node.store(), node.raft()::submit, Instant::now);
     for (int i = 0; i < 20; i++) {
-      node.store().await(writer.write("part " + i, List.of(Wish.of("part-" + i,
+      node.store().await(writer.write("part " + i, List.of(Mutation.of("part-" + i,
           new ScopeLimited(ScopeLimited.AT_PATH, TenantSettings.of(TenantSetting.MAX_SECRETS, 1)))),
-          Instant.now().plus(TestCluster.PATIENCE),
-          _ -> new Writer.Judged(beside, new Caller(TestCluster.SUPERUSER, "superuser", ""))).sequence()).join();
+          Instant.now().plus(TestCluster.TIMEOUT),
+          _ -> new Writer.Authorized(beside, new Caller(TestCluster.SUPERUSER, "superuser", ""))).sequence()).join();
     }
     assertThat(parts(limit(pilot, "alone", "team-a", "\"secrets\":1")).getFirst().use()).containsEntry("secrets", 1L);
     TestCluster.await("the leader counts the others", () -> node.store().scopes().uncounted().isEmpty());
@@ -168,7 +168,7 @@ class TenantPartRoutesTest {
     }
     assertThat(answers).extracting(Future::get).containsOnly(200, 507).filteredOn(status -> status == 200).hasSize(9);
 
-    cluster.node(cluster.leader()).raft().transferLeadership(null, TestCluster.PATIENCE).join();
+    cluster.node(cluster.leader()).raft().transferLeadership(null, TestCluster.TIMEOUT).join();
     cluster.awaitServing();
     assertThat(put(pilot, "raced/team-a/more").header("X-Spike-Message"))
         .isEqualTo("part team-a's limit of secrets is 10, and it has 10");

@@ -44,12 +44,12 @@ class TenantRestoreTest {
     return pilot.post(SECRETS + "?action=get", "{\"path\":\"" + path + "\"}").body();
   }
 
-  private static String wish(String path, String to, String more) {
+  private static String mutation(String path, String to, String more) {
     return "{\"path\":\"" + path + "\",\"to\":\"" + to + "\"" + more + "}";
   }
 
-  private static TenantRestoreAnswer restore(RawHttps who, String wish) throws Exception {
-    Answer answer = who.post(RESTORE, wish);
+  private static TenantRestoreAnswer restore(RawHttps who, String mutation) throws Exception {
+    Answer answer = who.post(RESTORE, mutation);
     assertThat(answer.status()).as(answer.body() + answer.header("X-Spike-Message")).isEqualTo(200);
     return TenantRestoreCodecs.ANSWER.decode(answer.body().getBytes(UTF_8));
   }
@@ -67,7 +67,7 @@ class TenantRestoreTest {
     change("destroy", "tenants/back/destroyed");
     put("tenants/back-not/new", "1");
 
-    TenantRestoreAnswer told = restore(pilot, wish("tenants/back/", then, ",\"dryRun\":true"));
+    TenantRestoreAnswer told = restore(pilot, mutation("tenants/back/", then, ",\"dryRun\":true"));
     assertThat(told.changes()).extracting(Change::path, Change::now, Change::then, Change::becomes).containsExactly(
         tuple("tenants/back/changed", 2L, 1L, Becomes.WRITE),
         tuple("tenants/back/deleted", 0L, 1L, Becomes.WRITE),
@@ -76,13 +76,13 @@ class TenantRestoreTest {
     assertThat(told.changes().get(2).why()).startsWith("its values were destroyed, 20");
     assertThat(get("tenants/back/changed")).contains("\"v\":\"2\"");
 
-    TenantRestoreAnswer done = restore(pilot, wish("tenants/back/", then, ",\"seen\":\"" + told.seen() + "\""));
+    TenantRestoreAnswer done = restore(pilot, mutation("tenants/back/", then, ",\"seen\":\"" + told.seen() + "\""));
     assertThat(done.changes()).extracting(Change::written).containsExactly(3L, 2L, 0L, 0L);
     assertThat(get("tenants/back/changed")).contains("\"v\":\"1\"");
     assertThat(get("tenants/back/deleted")).contains("\"v\":\"1\"");
     assertThat(get("tenants/back/new")).contains("api_not_found");
     assertThat(get("tenants/back-not/new")).contains("\"v\":\"1\"");
-    assertThat(restore(pilot, wish("tenants/back/", then, "")).changes()).as("again, nothing is left to do")
+    assertThat(restore(pilot, mutation("tenants/back/", then, "")).changes()).as("again, nothing is left to do")
         .extracting(Change::becomes).containsExactly(Becomes.LOST);
     change("undelete", "tenants/back/new");
     assertThat(get("tenants/back/new")).contains("\"v\":\"2\"");
@@ -93,9 +93,10 @@ class TenantRestoreTest {
     String then = put("tenants/meanwhile/a", "1");
     put("tenants/meanwhile/a", "2");
     put("tenants/meanwhile/b", "1");
-    TenantRestoreAnswer told = restore(pilot, wish("tenants/meanwhile/", then, ",\"dryRun\":true"));
+    TenantRestoreAnswer told = restore(pilot, mutation("tenants/meanwhile/", then, ",\"dryRun\":true"));
     put("tenants/meanwhile/a", "3");
-    List<Change> done = restore(pilot, wish("tenants/meanwhile/", then, ",\"seen\":\"" + told.seen() + "\"")).changes();
+    List<Change> done = restore(pilot, mutation("tenants/meanwhile/", then, ",\"seen\":\"" + told.seen() + "\""))
+        .changes();
     assertThat(done).extracting(Change::becomes).containsExactly(Becomes.CONFLICT, Becomes.DELETE);
     assertThat(get("tenants/meanwhile/a")).contains("\"v\":\"3\"");
   }
@@ -106,20 +107,21 @@ class TenantRestoreTest {
     put("tenants/own/team/a", "2");
     put("tenants/own/other/a", "1");
     RawHttps team = cluster.client(cluster.leader(), SCOPED + "own/team");
-    assertThat(team.post(RESTORE, wish("tenants/own/", then, "")).status()).isEqualTo(401);
-    assertThat(team.post(RESTORE, wish("tenants/own/other/a", then, "")).status()).isEqualTo(401);
-    assertThat(cluster.client(0, SCOPED + "own/role/auditor").post(RESTORE, wish("tenants/own/", then, "")).status())
+    assertThat(team.post(RESTORE, mutation("tenants/own/", then, "")).status()).isEqualTo(401);
+    assertThat(team.post(RESTORE, mutation("tenants/own/other/a", then, "")).status()).isEqualTo(401);
+    assertThat(
+        cluster.client(0, SCOPED + "own/role/auditor").post(RESTORE, mutation("tenants/own/", then, "")).status())
         .isEqualTo(401);
-    assertThat(restore(team, wish("tenants/own/team/a", then, "")).changes()).extracting(Change::written)
+    assertThat(restore(team, mutation("tenants/own/team/a", then, "")).changes()).extracting(Change::written)
         .containsExactly(3L);
 
     assertThat(pilot.post("/v1/tenants?action=close", "{\"name\":\"own\"}").status()).isEqualTo(200);
-    assertThat(pilot.post(RESTORE, wish("tenants/own/", then, "")).status()).isEqualTo(401);
-    assertThat(restore(cluster.client(0, SCOPED + "own"), wish("tenants/own/", then, "")).changes())
+    assertThat(pilot.post(RESTORE, mutation("tenants/own/", then, "")).status()).isEqualTo(401);
+    assertThat(restore(cluster.client(0, SCOPED + "own"), mutation("tenants/own/", then, "")).changes())
         .extracting(Change::path).containsExactly("tenants/own/other/a");
-    Answer wrong = pilot.post(RESTORE, wish("tenants/", then, ""));
+    Answer wrong = pilot.post(RESTORE, mutation("tenants/", then, ""));
     assertThat(wrong.status()).isEqualTo(400);
-    assertThat(team.post(RESTORE, wish("tenants/own/team/", "yesterday", "")).header("X-Spike-Message"))
+    assertThat(team.post(RESTORE, mutation("tenants/own/team/", "yesterday", "")).header("X-Spike-Message"))
         .startsWith("to: position 'yesterday'");
   }
 }

@@ -12,7 +12,7 @@ import io.spike.store.codec.ProposalReader;
 import io.spike.store.entry.Part;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Proposal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.Tenant;
 import java.io.IOException;
@@ -65,11 +65,11 @@ class TenantRotationTest {
       Answer again = rotate(cluster, "pepsi");
       assertThat(again.status()).as(again.toString()).isEqualTo(409);
       assertThat(again.header("X-Spike-Message")).contains("is still being encrypted anew", "epoch 2");
-      TestCluster.await("it has begun", () -> tenant(cluster, 0).encryptedAnew() > 0);
-      cluster.node(cluster.leader()).raft().transferLeadership(null, TestCluster.PATIENCE).join();
+      TestCluster.await("it has begun", () -> tenant(cluster, 0).reencrypted() > 0);
+      cluster.node(cluster.leader()).raft().transferLeadership(null, TestCluster.TIMEOUT).join();
       for (int node = 0; node < 3; node++) {
         int each = node;
-        TestCluster.await("all is encrypted anew", () -> !tenant(cluster, each).isEncryptingAnew());
+        TestCluster.await("all is encrypted anew", () -> !tenant(cluster, each).isReencrypting());
       }
       over.set(true);
       load.get();
@@ -108,13 +108,13 @@ class TenantRotationTest {
       Writer damaging = new Writer(store,
           (proposal, deadline) -> cluster.node(0).raft().submit(withDamagedValue(proposal), deadline),
           InstantSource.system());
-      damaging.write("damaged", List.of(Wish.of("damaged", new SecretCommand.WriteSecret(OptionalLong.empty(), 1),
-          "{}".getBytes(UTF_8))), Instant.now().plus(TestCluster.PATIENCE),
-          _ -> new Writer.Judged(PEPSI, new Caller(TestCluster.SUPERUSER, "a test", "")));
-      TestCluster.await("its key is rotated", () -> tenant(cluster, 0).isEncryptingAnew());
+      damaging.write("damaged", List.of(Mutation.of("damaged", new SecretCommand.WriteSecret(OptionalLong.empty(), 1),
+          "{}".getBytes(UTF_8))), Instant.now().plus(TestCluster.TIMEOUT),
+          _ -> new Writer.Authorized(PEPSI, new Caller(TestCluster.SUPERUSER, "a test", "")));
+      TestCluster.await("its key is rotated", () -> tenant(cluster, 0).isReencrypting());
       int epoch = system(cluster).keyEpoch();
       TestCluster.await("the other's goes on", () -> system(cluster).keyEpoch() > epoch + 1);
-      assertThat(tenant(cluster, 0).isEncryptingAnew()).isTrue();
+      assertThat(tenant(cluster, 0).isReencrypting()).isTrue();
     }
   }
 
@@ -141,7 +141,7 @@ class TenantRotationTest {
       }
       rotations.step();
       assertThat(system(cluster).keyEpoch()).isEqualTo(2);
-      TestCluster.await("all is encrypted anew", () -> !system(cluster).isEncryptingAnew());
+      TestCluster.await("all is encrypted anew", () -> !system(cluster).isReencrypting());
       rotations.step();
       assertThat(system(cluster).keyEpoch()).as("it counts from the last rotation").isEqualTo(2);
     }
@@ -156,7 +156,7 @@ class TenantRotationTest {
       assertThat(rotate(cluster, "").body()).startsWith("{\"epoch\":2,");
       TestCluster.await("the system tenant's is done", () -> {
         Tenant system = system(cluster);
-        return system.keyEpoch() == 2 && !system.isEncryptingAnew();
+        return system.keyEpoch() == 2 && !system.isReencrypting();
       });
       put(cluster, 0, "db", "1");
       for (String act : new String[]{"seal", "unseal"}) {

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
 /** Nodes and Keepers of one cluster in this JVM, on loopback, with identities straight from a development authority. */
 public final class TestCluster implements AutoCloseable {
 
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
   static final String SUPERUSER = "spiffe://spike.ist/spike/pilot/role/superuser";
   static final String STRANGER = "spiffe://spike.ist/workload/stranger";
   /** Of JWT-SVIDs that one can log in with, and the tenant that this is for. */
@@ -143,7 +143,7 @@ public final class TestCluster implements AutoCloseable {
     }
     int first = cluster.leader();
     if (first != sealed) {
-      cluster.node(first).raft().transferLeadership("nexus-" + (sealed + 1), PATIENCE).join();
+      cluster.node(first).raft().transferLeadership("nexus-" + (sealed + 1), TIMEOUT).join();
     }
     cluster.bootstrap(false).run();
     await("all nodes but one serve", () -> {
@@ -206,7 +206,7 @@ public final class TestCluster implements AutoCloseable {
   Bootstrap bootstrap(boolean force) {
     List<URI> addresses = httpPorts.stream().map(port -> URI.create("https://127.0.0.1:" + port)).toList();
     return new Bootstrap(identity(BOOTSTRAP), roles,
-        new Bootstrap.Settings(keeperUrls(), addresses, KEEPERS, 2, force, PATIENCE), _ -> {});
+        new Bootstrap.Settings(keeperUrls(), addresses, KEEPERS, 2, force, TIMEOUT), _ -> {});
   }
 
   List<URI> keeperUrls() {
@@ -241,7 +241,7 @@ public final class TestCluster implements AutoCloseable {
    */
   private static void awaitFree(int port) throws IOException {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
       try {
         ListenAddress.refuseTaken(address);
@@ -435,7 +435,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   static void await(String what, BooleanSupplier condition) {
-    Awaitility.await(what).atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(condition::getAsBoolean);
+    Awaitility.await(what).atMost(TIMEOUT).pollInterval(Duration.ofMillis(20)).until(condition::getAsBoolean);
   }
 
   /** Stops what still runs, all at once. */

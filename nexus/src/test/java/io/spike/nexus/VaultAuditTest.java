@@ -51,7 +51,7 @@ class VaultAuditTest {
 
   /** Records of reads reach the log a moment after the response. */
   private List<AuditRecord> awaitRecords(String field, String value, int count) {
-    return await().atMost(TestCluster.PATIENCE).until(() -> query(field, value),
+    return await().atMost(TestCluster.TIMEOUT).until(() -> query(field, value),
         records -> records.stream().mapToLong(AuditRecord::count).sum() >= count);
   }
 

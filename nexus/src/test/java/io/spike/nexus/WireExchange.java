@@ -65,7 +65,7 @@ record WireExchange(String name, String caller, String method, String target, Li
   }
 
   /** Whether this is the whole answer; what it names is added to {@code seen}. */
-  void judge(String actual, Map<String, String> seen) {
+  void authorize(String actual, Map<String, String> seen) {
     Pattern expected = expected(filled(answer, seen));
     assertThat(actual).matches(expected);
     Matcher found = expected.matcher(actual);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Every exchange that is written down over a TLS socket of its own, byte for byte, on a node of each file's own. */
 class WireExchangesTest {
 
-  private static final int LEAST = 250;
+  private static final int MIN = 250;
   private static final String ROLES = "spiffe://spike.ist/spike/";
   private static final Map<String, String> CALLERS = Map.of("superuser", TestCluster.SUPERUSER, "stranger",
       TestCluster.STRANGER, "app", "spiffe://spike.ist/workload/app", "lite", ROLES + "workload/role/lite",
@@ -71,7 +71,7 @@ class WireExchangesTest {
     if (head) {
       assertThat(answer.body()).isEmpty();
     } else {
-      exchange.judge(answer.body(), seen);
+      exchange.authorize(answer.body(), seen);
     }
     assertThat(answer.status()).isEqualTo(exchange.status());
     assertThat(answer.header("Content-Type")).isEqualTo(TYPES.get(exchange.type()));
@@ -108,6 +108,6 @@ class WireExchangesTest {
   void there_are_as_many_as_there_were() {
     int all = WireExchange.of("exchanges.txt").size() + WireExchange.of("exchanges-lite.txt").size();
     System.out.println(all + " wire exchanges as recorded");
-    assertThat(all).isGreaterThanOrEqualTo(LEAST);
+    assertThat(all).isGreaterThanOrEqualTo(MIN);
   }
 }

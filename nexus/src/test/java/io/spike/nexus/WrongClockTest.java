@@ -6,7 +6,7 @@ import io.spike.nexus.log.Writer;
 import io.spike.store.entry.Header;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -43,12 +43,12 @@ class WrongClockTest {
 
   private static Outcome.Accepted write(NexusNode node, Duration ahead, String path, AtomicInteger attempts)
       throws Exception {
-    Wish wish = Wish.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
+    Mutation mutation = Mutation.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
         "{}".getBytes(StandardCharsets.US_ASCII));
-    return new Writer(node.store(), node.raft()::submit, () -> Instant.now().plus(ahead)).write(path, List.of(wish),
+    return new Writer(node.store(), node.raft()::submit, () -> Instant.now().plus(ahead)).write(path, List.of(mutation),
         Instant.now().plusSeconds(30), _ -> {
           attempts.incrementAndGet();
-          return new Writer.Judged(0, ALICE);
+          return new Writer.Authorized(0, ALICE);
         });
   }
 }

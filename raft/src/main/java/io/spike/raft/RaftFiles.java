@@ -2,7 +2,7 @@ package io.spike.raft;
 
 import io.spike.raft.recovery.Inheritance;
 import io.spike.raft.recovery.LogCheck;
-import io.spike.raft.recovery.SetAside;
+import io.spike.raft.recovery.Quarantine;
 import io.spike.raft.snapshot.SnapshotInstall;
 import io.spike.raft.snapshot.SnapshotTaker;
 import java.io.IOException;
@@ -47,7 +47,7 @@ public final class RaftFiles {
 
   /** Deletes what was kept of files that were damaged or given up. */
   public void deleteSetAside() throws IOException {
-    new SetAside(settings).delete();
+    new Quarantine(settings).delete();
   }
 
   /**

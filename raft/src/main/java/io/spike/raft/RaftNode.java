@@ -4,32 +4,32 @@ import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.raft.UnavailableException.Reason;
 import io.spike.raft.clock.ClockGuard;
-import io.spike.raft.clock.ClockHandOver;
+import io.spike.raft.clock.ClockSkewTransfer;
 import io.spike.raft.clock.ClockRounds;
 import io.spike.raft.membership.Changes;
-import io.spike.raft.membership.HandOver;
+import io.spike.raft.membership.LeadershipTransfer;
 import io.spike.raft.membership.Joining;
 import io.spike.raft.membership.LeaderWatch;
-import io.spike.raft.membership.LoneStart;
-import io.spike.raft.membership.MemberOrders;
+import io.spike.raft.membership.EmptyStartCheck;
+import io.spike.raft.membership.MembershipRequests;
 import io.spike.raft.membership.MemberReports;
 import io.spike.raft.membership.Members;
 import io.spike.raft.membership.Newcomers;
 import io.spike.raft.membership.Replacements;
 import io.spike.raft.node.MachineEvents;
-import io.spike.raft.node.PartInGroup;
-import io.spike.raft.node.PeerAnswers;
-import io.spike.raft.node.SelfWatch;
+import io.spike.raft.node.GroupParticipation;
+import io.spike.raft.node.PeerRpcHandler;
+import io.spike.raft.node.SelfCheck;
 import io.spike.raft.peer.AddressBook;
 import io.spike.raft.peer.Grpc;
 import io.spike.raft.peer.PeerChannel;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerService;
-import io.spike.raft.peer.Question;
+import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.peer.SelfReport;
 import io.spike.raft.peer.Transport;
-import io.spike.raft.peer.UpperLayer;
+import io.spike.raft.peer.ApplicationRpc;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.ratis.RatisServers;
 import io.spike.raft.ratis.RatisSettings;
@@ -48,7 +48,7 @@ import io.spike.raft.snapshot.SnapshotService;
 import io.spike.raft.snapshot.SnapshotTaker;
 import io.spike.raft.write.Batcher;
 import io.spike.raft.write.Deadline;
-import io.spike.raft.write.LogFiller;
+import io.spike.raft.write.LogPadding;
 import io.spike.raft.write.Proposals;
 import io.spike.raft.write.Submitter;
 import io.spike.store.files.DamagedException;
@@ -114,18 +114,18 @@ public final class RaftNode implements AutoCloseable {
   private final Reads reads;
   private final Submitter submitter;
   private final Proposals proposals;
-  private final UpperLayer upper;
+  private final ApplicationRpc upper;
   private final SnapshotInstall install;
   private final SnapshotTaker snapshots;
   private final RaftFiles files;
   private final RaftServer server;
   private final RatisGroup group;
   private final MemberReports reports;
-  private final MemberOrders orders;
-  private final HandOver handOver;
+  private final MembershipRequests orders;
+  private final LeadershipTransfer transfer;
   private final LeaderWatch leaderWatch;
-  private final SelfWatch watch;
-  private final PeerAnswers answers;
+  private final SelfCheck watch;
+  private final PeerRpcHandler answers;
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean closing;
 
@@ -137,11 +137,11 @@ public final class RaftNode implements AutoCloseable {
    * @param identity for mTLS with the peers, both directions; rotation is picked up
    * @param peers which SPIFFE IDs are nodes of this cluster
    * @param facts what this node tells its peers about itself; asked often, so it must not block, and be small
-   * @param heirs whom to hand leadership to
+   * @param candidates whom to hand leadership to
    * @throws IOException with one sentence that names the file, directory or address; no thread is left behind
    */
   public static RaftNode start(RaftSettings settings, Replica replica, SvidSource identity, Predicate<SpiffeId> peers,
-      Supplier<byte[]> facts, Heirs heirs) throws IOException {
+      Supplier<byte[]> facts, TransferCandidates candidates) throws IOException {
     NodeDirectory directory = NodeDirectory.open(settings);
     try {
       Optional<String> fenced = Marker.fence(settings).reason();
@@ -151,7 +151,7 @@ public final class RaftNode implements AutoCloseable {
       SnapshotDirectory snapshots = new SnapshotDirectory(directory.snapshots(), directory.temporary());
       LogCheck.beforeStart(directory.log(), replica.applied(), snapshots.newest());
       RatisServers.checkPort(settings);
-      RaftNode node = new RaftNode(settings, replica, identity, peers, facts, heirs, directory, snapshots);
+      RaftNode node = new RaftNode(settings, replica, identity, peers, facts, candidates, directory, snapshots);
       node.listen();
       return node;
     } catch (IOException | RuntimeException e) {
@@ -171,7 +171,7 @@ public final class RaftNode implements AutoCloseable {
   }
 
   private RaftNode(RaftSettings settings, Replica replica, SvidSource identity, Predicate<SpiffeId> peers,
-      Supplier<byte[]> facts, Heirs heirs, NodeDirectory directory, SnapshotDirectory taken)
+      Supplier<byte[]> facts, TransferCandidates candidates, NodeDirectory directory, SnapshotDirectory taken)
       throws IOException {
     this.settings = settings;
     this.replica = replica;
@@ -190,8 +190,9 @@ public final class RaftNode implements AutoCloseable {
         settings.connectionMaxAge(), timer);
     KnownMembers known = new KnownMembers(settings);
     members = new Members(settings.self(), known.all(), connection);
-    LoneStart lone = new LoneStart(settings, self, known, () -> group().voters(), connection, this::fence, executor);
-    upper = new UpperLayer(settings.self(), members.clients(), executor);
+    EmptyStartCheck lone = new EmptyStartCheck(settings, self, known, () -> group().voters(), connection, this::fence,
+        executor);
+    upper = new ApplicationRpc(settings.self(), members.clients(), executor);
     waiters = new AppliedWaiters(replica, executor);
     install = new SnapshotInstall(new SnapshotFetcher(taken, directory.temporary(),
         settings.snapshotBytesPerSecond(), inheritance, peer -> connect(member(peer), tls)), replica, waiters);
@@ -203,7 +204,8 @@ public final class RaftNode implements AutoCloseable {
     submitter = new Submitter(executor, timer);
     proposals = new Proposals(settings.self(), members.clients(), batcher, submitter, () -> group().leader(),
         () -> closing);
-    PartInGroup part = new PartInGroup(this::group, members, clockRounds, batcher, install, () -> closing);
+    GroupParticipation part = new GroupParticipation(this::group, members, clockRounds, batcher, install,
+        () -> closing);
     machine = new ReplicaStateMachine(replica, taken, settings,
         new MachineEvents(settings.directory(), this::group, members, waiters, batcher, install, lone, this::watch,
             () -> closing, executor));
@@ -237,16 +239,18 @@ public final class RaftNode implements AutoCloseable {
     Changes changes = new Changes(members.all(), self, group, this::peers, batcher::nudge, executor);
     Replacements replacements = new Replacements(changes, replica::isBlank);
     reports = new MemberReports(members, clockRounds, this::self, replacements::waiting, executor);
-    handOver = new HandOver(settings.self(), members, group, batcher, this::peers, heirs, executor);
-    orders = new MemberOrders(settings.self(), changes, members, newcomers, connection,
-        heir -> transferLeadership(heir, TRANSFER_ON_CLOSE), executor);
+    transfer = new LeadershipTransfer(settings.self(), members, group, batcher, this::peers, candidates, executor);
+    orders = new MembershipRequests(settings.self(), changes, members, newcomers, connection,
+        candidate -> transferLeadership(candidate, TRANSFER_ON_CLOSE), executor);
     Joining joining = new Joining(settings, self, members, known, directory.log(), group);
-    leaderWatch = new LeaderWatch(self, members, group, () -> heirs.mayLead(reports.own(settings.self())),
+    leaderWatch = new LeaderWatch(self, members, group, () -> candidates.mayLead(reports.own(settings.self())),
         executor, timer);
-    watch = new SelfWatch(settings, directory.log(), group, new ClockHandOver(clocks, heirs, settings.self()),
-        () -> peers(ClockGuard.LONGEST_ROUND), heir -> transferLeadership(heir, TRANSFER_ON_CLOSE), snapshots, install,
+    watch = new SelfCheck(settings, directory.log(), group, new ClockSkewTransfer(clocks, candidates, settings.self()),
+        () -> peers(ClockGuard.LONGEST_ROUND), candidate -> transferLeadership(candidate, TRANSFER_ON_CLOSE), snapshots,
+        install,
         joining, () -> closing);
-    answers = new PeerAnswers(settings, this::self, directory.log(), batcher, reads, upper, group, members, newcomers,
+    answers = new PeerRpcHandler(settings, this::self, directory.log(), batcher, reads, upper, group, members,
+        newcomers,
         orders, joining, lone, replacements, leaderWatch, () -> closing, executor);
   }
 
@@ -276,11 +280,11 @@ public final class RaftNode implements AutoCloseable {
     return group;
   }
 
-  private SelfWatch watch() {
+  private SelfCheck watch() {
     return watch;
   }
 
-  private PeerAnswers answers() {
+  private PeerRpcHandler answers() {
     return answers;
   }
 
@@ -394,12 +398,12 @@ public final class RaftNode implements AutoCloseable {
    *
    * @return why it is refused, one sentence; empty when it is done, or on its way. Fails with {@link UnavailableException}
    */
-  public CompletableFuture<Optional<String>> order(MemberOrder order, Instant deadline) {
+  public CompletableFuture<Optional<String>> order(MembershipRequest order, Instant deadline) {
     return submitter.run(Deadline.at(deadline), limit -> toLeader(order, limit), proposals::again)
         .thenApply(answer -> Optional.of(new String(answer, StandardCharsets.UTF_8)).filter(why -> !why.isEmpty()));
   }
 
-  private CompletableFuture<byte[]> toLeader(MemberOrder order, Duration limit) {
+  private CompletableFuture<byte[]> toLeader(MembershipRequest order, Duration limit) {
     String leader = group.leader();
     PeerClient client = leader == null ? null : members.client(leader);
     if (settings.self().equals(leader)) {
@@ -407,7 +411,7 @@ public final class RaftNode implements AutoCloseable {
     }
     return client == null
         ? CompletableFuture.failedFuture(new UnavailableException(Reason.NO_LEADER, "no leader is known"))
-        : client.ask(Question.Kind.ORDER, order.encode(), limit);
+        : client.ask(PeerRpc.Kind.ORDER, order.encode(), limit);
   }
 
   /**
@@ -415,10 +419,10 @@ public final class RaftNode implements AutoCloseable {
    * {@link UnavailableException} when this node does not lead or the other one does not take over in time, which a change of
    * members in progress may use up.
    *
-   * @param to name of a member, or null for the best of the {@link Heirs}
+   * @param to name of a member, or null for the best of the {@link TransferCandidates}
    */
   public CompletableFuture<@Nullable Void> transferLeadership(@Nullable String to, Duration timeout) {
-    return handOver.to(to, timeout);
+    return transfer.to(to, timeout);
   }
 
   /**
@@ -502,7 +506,7 @@ public final class RaftNode implements AutoCloseable {
       throw new UnavailableException(Reason.NOT_LEADER, "this node does not lead");
     }
     try {
-      new LogFiller(settings, group::append, () -> clockRounds.stamp(group.term()).join()).fill();
+      new LogPadding(settings, group::append, () -> clockRounds.stamp(group.term()).join()).fill();
     } catch (CompletionException e) {
       throw new UnavailableException(Reason.NOT_LEADER, "the Raft log could not be filled: " + e.getMessage());
     }

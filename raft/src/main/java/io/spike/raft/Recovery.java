@@ -3,16 +3,16 @@ package io.spike.raft;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.raft.peer.PeerName;
-import io.spike.raft.peer.PeerQuestions;
+import io.spike.raft.peer.PeerBroadcast;
 import io.spike.raft.peer.AdmissionRequest;
-import io.spike.raft.peer.Question;
+import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.recovery.Inheritance;
 import io.spike.raft.recovery.KnownMembers;
 import io.spike.raft.recovery.LogCheck;
 import io.spike.raft.recovery.Marker;
 import io.spike.raft.recovery.MetaFiles;
 import io.spike.raft.recovery.NodeDirectory;
-import io.spike.raft.recovery.SetAside;
+import io.spike.raft.recovery.Quarantine;
 import io.spike.raft.recovery.StoreRebuild;
 import io.spike.raft.snapshot.SnapshotDirectory;
 import io.spike.store.files.DamagedException;
@@ -123,7 +123,7 @@ public final class Recovery {
    */
   private void begin(NodeDirectory directory) throws IOException {
     PeerName now = directory.self();
-    try (PeerQuestions questions = questions()) {
+    try (PeerBroadcast questions = questions()) {
       if (questions.names().isEmpty()) {
         Marker.alone(settings).set("the directory was empty, and there was nobody to ask");
         return;
@@ -132,11 +132,11 @@ public final class Recovery {
         return;
       }
       // A cluster of an older version does not know, and takes a node for what its settings make it.
-      boolean old = questions.ask(Question.Kind.BEGIN, new byte[0]).stream()
-          .allMatch(answer -> answer.refusal().equals(Question.UNKNOWN_KIND));
+      boolean old = questions.ask(PeerRpc.Kind.BEGIN, new byte[0]).stream()
+          .allMatch(answer -> answer.refusal().equals(PeerRpc.UNKNOWN_KIND));
       int generation = old
           ? 0
-          : consent(questions, Question.Kind.BEGIN, new AdmissionRequest(now, "its directory is empty"));
+          : consent(questions, PeerRpc.Kind.BEGIN, new AdmissionRequest(now, "its directory is empty"));
       if (generation > 0) {
         LOG.warn("node {} begins in a cluster that exists, with what other nodes hold", now.name());
         new Inheritance(settings).begin("the node began with what other nodes hold");
@@ -146,13 +146,13 @@ public final class Recovery {
   }
 
   /** Whether others have a group already. Whoever listens is waited for, since on a busy machine an answer may take long. */
-  private boolean exists(PeerQuestions questions) throws IOException {
+  private boolean exists(PeerBroadcast questions) throws IOException {
     for (int attempt = 1;; attempt++) {
-      List<PeerQuestions.Answer> answers = questions.ask(Question.Kind.VOTERS, new byte[0]);
+      List<PeerBroadcast.Answer> answers = questions.ask(PeerRpc.Kind.VOTERS, new byte[0]);
       if (answers.stream().anyMatch(answer -> answer.granted() && answer.content().length > 0)) {
         return true;
       }
-      List<String> silent = answers.stream().filter(answer -> !answer.granted()).map(PeerQuestions.Answer::peer)
+      List<String> silent = answers.stream().filter(answer -> !answer.granted()).map(PeerBroadcast.Answer::peer)
           .filter(questions::listens).toList();
       if (silent.isEmpty() || attempt == BEGINNINGS) {
         return false;
@@ -191,11 +191,11 @@ public final class Recovery {
     // Should this process end on the way, the next one goes on with it.
     Marker.rebuildStore(settings).set(damage);
     boolean inherited = isInherited();
-    try (PeerQuestions questions = questions()) {
+    try (PeerBroadcast questions = questions()) {
       new StoreRebuild(settings, directory, files, questions).run(damage);
     }
     if (inherited) {
-      new SetAside(settings).delete();
+      new Quarantine(settings).delete();
     }
     Marker.rebuildStore(settings).clear();
   }
@@ -204,15 +204,15 @@ public final class Recovery {
     PeerName now = directory.self();
     LOG.error("node {} must be replaced: {}; it asks the leader, and touches nothing until it may", now, damage);
     // Who began alone does not know which generation the others take it for.
-    Question.Kind kind = Marker.alone(settings).reason().isPresent() ? Question.Kind.BEGIN : Question.Kind.GIVE_UP;
+    PeerRpc.Kind kind = Marker.alone(settings).reason().isPresent() ? PeerRpc.Kind.BEGIN : PeerRpc.Kind.GIVE_UP;
     PeerName next;
-    try (PeerQuestions questions = questions()) {
+    try (PeerBroadcast questions = questions()) {
       next = new PeerName(now.name(), Math.max(1, consent(questions, kind, new AdmissionRequest(now, damage))));
     }
     // Should this process end from here on, the fence has the next one ask again, as whatever it finds itself to be.
     Marker.fence(settings).set(damage);
     boolean inherited = isInherited();
-    SetAside kept = new SetAside(settings);
+    Quarantine kept = new Quarantine(settings);
     Path raft = kept.replaced(directory.group(), "raft");
     Path store = kept.replaced(files.directory(), "store");
     if (inherited) {
@@ -235,15 +235,15 @@ public final class Recovery {
     return Marker.inherited(settings).reason().isPresent();
   }
 
-  private PeerQuestions questions() throws IOException {
-    return new PeerQuestions(settings, new KnownMembers(settings).all(), identity, peers);
+  private PeerBroadcast questions() throws IOException {
+    return new PeerBroadcast(settings, new KnownMembers(settings).all(), identity, peers);
   }
 
-  private int consent(PeerQuestions questions, Question.Kind kind, AdmissionRequest request) throws IOException {
+  private int consent(PeerBroadcast questions, PeerRpc.Kind kind, AdmissionRequest request) throws IOException {
     List<String> said = List.of();
     while (true) {
-      List<PeerQuestions.Answer> answers = questions.ask(kind, request.encode());
-      for (PeerQuestions.Answer answer : answers) {
+      List<PeerBroadcast.Answer> answers = questions.ask(kind, request.encode());
+      for (PeerBroadcast.Answer answer : answers) {
         if (answer.granted() && answer.content().length == Integer.BYTES) {
           return ByteBuffer.wrap(answer.content()).getInt();
         }

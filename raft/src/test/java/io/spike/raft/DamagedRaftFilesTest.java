@@ -37,7 +37,7 @@ class DamagedRaftFilesTest {
   private static final int TRIES = Integer.getInteger("spike.damage.bits", 3);
   private static final long SEED = Long.getLong("spike.damage.seed", 1);
   private static final int REQUESTS = 60;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** What may become of a file. */
   enum Damage {
@@ -125,7 +125,7 @@ class DamagedRaftFilesTest {
       if (purged) {
         fill(cluster, name, 0);
         cluster.node(name).files().triggerSnapshot().join();
-        Awaitility.await().atMost(PATIENCE).until(() -> cluster.node(name).files().firstInLog() > REQUESTS / 2);
+        Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node(name).files().firstInLog() > REQUESTS / 2);
       }
       fill(cluster, name, purged ? REQUESTS : 0);
       RaftPosition applied = cluster.replica(name).applied();
@@ -201,7 +201,7 @@ class DamagedRaftFilesTest {
       assertThat(cluster.read(name)).isEqualTo(REQUESTS);
       assertThat(directory.resolve(name).resolve("raft.replaced/current/raft-meta"))
           .content().contains("term=" + (vote.term() - 1));
-      Awaitility.await().atMost(PATIENCE)
+      Awaitility.await().atMost(TIMEOUT)
           .until(() -> cluster.node(name).voters().current().contains(name + ".1"));
       assertThat(cluster.halts()).isEmpty();
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class LeaderLostDuringInstallTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final int WRITES = 500;
 
   /** How far the install has come when the leader is lost. */
@@ -77,7 +77,7 @@ class LeaderLostDuringInstallTest {
       // What it has sent is lost with it.
       cluster.link("node-1", "node-3").reset();
       cluster.heal();
-      assertThat(cluster.submit("node-2", "after", 30)).succeedsWithin(PATIENCE);
+      assertThat(cluster.submit("node-2", "after", 30)).succeedsWithin(TIMEOUT);
       cluster.awaitEqual(WRITES + 2);
       assertThat(cluster.replica("node-3").requests()).isEqualTo(cluster.replica("node-2").requests());
       assertThat(cluster.halts()).isEmpty();
@@ -107,7 +107,7 @@ class LeaderLostDuringInstallTest {
   private static void lead(TestCluster cluster, String name) {
     String leader = cluster.leader();
     if (!leader.equals(name)) {
-      cluster.node(leader).transferLeadership(name, PATIENCE).join();
+      cluster.node(leader).transferLeadership(name, TIMEOUT).join();
       await(() -> cluster.node(name).status().ready());
     }
   }
@@ -121,7 +121,7 @@ class LeaderLostDuringInstallTest {
   }
 
   private static void await(java.util.concurrent.Callable<Boolean> condition) {
-    Awaitility.await().atMost(PATIENCE).pollInterval(5, TimeUnit.MILLISECONDS).until(condition);
+    Awaitility.await().atMost(TIMEOUT).pollInterval(5, TimeUnit.MILLISECONDS).until(condition);
   }
 
   private static boolean has(Path directory, String prefix) {

@@ -7,11 +7,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.spike.identity.dev.DevSvidSource;
-import io.spike.raft.membership.LoneStart;
+import io.spike.raft.membership.EmptyStartCheck;
 import io.spike.raft.membership.Newcomers;
 import io.spike.raft.peer.PeerName;
-import io.spike.raft.peer.PeerQuestions;
-import io.spike.raft.peer.Question;
+import io.spike.raft.peer.PeerBroadcast;
+import io.spike.raft.peer.PeerRpc;
 import io.spike.store.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,22 +30,22 @@ import org.slf4j.LoggerFactory;
 /** Nodes join, move, lose their disk and leave while others write. */
 class MembershipTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private static String order(TestCluster cluster, String through, MemberOrder.Kind kind, String name) {
-    return cluster.node(through).order(new MemberOrder(kind, name, false), TestCluster.soon()).join().orElse("");
+  private static String order(TestCluster cluster, String through, MembershipRequest.Kind kind, String name) {
+    return cluster.node(through).order(new MembershipRequest(kind, name, false), TestCluster.soon()).join().orElse("");
   }
 
   /** Each of them must have it in its log that the change has ended: until then a majority of those before is needed, too. */
   private static void await(TestCluster cluster, String... members) {
-    Awaitility.await().atMost(PATIENCE).until(() -> Stream.of(members).map(cluster::node)
+    Awaitility.await().atMost(TIMEOUT).until(() -> Stream.of(members).map(cluster::node)
         .allMatch(node -> node.members().equals(Set.of(members)) && node.voters().previous().isEmpty()));
   }
 
   private static void join(TestCluster cluster, String through, String name) throws IOException {
     cluster.startHealing(name);
-    Awaitility.await().atMost(PATIENCE)
-        .until(() -> order(cluster, through, MemberOrder.Kind.ADD, name).isEmpty());
+    Awaitility.await().atMost(TIMEOUT)
+        .until(() -> order(cluster, through, MembershipRequest.Kind.ADD, name).isEmpty());
   }
 
   @Test
@@ -62,18 +62,18 @@ class MembershipTest {
         }
         return written;
       });
-      assertThat(order(cluster, "node-1", MemberOrder.Kind.ADD, "node-2")).contains("start it first");
+      assertThat(order(cluster, "node-1", MembershipRequest.Kind.ADD, "node-2")).contains("start it first");
       join(cluster, "node-1", "node-2");
       await(cluster, "node-1", "node-2");
       join(cluster, "node-2", "node-3");
       await(cluster, "node-1", "node-2", "node-3");
-      assertThat(order(cluster, "node-3", MemberOrder.Kind.ADD, "node-3")).contains("is a member already");
+      assertThat(order(cluster, "node-3", MembershipRequest.Kind.ADD, "node-3")).contains("is a member already");
 
       // Whoever leads may leave, too: another one leads first.
       String leader = cluster.leader();
       String left = leader.equals("node-1") ? "node-3" : leader;
-      assertThat(order(cluster, "node-1", MemberOrder.Kind.REMOVE, left)).isEmpty();
-      Awaitility.await().atMost(PATIENCE).until(() -> cluster.halts().stream()
+      assertThat(order(cluster, "node-1", MembershipRequest.Kind.REMOVE, left)).isEmpty();
+      Awaitility.await().atMost(TIMEOUT).until(() -> cluster.halts().stream()
           .anyMatch(halt -> halt.startsWith(left + ": node " + left + " is no member")));
       enough.set(true);
       int written = load.join();
@@ -95,7 +95,7 @@ class MembershipTest {
       cluster.startHealing(name);
       cluster.awaitEqual(2);
       assertThat(cluster.read(name)).isEqualTo(2);
-      Awaitility.await().atMost(PATIENCE)
+      Awaitility.await().atMost(TIMEOUT)
           .until(() -> cluster.node(name).voters().current().contains(name + ".1"));
     }
   }
@@ -109,7 +109,7 @@ class MembershipTest {
       FileTrees.delete(directory.resolve(name));
       cluster.move(name);
       cluster.startHealing(name);
-      Awaitility.await().atMost(PATIENCE)
+      Awaitility.await().atMost(TIMEOUT)
           .until(() -> cluster.node(name).voters().current().contains(name + ".1"));
       for (String other : cluster.names()) {
         if (!other.equals(name)) {
@@ -119,7 +119,7 @@ class MembershipTest {
         }
       }
       if (cluster.leader().equals(name)) {
-        cluster.node(name).transferLeadership(null, PATIENCE).join();
+        cluster.node(name).transferLeadership(null, TIMEOUT).join();
       }
       cluster.write(cluster.leader(), "after");
       cluster.awaitEqual(2);
@@ -138,13 +138,13 @@ class MembershipTest {
       RaftSettings settings = cluster.settings(name);
       List<String> others = cluster.names().stream().filter(other -> !other.equals(name)).toList();
       Optional<String> here = Optional.of(settings.me().raftAddress());
-      Awaitility.await().atMost(PATIENCE)
+      Awaitility.await().atMost(TIMEOUT)
           .until(() -> others.stream().allMatch(other -> cluster.node(other).voters().current().contains(name + ".1")
               && cluster.node(other).addressOf(name).equals(here)));
       byte[] old = new Newcomers.Announcement(new PeerName(name, 0), "127.0.0.1:1", false).encode();
       try (DevSvidSource identity = cluster.identify(name);
-          PeerQuestions questions = new PeerQuestions(settings, settings.members(), identity, TestCluster::isNode)) {
-        assertThat(questions.ask(Question.Kind.ANNOUNCE, old)).hasSize(2).allMatch(PeerQuestions.Answer::granted);
+          PeerBroadcast questions = new PeerBroadcast(settings, settings.members(), identity, TestCluster::isNode)) {
+        assertThat(questions.ask(PeerRpc.Kind.ANNOUNCE, old)).hasSize(2).allMatch(PeerBroadcast.Answer::granted);
       }
       assertThat(others).allSatisfy(other -> assertThat(cluster.node(other).addressOf(name)).isEqualTo(here));
     }
@@ -160,7 +160,7 @@ class MembershipTest {
       cluster.startHealing(name);
       cluster.awaitEqual(1);
       // The others reach it, too: it can lead.
-      cluster.node(cluster.leader()).transferLeadership(name, PATIENCE).join();
+      cluster.node(cluster.leader()).transferLeadership(name, TIMEOUT).join();
       assertThat(cluster.write(name, "as leader")).isEqualTo(2);
       cluster.awaitEqual(2);
 
@@ -168,7 +168,7 @@ class MembershipTest {
       cluster.kill(name);
       cluster.moveTo(name, first);
       cluster.startHealing(name);
-      cluster.node(cluster.leader()).transferLeadership(name, PATIENCE).join();
+      cluster.node(cluster.leader()).transferLeadership(name, TIMEOUT).join();
       assertThat(cluster.write(name, "back home")).isEqualTo(3);
       cluster.awaitEqual(3);
     }
@@ -196,7 +196,7 @@ class MembershipTest {
       FileTrees.delete(directory.resolve("node-1"));
       cluster.write("node-2", "meanwhile");
       cluster.startHealing("node-1");
-      Awaitility.await().atMost(PATIENCE)
+      Awaitility.await().atMost(TIMEOUT)
           .until(() -> cluster.halts().stream().anyMatch(halt -> halt.contains("it began alone")));
       cluster.kill("node-1");
       cluster.startHealing("node-1");
@@ -208,7 +208,7 @@ class MembershipTest {
   /** As after a restore into one node, beside a machine of the old group that boots again. */
   @Test
   void aNodeThatBeganAloneGoesOnUntilThoseWhoCallItHaveAMajority(@TempDir Path directory) throws IOException {
-    Logger logger = (Logger) LoggerFactory.getLogger(LoneStart.class);
+    Logger logger = (Logger) LoggerFactory.getLogger(EmptyStartCheck.class);
     ListAppender<ILoggingEvent> said = new ListAppender<>();
     said.start();
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
@@ -226,13 +226,13 @@ class MembershipTest {
       cluster.startHealing("node-1");
       assertThat(cluster.write("node-1", "restored")).isEqualTo(1);
       cluster.startHealing("node-2");
-      Awaitility.await().atMost(PATIENCE).until(() -> !said.list.isEmpty());
+      Awaitility.await().atMost(TIMEOUT).until(() -> !said.list.isEmpty());
       assertThat(said.list).singleElement().asString().contains("node-2", "does not lead");
       assertThat(cluster.write("node-1", "goes on")).isEqualTo(2);
       assertThat(cluster.halts()).isEmpty();
 
       cluster.startHealing("node-3");
-      Awaitility.await().atMost(PATIENCE)
+      Awaitility.await().atMost(TIMEOUT)
           .until(() -> cluster.halts().stream().anyMatch(halt -> halt.contains("it began alone")));
       assertThat(said.list).as("told once").hasSize(1);
     } finally {
@@ -259,7 +259,7 @@ class MembershipTest {
       cluster.startHealing("node-1");
       cluster.startHealing("node-3");
       // It calls node-1, since it has moved.
-      Awaitility.await().atMost(PATIENCE).until(() -> cluster.node("node-1").addressOf("node-3")
+      Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node("node-1").addressOf("node-3")
           .equals(Optional.of(cluster.settings("node-3").me().raftAddress())));
       assertThat(cluster.write("node-2", "beside, too")).isEqualTo(2);
       assertThat(cluster.write("node-1", "goes on")).isEqualTo(2);
@@ -269,6 +269,6 @@ class MembershipTest {
   }
 
   private static void awaitVoter(TestCluster cluster, String voter) {
-    Awaitility.await().atMost(PATIENCE).until(() -> cluster.node("node-1").voters().current().contains(voter));
+    Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node("node-1").voters().current().contains(voter));
   }
 }

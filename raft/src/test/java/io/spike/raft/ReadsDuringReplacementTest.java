@@ -25,7 +25,7 @@ class ReadsDuringReplacementTest {
 
   private static final int ROUNDS = Integer.getInteger("spike.reads.rounds", 2);
   private static final int WRITES = 30;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** When the leader loses the group, and how. */
   enum Loss {
@@ -76,13 +76,13 @@ class ReadsDuringReplacementTest {
     boolean joint = awaitChange(cluster, old, before, start);
     switch (loss) {
       // On a busy machine it may have lost the group by itself.
-      case DEPOSED -> Awaitility.await().atMost(PATIENCE)
+      case DEPOSED -> Awaitility.await().atMost(TIMEOUT)
           .until(() -> !cluster.node(old).status().ready()
               || cluster.node(old).transferLeadership(third, Duration.ofSeconds(5))
                   .handle((_, failure) -> failure == null).join());
       case CUT_OFF, PAUSED -> {
         start.get();
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5))
+        Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5))
             .until(() -> others.stream().allMatch(name -> isReplaced(cluster, name, before)));
         cluster.shun(old);
       }
@@ -96,7 +96,7 @@ class ReadsDuringReplacementTest {
       }
       cluster.shun("");
     }
-    Awaitility.await().atMost(PATIENCE).until(() -> cluster.names().stream()
+    Awaitility.await().atMost(TIMEOUT).until(() -> cluster.names().stream()
         .allMatch(name -> cluster.replica(name).size() == readers.floor().size() && isReplaced(cluster, name, before)));
     readers.awaitAnswer(Way.CONFIRMED);
     for (String name : cluster.names()) {
@@ -108,7 +108,7 @@ class ReadsDuringReplacementTest {
   /** Looks without pause, since two sets of voters are there for an instant only; whether they were seen. */
   private static boolean awaitChange(TestCluster cluster, String leader, String before, Future<RaftNode> start)
       throws Exception {
-    long limit = System.nanoTime() + PATIENCE.toNanos();
+    long limit = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
       RatisGroup.Voters voters = cluster.node(leader).voters();
       if (!voters.previous().isEmpty() || !voters.current().contains(before)) {

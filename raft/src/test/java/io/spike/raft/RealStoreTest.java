@@ -31,7 +31,7 @@ class RealStoreTest {
     LogStore store = LogStore.open(directory.resolve(name).resolve("store"));
     DevSvidSource identity = cluster.authority().svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus/" + name));
     return new Running(RaftNode.start(cluster.settings(name), store, identity, _ -> true, () -> new byte[0],
-        new Heirs(_ -> 1)), store, identity);
+        new TransferCandidates(_ -> 1)), store, identity);
   }
 
   private static void fill(RaftNode through, int count) {

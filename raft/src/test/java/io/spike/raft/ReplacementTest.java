@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node whose Raft files must not be trusted comes back as another generation, with the leader's consent. */
 class ReplacementTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static RaftSettings small(RaftSettings settings) {
     return settings.withSnapshots(256 << 10, 100_000, 0).withSegmentBytes(64 << 10);
@@ -56,7 +56,7 @@ class ReplacementTest {
   }
 
   private static int generation(TestCluster cluster, String asked, String name) {
-    return Awaitility.await().atMost(PATIENCE)
+    return Awaitility.await().atMost(TIMEOUT)
         .until(() -> cluster.node(asked).peers(Duration.ofSeconds(5)).join().stream()
             .filter(report -> report.id().equals(name) && report.reachable()).findFirst(), Optional::isPresent)
         .orElseThrow().generation();
@@ -96,8 +96,8 @@ class ReplacementTest {
 
       // The new one has a vote: with it and one other, the group goes on. Between two sets of voters nobody steps down, so
       // that a hand-over waits.
-      Awaitility.await().atMost(PATIENCE).until(() -> cluster.node(leader).voters().current().contains(name + ".1"));
-      cluster.node(leader).transferLeadership(name, PATIENCE).join();
+      Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node(leader).voters().current().contains(name + ".1"));
+      cluster.node(leader).transferLeadership(name, TIMEOUT).join();
       assertThat(cluster.leader()).isEqualTo(name);
       cluster.kill(leader);
       assertThat(cluster.write(name, "on two")).isEqualTo(written + 1);
@@ -127,7 +127,7 @@ class ReplacementTest {
         assertThat(cluster.read(name)).isEqualTo(generation);
         assertThat(generation(cluster, cluster.leader(), name)).isEqualTo(generation);
         String voter = name + "." + generation;
-        Awaitility.await().atMost(PATIENCE).until(() -> cluster.node(name).voters().current().contains(voter));
+        Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node(name).voters().current().contains(voter));
       }
       assertThat(cluster.write(name, "last")).isEqualTo(3);
       assertThat(cluster.halts()).hasSize(2);
@@ -148,10 +148,10 @@ class ReplacementTest {
       cluster.kill(name);
       Map<Path, String> before = contents(directory.resolve(name));
       var start = background.submit(() -> cluster.startHealing(name));
-      Awaitility.await().atMost(PATIENCE).until(() -> cluster.node(leader).peers(Duration.ofSeconds(1)).join().stream()
+      Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node(leader).peers(Duration.ofSeconds(1)).join().stream()
           .anyMatch(report -> report.id().equals(name) && report.waiting().contains("its state differs")));
       // It asks every second: it has been told no, and more than once.
-      Awaitility.await().pollDelay(Duration.ofSeconds(3)).atMost(PATIENCE).until(() -> !start.isDone());
+      Awaitility.await().pollDelay(Duration.ofSeconds(3)).atMost(TIMEOUT).until(() -> !start.isDone());
       assertThat(contents(directory.resolve(name))).isEqualTo(before);
 
       cluster.start(other);

@@ -25,7 +25,7 @@ import org.awaitility.Awaitility;
 /** Three nodes in this process, each with its own directory, port, SVID and view of the cables to the others. */
 public final class TestCluster implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final UUID group = UUID.randomUUID();
   private final Path root;
@@ -155,7 +155,7 @@ public final class TestCluster implements AutoCloseable {
     try {
       node = RaftNode.start(settings(name), replica, identity, peer -> isHeard(name, peer),
           () -> name.getBytes(StandardCharsets.UTF_8),
-          new Heirs(peer -> peer.id().equals(preferred) ? 2 : 1));
+          new TransferCandidates(peer -> peer.id().equals(preferred) ? 2 : 1));
     } catch (IOException e) {
       replica.close();
       throw e;
@@ -278,7 +278,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** The node of these that leads and is ready; waits for one. */
   String leaderAmong(List<String> some) {
-    Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20))
+    Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(20))
         .until(() -> some.stream().anyMatch(name -> node(name).status().ready()));
     return some.stream().filter(name -> node(name).status().ready()).findFirst().orElseGet(() -> leaderAmong(some));
   }
@@ -290,7 +290,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   public static Instant soon() {
-    return Instant.now().plus(PATIENCE);
+    return Instant.now().plus(TIMEOUT);
   }
 
   /** Submits and waits for the outcome: the place of the request in the replica's list. */
@@ -314,7 +314,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** Waits until every running replica has these requests. */
   public void awaitEqual(int size) {
-    Awaitility.await().atMost(PATIENCE)
+    Awaitility.await().atMost(TIMEOUT)
         .until(() -> running().stream().allMatch(name -> replica(name).size() == size));
   }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TransferTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static PeerReport peer(String name, long applied) {
     return new PeerReport(name, true, 0, Role.FOLLOWER, 1, applied, 0, 0, new byte[0], "");
@@ -76,11 +76,11 @@ class TransferTest {
   void whereNobodyIsNamedThePreferredNodeLeads(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String first = cluster.leader();
-      for (String heir : cluster.names().stream().filter(name -> !name.equals(first)).toList()) {
-        cluster.prefer(heir);
-        cluster.node(first).transferLeadership(null, PATIENCE).join();
-        assertThat(cluster.leader()).isEqualTo(heir);
-        cluster.node(heir).transferLeadership(first, PATIENCE).join();
+      for (String candidate : cluster.names().stream().filter(name -> !name.equals(first)).toList()) {
+        cluster.prefer(candidate);
+        cluster.node(first).transferLeadership(null, TIMEOUT).join();
+        assertThat(cluster.leader()).isEqualTo(candidate);
+        cluster.node(candidate).transferLeadership(first, TIMEOUT).join();
         assertThat(cluster.leader()).isEqualTo(first);
       }
     }
@@ -93,19 +93,20 @@ class TransferTest {
       String dead = cluster.follower();
       cluster.crash(dead);
       assertThat(
-          cluster.node(leader).order(new MemberOrder(MemberOrder.Kind.LEAD, dead, false), TestCluster.soon()).join())
+          cluster.node(leader)
+              .order(new MembershipRequest(MembershipRequest.Kind.LEAD, dead, false), TestCluster.soon()).join())
           .hasValueSatisfying(why -> assertThat(why).contains(dead + " is unreachable"));
     }
   }
 
   @Test
   void whoLacksMuchIsNoHeirHoweverPreferred() {
-    Heirs heirs = new Heirs(peer -> peer.id().startsWith("near") ? 2 : 1);
-    assertThat(heirs.best(List.of(peer("far", 1000), peer("near-1", 950), peer("near-2", 960))))
+    TransferCandidates candidates = new TransferCandidates(peer -> peer.id().startsWith("near") ? 2 : 1);
+    assertThat(candidates.best(List.of(peer("far", 1000), peer("near-1", 950), peer("near-2", 960))))
         .hasValueSatisfying(peer -> assertThat(peer.id()).isEqualTo("near-2"));
-    assertThat(heirs.best(List.of(peer("far", 1000), peer("near", 800))))
+    assertThat(candidates.best(List.of(peer("far", 1000), peer("near", 800))))
         .hasValueSatisfying(peer -> assertThat(peer.id()).isEqualTo("far"));
-    assertThat(heirs.best(List.of())).isEmpty();
+    assertThat(candidates.best(List.of())).isEmpty();
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.raft.UnavailableException.Reason;
-import io.spike.raft.peer.Question;
+import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.peer.SelfReport;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.snapshot.Manifest;
@@ -20,13 +20,13 @@ class WireTest {
 
   @Test
   void questionsAndAnswersKeepTheirContent() throws UnavailableException {
-    byte[] question = Question.encode(77, Question.Kind.PROPOSE, new byte[]{1, 2, 3});
-    assertThat(Question.id(question)).isEqualTo(77);
-    assertThat(Question.kind(question)).isEqualTo(Question.Kind.PROPOSE);
-    assertThat(Question.content(question)).containsExactly(1, 2, 3);
-    assertThat(Question.result(Question.answer(77, Question.Status.OK, new byte[]{9}))).containsExactly(9);
-    assertThatThrownBy(() -> Question.result(
-        Question.refusal(1, new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "lost it"))))
+    byte[] question = PeerRpc.encode(77, PeerRpc.Kind.PROPOSE, new byte[]{1, 2, 3});
+    assertThat(PeerRpc.id(question)).isEqualTo(77);
+    assertThat(PeerRpc.kind(question)).isEqualTo(PeerRpc.Kind.PROPOSE);
+    assertThat(PeerRpc.content(question)).containsExactly(1, 2, 3);
+    assertThat(PeerRpc.result(PeerRpc.answer(77, PeerRpc.Status.OK, new byte[]{9}))).containsExactly(9);
+    assertThatThrownBy(() -> PeerRpc.result(
+        PeerRpc.refusal(1, new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "lost it"))))
         .isInstanceOfSatisfying(UnavailableException.class, e -> {
           assertThat(e.outcomeUnknown()).isTrue();
           assertThat(e).hasMessage("lost it");
@@ -35,9 +35,9 @@ class WireTest {
 
   @Test
   void aKindOfTheFutureIsNotMistakenForOneOfToday() {
-    byte[] question = Question.encode(1, Question.Kind.TERM, new byte[0]);
+    byte[] question = PeerRpc.encode(1, PeerRpc.Kind.TERM, new byte[0]);
     question[8] = 99;
-    assertThat(Question.kind(question)).isNull();
+    assertThat(PeerRpc.kind(question)).isNull();
   }
 
   @Test

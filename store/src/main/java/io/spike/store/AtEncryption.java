@@ -17,10 +17,10 @@ import java.util.List;
  *
  * @param keys of the tenant that they go to
  * @param scopes at least as new as {@code judgedBy}: where one is newer, the log refuses what was judged before it
- * @param judgedBy the view that allowed them
+ * @param authorizedBy the view that allowed them
  * @param nextTenant the number that a tenant gets which they create
  */
-record AtEncryption(LogStore log, TenantKeys keys, TenantScopes scopes, LogState judgedBy, int nextTenant)
+record AtEncryption(LogStore log, TenantKeys keys, TenantScopes scopes, LogState authorizedBy, int nextTenant)
     implements
       LogAtEncryption {
 
@@ -36,7 +36,7 @@ record AtEncryption(LogStore log, TenantKeys keys, TenantScopes scopes, LogState
 
   @Override
   public int featureLevel() {
-    Cluster cluster = judgedBy.cluster();
+    Cluster cluster = authorizedBy.cluster();
     return cluster == null ? FeatureLevel.FIRST : cluster.featureLevel();
   }
 

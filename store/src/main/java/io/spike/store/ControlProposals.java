@@ -18,7 +18,7 @@ import io.spike.store.node.NodeErasure;
 import io.spike.store.node.NodeEvent;
 import io.spike.store.projection.HoldersKeys;
 import io.spike.store.projection.KeyRing;
-import io.spike.store.projection.LeftOut;
+import io.spike.store.projection.SkippedEntries;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Command;
@@ -84,7 +84,7 @@ public final class ControlProposals {
     RootKeys opened = unsealing.rootKeys(now.initialized(), rootKey)
         .orElseThrow(() -> new IllegalStateException("this is not the root key"));
     int epoch = Objects.requireNonNull(now.tenants().get(SYSTEM), "there is no system tenant").keyEpoch();
-    try (HoldersKeys none = new HoldersKeys(); KeyRing brief = new KeyRing(log, opened, none, new LeftOut())) {
+    try (HoldersKeys none = new HoldersKeys(); KeyRing brief = new KeyRing(log, opened, none, new SkippedEntries())) {
       log.keys((sequence, stored) -> {
         brief.add(log.requireEntry(sequence), stored);
         return brief.of(SYSTEM).filter(known -> known.epoch() == epoch).isEmpty();

@@ -16,7 +16,7 @@ import io.spike.store.log.LogStore;
 import io.spike.store.log.Replica;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Explanation;
-import io.spike.store.policy.LostRight;
+import io.spike.store.policy.RevokedPermission;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyHistory;
 import io.spike.store.policy.PolicySet;
@@ -26,12 +26,12 @@ import io.spike.store.projection.Projections;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Encrypter;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.rocks.DiskWatch;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class EventStore implements AutoCloseable {
   private final Projections projections;
   private final StoredSecrets secrets;
   private final StoredPolicies policies;
-  private final StoredNotes notes;
+  private final StoredMetadata notes;
   private final StoredScopes scopes;
   private final MetadataLimits metadataLimits;
   private final ControlProposals control;
@@ -75,7 +75,7 @@ public final class EventStore implements AutoCloseable {
     this.projections = new Projections(log);
     this.secrets = new StoredSecrets(log, unsealing);
     this.policies = new StoredPolicies(log, unsealing);
-    this.notes = new StoredNotes(log, unsealing);
+    this.notes = new StoredMetadata(log, unsealing);
     this.scopes = new StoredScopes(log, unsealing::open);
     this.metadataLimits = new MetadataLimits(log, unsealing::open);
     this.control = new ControlProposals(log, unsealing);
@@ -153,7 +153,7 @@ public final class EventStore implements AutoCloseable {
   }
 
   /** What is kept beside secrets. */
-  public StoredNotes notes() {
+  public StoredMetadata notes() {
     return notes;
   }
 
@@ -276,14 +276,14 @@ public final class EventStore implements AutoCloseable {
   /**
    * Encrypts wishes of one caller in one tenant into a proposal.
    *
-   * @param tenant number; that of a {@link TenantWish} is 0
+   * @param tenant number; that of a {@link TenantMutation} is 0
    * @param requestId as the client sent it
    * @param validUntil nanoseconds since 1970
-   * @param judgedBy the view whose rights allowed the wish
+   * @param authorizedBy the view whose rights allowed the wish
    */
-  public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState judgedBy,
-      List<Wish> wishes) {
-    return encrypt(tenant, caller, requestId, validUntil, judgedBy, judgedBy.largestTenant() + 1, wishes);
+  public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedBy,
+      List<Mutation> mutations) {
+    return encrypt(tenant, caller, requestId, validUntil, authorizedBy, authorizedBy.largestTenant() + 1, mutations);
   }
 
   /**
@@ -291,16 +291,16 @@ public final class EventStore implements AutoCloseable {
    *
    * @param nextTenant the number of a tenant that the wishes create; the log takes it where no other is missing before it
    */
-  public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState judgedBy,
+  public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedBy,
       int nextTenant,
-      List<Wish> wishes) {
+      List<Mutation> mutations) {
     Unsealed open = unsealing.open();
     TenantKeys keys = Unsealing.keys(open, tenant);
-    Encrypter.Bounds bounds = new Encrypter.Bounds(validUntil, judgedBy.authorization(tenant),
-        judgedBy.authorization(0));
+    Encrypter.Bounds bounds = new Encrypter.Bounds(validUntil, authorizedBy.authorization(tenant),
+        authorizedBy.authorization(0));
     return Encrypter.encrypt(open.keys().root(), open.keys(), keys,
-        new AtEncryption(log, keys, open.scopes(), judgedBy, nextTenant), caller, requestId, bounds,
-        wishes);
+        new AtEncryption(log, keys, open.scopes(), authorizedBy, nextTenant), caller, requestId, bounds,
+        mutations);
   }
 
   // ---- policies
@@ -329,7 +329,7 @@ public final class EventStore implements AutoCloseable {
    * The newest change up to {@code sequence} that took away what a policy had allowed; empty where none ever had. Another policy may
    * have gone on allowing it.
    */
-  public Optional<LostRight> lost(String caller, String path, Permission wanted, long sequence) {
+  public Optional<RevokedPermission> lost(String caller, String path, Permission wanted, long sequence) {
     return policies.lost(caller, path, wanted, sequence);
   }
 

@@ -74,7 +74,7 @@ public final class ExpiredRecords {
   }
 
   /**
-   * The control entry that removes the records of these entries, at most {@link RetentionHead#MOST_REMOVED}.
+   * The control entry that removes the records of these entries, at most {@link RetentionHead#MAX_REMOVED}.
    *
    * @param caller this node, with the reason as policy
    */

@@ -8,11 +8,11 @@ import io.spike.store.entry.Use;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.UseLimits;
 import io.spike.store.log.UsePreview;
-import io.spike.store.note.SecretTerms;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.projection.MetadataUse;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -44,32 +44,32 @@ public final class MetadataLimits {
   }
 
   /** Whether a request writes the metadata of a secret. */
-  public static boolean isMetadata(Wish wish) {
-    return wish.command().kind().subject() == Subject.NOTE && path(wish).isPresent();
+  public static boolean isMetadata(Mutation mutation) {
+    return mutation.command().kind().subject() == Subject.NOTE && path(mutation).isPresent();
   }
 
   /** The secret that a request is about. */
-  private static Optional<String> path(Wish wish) {
-    return switch (wish.command().kind().subject()) {
-      case SECRET -> Optional.of(wish.path());
-      case NOTE -> SecretTerms.path(wish.path());
+  private static Optional<String> path(Mutation mutation) {
+    return switch (mutation.command().kind().subject()) {
+      case SECRET -> Optional.of(mutation.path());
+      case NOTE -> MetadataFields.path(mutation.path());
       default -> Optional.empty();
     };
   }
 
   /** Whether metadata could make these requests exceed a limit. Quick for a tenant without limits. */
-  public boolean mayRefuse(int tenant, List<Wish> wishes) {
+  public boolean mayRefuse(int tenant, List<Mutation> mutations) {
     Tenant record = log.state().tenants().get(tenant);
     if (tenant == 0 || record == null || record.state() != Tenant.State.ACTIVE) {
       return false;
     }
     boolean limited = record.settings().get(TenantSetting.MAX_SECRETS) != 0
         || record.settings().get(TenantSetting.MAX_BYTES) != 0;
-    for (Wish wish : wishes) {
-      Optional<String> path = path(wish);
-      if (path.isPresent() && wish.content().length > 0
+    for (Mutation mutation : mutations) {
+      Optional<String> path = path(mutation);
+      if (path.isPresent() && mutation.content().length > 0
           && (limited || !unsealed.get().scopes().of(tenant, path.get()).isEmpty())
-          && (isMetadata(wish) || !unsealed.get().metadata().below(tenant, "").equals(Use.NONE))) {
+          && (isMetadata(mutation) || !unsealed.get().metadata().below(tenant, "").equals(Use.NONE))) {
         return true;
       }
     }
@@ -81,14 +81,14 @@ public final class MetadataLimits {
    *
    * @param proposal {@code wishes}, encrypted
    */
-  public Optional<Refusal> refusal(int tenant, List<Wish> wishes, byte[] proposal) {
+  public Optional<Refusal> refusal(int tenant, List<Mutation> mutations, byte[] proposal) {
     Optional<List<Use>> byCommand = UsePreview.of(log,
         ProposalReader.decode(UnsafeByteOperations.unsafeWrap(proposal)).orElseThrow());
     if (byCommand.isEmpty()) {
       return Optional.empty();
     }
     Unsealed open = unsealed.get();
-    Map<String, Use> changes = changes(open, tenant, wishes, byCommand.get());
+    Map<String, Use> changes = changes(open, tenant, mutations, byCommand.get());
     Refusal refusal = refusal(open, tenant, 0, "",
         Objects.requireNonNull(log.state().tenants().get(tenant)).settings(), changes);
     for (String path : changes.keySet()) {
@@ -112,16 +112,16 @@ public final class MetadataLimits {
   }
 
   /** By path: the change in values plus the change in what its metadata adds. */
-  private Map<String, Use> changes(Unsealed open, int tenant, List<Wish> wishes, List<Use> byCommand) {
+  private Map<String, Use> changes(Unsealed open, int tenant, List<Mutation> mutations, List<Use> byCommand) {
     Map<String, Use> changes = new HashMap<>();
     Map<String, Long> written = new HashMap<>();
-    for (int i = 0; i < wishes.size(); i++) {
-      Wish wish = wishes.get(i);
-      Optional<String> path = path(wish);
+    for (int i = 0; i < mutations.size(); i++) {
+      Mutation mutation = mutations.get(i);
+      Optional<String> path = path(mutation);
       if (path.isPresent()) {
         changes.merge(path.get(), byCommand.get(i), Use::plus);
-        if (isMetadata(wish)) {
-          written.put(path.get(), bytes(wish));
+        if (isMetadata(mutation)) {
+          written.put(path.get(), bytes(mutation));
         }
       }
     }
@@ -135,9 +135,9 @@ public final class MetadataLimits {
     return changes;
   }
 
-  private static long bytes(Wish metadata) {
+  private static long bytes(Mutation metadata) {
     try {
-      return MetadataUse.bytes(SecretTerms.decode(metadata.content()));
+      return MetadataUse.bytes(MetadataFields.decode(metadata.content()));
     } catch (UnopenableException e) {
       throw new IllegalArgumentException("the metadata to be written is malformed", e);
     }

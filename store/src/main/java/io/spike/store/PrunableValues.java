@@ -10,7 +10,7 @@ import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.Unsealed;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.PruneDecider;
 import io.spike.store.secret.Secret.Version;
 import io.spike.store.secret.Secret;
@@ -51,9 +51,9 @@ public final class PrunableValues {
    * What one step found.
    *
    * @param upTo the entry that it came to
-   * @param wishes to have values pruned, by the number of their tenant; at most one for a secret
+   * @param mutations to have values pruned, by the number of their tenant; at most one for a secret
    */
-  public record Step(long upTo, Map<Integer, List<Wish>> wishes) {}
+  public record Step(long upTo, Map<Integer, List<Mutation>> mutations) {}
 
   /** Which secret. */
   private record Place(int tenant, Blinded stream) {}
@@ -81,13 +81,13 @@ public final class PrunableValues {
       add(log.requireEntry(sequence), found);
     }
     long over = log.requireEntry(end).header().logTime();
-    Map<Integer, List<Wish>> wishes = new TreeMap<>();
+    Map<Integer, List<Mutation>> mutations = new TreeMap<>();
     // What does not serve takes nothing; a later leader begins anew.
     found.keySet().removeIf(place -> Optional.ofNullable(log.state().tenants().get(place.tenant))
         .filter(tenant -> tenant.state() == Tenant.State.ACTIVE).isEmpty());
-    found.forEach((place, lost) -> wish(open, place, lost, over)
-        .ifPresent(wish -> wishes.computeIfAbsent(place.tenant, _ -> new ArrayList<>()).add(wish)));
-    return new Step(upTo, wishes);
+    found.forEach((place, lost) -> mutation(open, place, lost, over)
+        .ifPresent(mutation -> mutations.computeIfAbsent(place.tenant, _ -> new ArrayList<>()).add(mutation)));
+    return new Step(upTo, mutations);
   }
 
   private static void add(Entry entry, Map<Place, Lost> found) {
@@ -108,7 +108,7 @@ public final class PrunableValues {
   }
 
   /** To prune what is left of them; a version that came back, or was hidden again later than {@code over}, is not due. */
-  private Optional<Wish> wish(Unsealed open, Place place, Lost lost, long over) {
+  private Optional<Mutation> mutation(Unsealed open, Place place, Lost lost, long over) {
     Secret head = log.secret(place.tenant, place.stream).orElseThrow();
     TreeSet<Long> entries = new TreeSet<>();
     TreeSet<Long> drops = new TreeSet<>();
@@ -126,7 +126,7 @@ public final class PrunableValues {
     return entries.isEmpty()
         ? Optional.empty()
         : path(open, place, head)
-            .map(path -> Wish.of(path, new SecretCommand.PruneVersions(List.copyOf(entries), List.copyOf(drops))));
+            .map(path -> Mutation.of(path, new SecretCommand.PruneVersions(List.copyOf(entries), List.copyOf(drops))));
   }
 
   /** Empty where it cannot be told: one faulty proposer must not keep the values of all others. */

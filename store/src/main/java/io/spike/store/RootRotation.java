@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class RootRotation {
 
   /** Rows of wrapped keys become one with each rotation: so large at most, far below what fits an entry. */
-  private static final int MOST_KEYS = 2048;
+  private static final int MAX_KEYS = 2048;
   private static final Logger LOG = LoggerFactory.getLogger(RootRotation.class);
 
   private final LogStore log;
@@ -84,14 +84,14 @@ public final class RootRotation {
     long started = cluster().root().since();
     log.keys((sequence, stored) -> {
       List<WrappedKey> row = KeyRows.read(log, sequence, stored);
-      boolean full = entries.size() == rows || !entries.isEmpty() && wrapped.size() + row.size() > MOST_KEYS;
+      boolean full = entries.size() == rows || !entries.isEmpty() && wrapped.size() + row.size() > MAX_KEYS;
       if (sequence >= started || full) {
         return false;
       }
       entries.add(sequence);
       for (WrappedKey key : row) {
-        if (key.type() != WrappedKey.Type.DEAL) {
-          wrapped.add(wrappedAnew(open, log.requireEntry(sequence).event(), key));
+        if (key.type() != WrappedKey.Type.SHARE_SET) {
+          wrapped.add(rewrapped(open, log.requireEntry(sequence).event(), key));
         }
       }
       return true;
@@ -102,7 +102,7 @@ public final class RootRotation {
             new ClusterEvent.KeysRewrapped(open.keys().root().epoch(), entries)).keys(wrapped).encrypt());
   }
 
-  private static WrappedKey wrappedAnew(Unsealed open, Event broughtBy, WrappedKey key) {
+  private static WrappedKey rewrapped(Unsealed open, Event broughtBy, WrappedKey key) {
     RootKey wrapping;
     try {
       wrapping = open.keys().roots().of(key.rootEpoch());
@@ -132,7 +132,7 @@ public final class RootRotation {
       RootKey root = open.keys().root();
       return new ControlEncrypter(root, keys(open), caller,
           new ClusterEvent.RootRotationClosed(root.epoch(), dropsOldRecovery)).request(requestId)
-          .keys(List.of(root.wrap(WrappedKey.Type.DEAL, 0, 0, coefficients))).encrypt();
+          .keys(List.of(root.wrap(WrappedKey.Type.SHARE_SET, 0, 0, coefficients))).encrypt();
     }
   }
 
@@ -187,16 +187,17 @@ public final class RootRotation {
    */
   public SecretBytes coefficients(int rootEpoch) {
     Unsealed open = unsealed.get();
-    List<WrappedKey> deals = new ArrayList<>();
+    List<WrappedKey> shareSets = new ArrayList<>();
     log.keys((sequence, stored) -> {
       KeyRows.read(log, sequence, stored).stream()
-          .filter(key -> key.type() == WrappedKey.Type.DEAL && key.rootEpoch() == rootEpoch).forEach(deals::add);
+          .filter(key -> key.type() == WrappedKey.Type.SHARE_SET && key.rootEpoch() == rootEpoch)
+          .forEach(shareSets::add);
       return true;
     });
     String fault = "the log holds none";
-    for (WrappedKey deal : deals) {
+    for (WrappedKey shareSet : shareSets) {
       try {
-        return open.keys().roots().unwrap(deal);
+        return open.keys().roots().unwrap(shareSet);
       } catch (UnopenableException e) {
         fault = String.valueOf(e.getMessage());
       }

@@ -9,7 +9,7 @@ import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Explanation;
-import io.spike.store.policy.LostRight;
+import io.spike.store.policy.RevokedPermission;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.Policy;
 import io.spike.store.policy.PolicyEvent;
@@ -156,11 +156,11 @@ final class StoredPolicies {
   }
 
   /** As {@link EventStore#lost}. */
-  Optional<LostRight> lost(String caller, String path, Permission wanted, long sequence) {
+  Optional<RevokedPermission> lost(String caller, String path, Permission wanted, long sequence) {
     Unsealed open = unsealing.open();
     int tenant = tenantOf(open, path);
     return open.ofTenant(tenant, () -> {
-      List<LostRight> found = new ArrayList<>();
+      List<RevokedPermission> found = new ArrayList<>();
       long closing = closing(tenant, sequence);
       for (int each : tenant == SYSTEM ? List.of(SYSTEM) : List.of(SYSTEM, tenant)) {
         String name = open.tenants().name(each).orElseThrow();
@@ -168,7 +168,7 @@ final class StoredPolicies {
             policy -> PolicySet.of(name, List.of(policy)).allowing(caller, path, wanted).isPresent())
             .ifPresent(found::add));
       }
-      return found.stream().max(Comparator.comparingLong(LostRight::ended));
+      return found.stream().max(Comparator.comparingLong(RevokedPermission::ended));
     });
   }
 
@@ -177,7 +177,7 @@ final class StoredPolicies {
    *
    * @param closing sequence of the entry that ended whatever was in force, and let nothing newer allow it; 0 for none
    */
-  private Optional<LostRight> lastAllowing(Unsealed open, Policy head, long sequence, long closing,
+  private Optional<RevokedPermission> lastAllowing(Unsealed open, Policy head, long sequence, long closing,
       Predicate<ActivePolicy> allows) {
     long next = closing;
     for (long at = head.last(); at != 0;) {
@@ -186,7 +186,7 @@ final class StoredPolicies {
         if (next != 0 && next <= sequence && header.kind() == EntryKind.POLICY_WRITTEN) {
           Optional<ActivePolicy> policy = open.policies().read(at, header.logTime()).filter(allows);
           if (policy.isPresent()) {
-            return Optional.of(new LostRight(policy.get(), next));
+            return Optional.of(new RevokedPermission(policy.get(), next));
           }
         }
         next = at;

@@ -8,7 +8,7 @@ import io.spike.store.entry.Use;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.TenantScopes;
 import io.spike.store.projection.Unsealed;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretPast;
@@ -75,7 +75,7 @@ public final class StoredScopes {
    *
    * @return the wish that puts it into the log; empty where the scope is not known any more
    */
-  public Optional<Wish> count(TenantScopes.Place place) {
+  public Optional<Mutation> count(TenantScopes.Place place) {
     Unsealed open = unsealed.get();
     // Parts are learned before names are, so there is no looking in between.
     Optional<Before> before = log.standingStill(() -> before(open, place));
@@ -93,7 +93,7 @@ public final class StoredScopes {
           .flatMap(now -> SecretPast.of(now, before.get().end, log::requireEntry)).map(SecretPast::state);
       use = use.plus(then.map(this::use).orElse(Use.NONE));
     }
-    return Optional.of(Wish.of(before.get().folder, new ScopeEvent.ScopeCounted(place.scope(), use)));
+    return Optional.of(Mutation.of(before.get().folder, new ScopeEvent.ScopeCounted(place.scope(), use)));
   }
 
   /**

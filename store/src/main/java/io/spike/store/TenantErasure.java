@@ -44,7 +44,7 @@ public final class TenantErasure {
     if (keys.isPresent() || tenant.life().cleared() >= tenant.life().erased()) {
       return keys;
     }
-    long upTo = Math.min(tenant.life().erased(), tenant.life().cleared() + ErasureDecider.MOST_ENTRIES);
+    long upTo = Math.min(tenant.life().erased(), tenant.life().cleared() + ErasureDecider.MAX_ENTRIES);
     return Optional
         .of(encrypter(tenant, caller, new TenantEvent.TenantPayloadsErased(tenant.number(), upTo)).encrypt());
   }

@@ -1,7 +1,7 @@
 package io.spike.store;
 
 import io.spike.store.cluster.Cluster;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.HoldersKey;
 import io.spike.store.crypto.KeyWrapping;
 import io.spike.store.crypto.SecretBytes;
@@ -10,11 +10,11 @@ import io.spike.store.crypto.WrappedKey;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.Unsealed;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantCommand;
 import io.spike.store.tenant.TenantEvent;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -39,24 +39,24 @@ public final class TenantHolders {
    * {@link io.spike.store.proposal.Refusal.NothingNew} where the tenant's keys have changed meanwhile: then another one may do.
    *
    * @param name of the tenant
-   * @param deal of {@code key}, whose root epoch is {@link HoldersKey#EPOCH}
+   * @param shareSet of {@code key}, whose root epoch is {@link HoldersKey#EPOCH}
    * @param key 32 bytes; stays with the caller
    */
-  public Wish hold(int number, String name, DealCommitments deal, SecretBytes key) {
+  public Mutation hold(int number, String name, ShareCommitments shareSet, SecretBytes key) {
     byte[] clusterId = cluster().clusterId();
     try (HoldersKey holders = new HoldersKey(key.duplicate(), clusterId)) {
       Unsealed open = unsealing.open();
-      return move(number, name, deal.threshold(), HoldersKey.keyCheck(key, clusterId), deal.stored(),
+      return move(number, name, shareSet.threshold(), HoldersKey.keyCheck(key, clusterId), shareSet.stored(),
           (type, tenant, epoch, opened) -> holders.wrap(open.keys().root(), type, tenant, epoch, opened));
     }
   }
 
   /** The wish to have a tenant's keys lie under the root key alone again; refused as that of {@link #hold}. */
-  public Wish giveBack(int number, String name) {
+  public Mutation giveBack(int number, String name) {
     return move(number, name, 0, new byte[0], List.of(), unsealing.open().keys().root()::wrap);
   }
 
-  private Wish move(int number, String name, int threshold, byte[] keyCheck, List<byte[]> commitments,
+  private Mutation move(int number, String name, int threshold, byte[] keyCheck, List<byte[]> commitments,
       KeyWrapping wrapping) {
     Unsealed open = unsealing.open();
     long last = tenant(number).last();
@@ -66,17 +66,17 @@ public final class TenantHolders {
       List<WrappedKey> row = KeyRows.read(log, sequence, stored);
       if (row.stream().anyMatch(key -> key.tenant() == number)) {
         rows.add(sequence);
-        row.forEach(key -> keys.add(key.tenant() == number ? wrappedAnew(open, key, wrapping) : key));
+        row.forEach(key -> keys.add(key.tenant() == number ? rewrapped(open, key, wrapping) : key));
       }
       return true;
     });
-    return new TenantWish.MoveKeys(name,
+    return new TenantMutation.MoveKeys(name,
         new TenantCommand.MoveKeys(new TenantEvent.TenantKeysMoved(number, threshold, keyCheck, commitments, rows),
             last),
         keys);
   }
 
-  private static WrappedKey wrappedAnew(Unsealed open, WrappedKey key, KeyWrapping wrapping) {
+  private static WrappedKey rewrapped(Unsealed open, WrappedKey key, KeyWrapping wrapping) {
     try (SecretBytes opened = open.keys().open(key)) {
       return wrapping.wrap(key.type(), key.tenant(), key.keyEpoch(), opened);
     } catch (UnopenableException e) {
@@ -85,8 +85,8 @@ public final class TenantHolders {
   }
 
   /** What tells the shards of a tenant's holders from all others; empty where there are none. */
-  public Optional<DealCommitments> deal(Tenant tenant) {
-    return moved(tenant).map(moved -> DealCommitments.ofStored(cluster().clusterId(), HoldersKey.EPOCH,
+  public Optional<ShareCommitments> shareSet(Tenant tenant) {
+    return moved(tenant).map(moved -> ShareCommitments.ofStored(cluster().clusterId(), HoldersKey.EPOCH,
         moved.threshold(), moved.shardCommitments()));
   }
 

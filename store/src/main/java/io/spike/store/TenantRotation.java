@@ -36,9 +36,9 @@ public final class TenantRotation {
   }
 
   /** The tenants of which payloads may be left under an older key. */
-  public List<Tenant> encryptingAnew() {
+  public List<Tenant> reencrypting() {
     return log.state().tenants().values().stream()
-        .filter(tenant -> tenant.isEncryptingAnew() && !tenant.isWithoutKeys())
+        .filter(tenant -> tenant.isReencrypting() && !tenant.isWithoutKeys())
         .toList();
   }
 
@@ -50,15 +50,15 @@ public final class TenantRotation {
    * @throws SealedException while the store is sealed
    * @throws IllegalStateException when a payload does not open
    */
-  public Optional<byte[]> proposeEncryptAnew(int number, Caller caller, int bytes) {
+  public Optional<byte[]> proposeReencrypt(int number, Caller caller, int bytes) {
     Unsealed open = unsealed.get();
     Tenant tenant = log.state().tenants().get(number);
-    if (tenant == null || !tenant.isEncryptingAnew()) {
+    if (tenant == null || !tenant.isReencrypting()) {
       return Optional.empty();
     }
     List<TenantCommand.EncryptAnew.Renewed> renewed = new ArrayList<>();
-    long last = Math.min(tenant.rotated(), tenant.encryptedAnew() + TenantKeyDecider.MOST_ENTRIES);
-    long upTo = tenant.encryptedAnew();
+    long last = Math.min(tenant.rotated(), tenant.reencrypted() + TenantKeyDecider.MAX_ENTRIES);
+    long upTo = tenant.reencrypted();
     for (int size = 0; upTo < last && size < bytes;) {
       upTo++;
       Header header = header(upTo);
@@ -95,7 +95,7 @@ public final class TenantRotation {
     return state.initialized().rotation() != null
         ? List.of()
         : state.tenants().values().stream()
-            .filter(tenant -> !tenant.isEncryptingAnew() && open.keys().retirable(tenant.number()).isPresent())
+            .filter(tenant -> !tenant.isReencrypting() && open.keys().retirable(tenant.number()).isPresent())
             .toList();
   }
 
@@ -148,7 +148,7 @@ public final class TenantRotation {
         .filter(stored -> Payload.epoch(stored) != tenant.keyEpoch()).map(stored -> {
           try {
             return new TenantCommand.EncryptAnew.Renewed(new PayloadKey(header.sequence(), info.part()),
-                open.opener().encryptedAnew(header, info.part(), stored));
+                open.opener().reencrypted(header, info.part(), stored));
           } catch (UnopenableException e) {
             throw new IllegalStateException(
                 info.part() + " of entry " + header.sequence() + " does not open: " + e.getMessage(), e);

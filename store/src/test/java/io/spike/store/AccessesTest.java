@@ -12,7 +12,7 @@ import io.spike.store.entry.Part;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,10 +81,10 @@ class AccessesTest {
     byte[] waiting = f.store.accesses().encrypt("pepsi", record("waited")).encrypted();
     long recorded = f.accept(frame(pepsi, 1, "a")).sequence();
     byte[] old = frame(pepsi, 2, "b");
-    f.accept(f.encrypt(0, new TenantWish.RotateTenantKey(pepsi, "pepsi", 2)));
+    f.accept(f.encrypt(0, new TenantMutation.RotateTenantKey(pepsi, "pepsi", 2)));
     f.refuse(old, new Refusal.StaleEpoch());
     f.accept(frame(pepsi, 2, "b"));
-    for (Optional<byte[]> next; (next = f.store.tenantRotation().proposeEncryptAnew(pepsi, StoreFixture.ALICE, 1000))
+    for (Optional<byte[]> next; (next = f.store.tenantRotation().proposeReencrypt(pepsi, StoreFixture.ALICE, 1000))
         .isPresent();) {
       f.accept(next.get());
     }

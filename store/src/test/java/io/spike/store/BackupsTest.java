@@ -7,7 +7,7 @@ import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.HoldersKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.files.DamagedException;
@@ -17,7 +17,7 @@ import io.spike.store.log.LogCopy;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.testing.StoreFixture;
@@ -180,7 +180,7 @@ class BackupsTest {
       byte[] root = live.store.state().root();
       live.put(0, "a", "{\"k\":\"wrong\"}");
       live.put(0, "c", "{}");
-      live.accept(live.encrypt(0, Wish.of("b", new SecretCommand.DestroyVersions(List.of(1L)))));
+      live.accept(live.encrypt(0, Mutation.of("b", new SecretCommand.DestroyVersions(List.of(1L)))));
       Backups.fill(whole.replica(), new ByteArrayInputStream(backup(live)));
 
       ByteArrayOutputStream earlier = new ByteArrayOutputStream();
@@ -210,11 +210,12 @@ class BackupsTest {
       long then = live.store.state().sequence();
       try (SecretBytes key = SecretBytes.copyOf(Crypto.random(32))) {
         live.accept(live.encrypt(0, live.store.tenantHolders().hold(held, "held",
-            DealCommitments.of(live.store.state().initialized().clusterId(), HoldersKey.EPOCH, 1, List.of(key)), key)));
+            ShareCommitments.of(live.store.state().initialized().clusterId(), HoldersKey.EPOCH, 1, List.of(key)),
+            key)));
       }
       assertRuledOut(live, then, "TenantKeysMoved");
       then = live.store.state().sequence();
-      live.accept(live.encrypt(0, Wish.of("erased", new TenantEvent.TenantErased(erased))));
+      live.accept(live.encrypt(0, Mutation.of("erased", new TenantEvent.TenantErased(erased))));
       live.accept(erasure(live, erased).orElseThrow());
       assertRuledOut(live, then, "TenantKeysErased");
       for (Optional<byte[]> step = erasure(live, erased); step.isPresent(); step = erasure(live, erased)) {

@@ -10,8 +10,8 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,8 +65,8 @@ class CipherStoreTest {
       byte[] blob = Crypto.encrypt(key, new byte[0], TEXT);
       byte[] olderBlob = Crypto.encrypt(olderKey, new byte[0], TEXT);
       assertThat(f.store.cipherKeys(pepsi).decrypt(blob, 0)).isEmpty();
-      f.accept(f.encrypt(0, new TenantWish.ImportCipherKey(pepsi, "pepsi", older)));
-      f.accept(f.encrypt(0, new TenantWish.ImportCipherKey(pepsi, "pepsi", theirs)));
+      f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", older)));
+      f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", theirs)));
       for (int round = 0; round < 2; round++) {
         assertThat(f.store.cipherKeys(pepsi).decrypt(blob, 0)).hasValue(TEXT);
         assertThat(f.store.cipherKeys(pepsi).decrypt(olderBlob, 0)).hasValue(TEXT);
@@ -88,12 +88,12 @@ class CipherStoreTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         var key = SecretBytes.copyOf(theirs)) {
       int pepsi = f.createTenant("pepsi");
-      f.accept(f.encrypt(0, new TenantWish.ImportCipherKey(pepsi, "pepsi", theirs)));
+      f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", theirs)));
       List<byte[]> blobs = new ArrayList<>(List.of(Crypto.encrypt(key, new byte[0], TEXT)));
       for (int epoch = 1; epoch <= 4; epoch++) {
         blobs.add(f.store.cipherKeys(pepsi).encrypt(TEXT));
         assertThat(cipherEpochOf(f, pepsi, blobs.getLast())).isEqualTo(epoch);
-        f.accept(f.encrypt(0, new TenantWish.RotateCipherKey(pepsi, "pepsi", epoch + 1)));
+        f.accept(f.encrypt(0, new TenantMutation.RotateCipherKey(pepsi, "pepsi", epoch + 1)));
       }
       for (int round = 0; round < 2; round++) {
         for (byte[] blob : blobs) {
@@ -112,10 +112,10 @@ class CipherStoreTest {
   void rotationsOfTheRootKeyAndOfTheTenantsKeyTakeAllCipherKeysAlong() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] first = f.store.cipherKeys(0).encrypt(TEXT);
-      f.accept(f.encrypt(0, new TenantWish.RotateCipherKey(0, "", 2)));
+      f.accept(f.encrypt(0, new TenantMutation.RotateCipherKey(0, "", 2)));
       byte[] second = f.store.cipherKeys(0).encrypt(TEXT);
-      f.accept(f.encrypt(0, new TenantWish.RotateTenantKey(0, "", 2)));
-      for (Optional<byte[]> next; (next = f.store.tenantRotation().proposeEncryptAnew(0, StoreFixture.ALICE, 500))
+      f.accept(f.encrypt(0, new TenantMutation.RotateTenantKey(0, "", 2)));
+      for (Optional<byte[]> next; (next = f.store.tenantRotation().proposeReencrypt(0, StoreFixture.ALICE, 500))
           .isPresent();) {
         f.accept(next.get());
       }
@@ -123,7 +123,7 @@ class CipherStoreTest {
       RootRotationTest.rotateRoot(f, 1);
       f.store.seal();
       RootRotationTest.unsealByNext(f.store);
-      f.accept(f.encrypt(0, new TenantWish.RotateCipherKey(0, "", 3)));
+      f.accept(f.encrypt(0, new TenantMutation.RotateCipherKey(0, "", 3)));
       byte[] third = f.store.cipherKeys(0).encrypt(TEXT);
       f.store.seal();
       RootRotationTest.unsealByNext(f.store);
@@ -158,12 +158,12 @@ class CipherStoreTest {
   @Test
   void aRotationIsOfTheCipherKeysNextEpochAloneAndDoneOnceForARequest() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      Wish next = new TenantWish.RotateCipherKey(0, "", 2);
+      Mutation next = new TenantMutation.RotateCipherKey(0, "", 2);
       long first = f.accept(f.encrypt(0, "r", next)).sequence();
-      assertThat(f.accept(f.encrypt(0, "r", new TenantWish.RotateCipherKey(0, "", 3))).sequence()).isEqualTo(first);
+      assertThat(f.accept(f.encrypt(0, "r", new TenantMutation.RotateCipherKey(0, "", 3))).sequence()).isEqualTo(first);
       f.refuse(f.encrypt(0, next), new Refusal.NothingNew());
-      f.refuse(f.encrypt(0, new TenantWish.RotateCipherKey(0, "", 4)), new Refusal.NothingNew());
-      f.refuse(f.encrypt(0, "r", new TenantWish.RotateTenantKey(0, "", 2)), new Refusal.RequestReused());
+      f.refuse(f.encrypt(0, new TenantMutation.RotateCipherKey(0, "", 4)), new Refusal.NothingNew());
+      f.refuse(f.encrypt(0, "r", new TenantMutation.RotateTenantKey(0, "", 2)), new Refusal.RequestReused());
     }
   }
 
@@ -172,7 +172,7 @@ class CipherStoreTest {
     byte[] theirs = Crypto.random(32);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         var key = SecretBytes.copyOf(theirs)) {
-      long sequence = f.accept(f.encrypt(0, new TenantWish.ImportCipherKey(0, "", theirs))).sequence();
+      long sequence = f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(0, "", theirs))).sequence();
       assertThat(f.store.cipherKeys(0).decrypt(Crypto.encrypt(key, new byte[0], TEXT), 0)).hasValue(TEXT);
       assertThat(f.store.state().tenants().get(0)).hasFieldOrPropertyWithValue("last", sequence);
       assertThat(f.store.descriptor(sequence)).hasValueSatisfying(
@@ -184,11 +184,12 @@ class CipherStoreTest {
   void theSameImportTwiceUnderOneRequestIsOneEntry() {
     byte[] theirs = Crypto.random(32);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      long first = f.accept(f.encrypt(0, "r", new TenantWish.ImportCipherKey(0, "", theirs))).sequence();
-      assertThat(f.accept(f.encrypt(0, "r", new TenantWish.ImportCipherKey(0, "", theirs))).sequence())
+      long first = f.accept(f.encrypt(0, "r", new TenantMutation.ImportCipherKey(0, "", theirs))).sequence();
+      assertThat(f.accept(f.encrypt(0, "r", new TenantMutation.ImportCipherKey(0, "", theirs))).sequence())
           .isEqualTo(first);
       assertThat(
-          f.apply(f.encrypt(0, "r", new TenantWish.ImportCipherKey(0, "", Crypto.random(32)))).getFirst().toString())
+          f.apply(f.encrypt(0, "r", new TenantMutation.ImportCipherKey(0, "", Crypto.random(32)))).getFirst()
+              .toString())
           .contains("RequestReused");
     }
   }

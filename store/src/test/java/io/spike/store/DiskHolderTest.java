@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.Header;
@@ -86,7 +86,7 @@ class DiskHolderTest {
         assertThat(RootKey.matches(key, cluster.clusterId(), cluster.rootEpoch(), cluster.keyCheck())).isTrue();
         assertThat(cluster.keyCheck()).isNotEqualTo(Crypto.sha256(f.rootKey()));
         // The root key itself was never committed to as a shard is: the hash would give it away beside one shard.
-        assertThat(DealCommitments.ofStored(cluster.clusterId(), cluster.rootEpoch(), cluster.threshold(),
+        assertThat(ShareCommitments.ofStored(cluster.clusterId(), cluster.rootEpoch(), cluster.threshold(),
             cluster.shardCommitments()).indexOf(key)).isEmpty();
       }
     }

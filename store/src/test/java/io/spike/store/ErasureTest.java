@@ -6,7 +6,7 @@ import io.spike.store.entry.Part;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.testing.StoreFixture;
@@ -37,7 +37,7 @@ class ErasureTest {
       byte[] kept = stored(f, 2);
       f.store.replica().copyTo(directory.resolve("flush-1"));
       assertThat(isIn(live, destroyed)).isTrue();
-      f.accept(f.encrypt(0, Wish.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
+      f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
       f.store.replica().copyTo(directory.resolve("flush-2"));
       f.store.log().dropRemoved();
       assertThat(isIn(live, destroyed)).isFalse();
@@ -57,7 +57,8 @@ class ErasureTest {
         f.put(0, "db", "{}");
       }
       byte[] kept = stored(f, 3);
-      long destroy = f.accept(f.encrypt(0, Wish.of("db", new SecretCommand.DestroyVersions(List.of(1L))))).sequence();
+      long destroy = f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))))
+          .sequence();
       assertThat(f.store.state().initialized().removed()).isEqualTo(destroy);
       f.store.replica().copyTo(directory.resolve("flush"));
       f.store.log().dropRemoved();
@@ -73,14 +74,14 @@ class ErasureTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
       long written = f.store.state().sequence();
-      byte[] underWay = f.encrypt(0, "once", Wish.of("db", new SecretCommand.DestroyVersions(List.of(1L))));
+      byte[] underWay = f.encrypt(0, "once", Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L))));
       for (int version = 2; version <= 11; version++) {
         f.put(0, "db", "{}");
       }
       long destroyed = f.accept(underWay).sequence();
       assertThat(f.store.log().holds(written, Part.VALUE)).isFalse();
       Outcome.Accepted again = f
-          .accept(f.encrypt(0, "once", Wish.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
+          .accept(f.encrypt(0, "once", Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
       assertThat(again.repeated()).isTrue();
       assertThat(again.sequence()).isEqualTo(destroyed);
     }
@@ -90,7 +91,7 @@ class ErasureTest {
   void aNodeRecordsItsErasureSealedOrNotAndOnlyForwards() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
-      f.accept(f.encrypt(0, Wish.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
+      f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
       long removed = Objects.requireNonNull(f.store.state().cluster()).removed();
       assertThat(removed).isEqualTo(f.store.state().sequence());
       f.store.seal();

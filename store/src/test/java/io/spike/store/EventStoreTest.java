@@ -12,10 +12,10 @@ import io.spike.store.log.LogPosition;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,9 +64,9 @@ class EventStoreTest {
   @Test
   void aTenantNameOrNumberIsGivenOnce() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      byte[] first = f.encrypt(0, new TenantWish.CreateTenant("pepsi"));
-      byte[] sameName = f.encrypt(0, new TenantWish.CreateTenant("pepsi"));
-      byte[] sameNumber = f.encrypt(0, new TenantWish.CreateTenant("cola"));
+      byte[] first = f.encrypt(0, new TenantMutation.CreateTenant("pepsi"));
+      byte[] sameName = f.encrypt(0, new TenantMutation.CreateTenant("pepsi"));
+      byte[] sameNumber = f.encrypt(0, new TenantMutation.CreateTenant("cola"));
       List<Outcome> outcomes = f.apply(first, sameName, sameNumber);
       assertThat(outcomes.get(0)).isInstanceOf(Outcome.Accepted.class);
       assertThat(refusal(outcomes.get(1))).isEqualTo(new Refusal.TenantNameTaken());
@@ -123,7 +123,7 @@ class EventStoreTest {
       f.store.replica().apply(new RaftPosition(2, 100), BatchFrame.encode(f.clock, put),
           _ -> told.add(f.store.state().sequence()));
       assertThat(told).containsExactly(before);
-      for (byte[] changing : List.of(f.encrypt(0, new TenantWish.CreateTenant("acme")),
+      for (byte[] changing : List.of(f.encrypt(0, new TenantMutation.CreateTenant("acme")),
           f.store.control().seal(StoreFixture.ALICE))) {
         f.store.replica().apply(new RaftPosition(2, f.store.state().raft().index() + 1),
             BatchFrame.encode(f.clock, List.of(changing)), _ -> told.add(0L));
@@ -212,7 +212,7 @@ class EventStoreTest {
   void aStaleExpectedVersionIsRefused() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "a", "{}");
-      Wish stale = Wish.of("a", new SecretCommand.WriteSecret(OptionalLong.of(0), 10),
+      Mutation stale = Mutation.of("a", new SecretCommand.WriteSecret(OptionalLong.of(0), 10),
           "{}".getBytes(StandardCharsets.UTF_8));
       assertThat(refusal(f.apply(f.encrypt(0, stale)).getFirst())).isEqualTo(new Refusal.VersionConflict(1));
     }
@@ -223,7 +223,7 @@ class EventStoreTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       LogPosition before = f.store.state().position();
       byte[] mixed = f.encrypt(0, "mixed", StoreFixture.write("a", "{}"),
-          Wish.of("missing", new SecretCommand.DeleteVersions(List.of())));
+          Mutation.of("missing", new SecretCommand.DeleteVersions(List.of())));
       assertThat(refusal(f.apply(mixed).getFirst())).isEqualTo(new Refusal.SecretUnknown());
       assertThat(f.store.state().position()).isEqualTo(before);
       assertThat(f.store.secret(0, "a")).isEmpty();
@@ -295,7 +295,7 @@ class EventStoreTest {
       f.put(0, "db", "{\"v\":\"2\"}");
       Secret.Version first = f.store.secret(0, "db").orElseThrow().version(1).orElseThrow();
       byte[] entry = f.store.log().stored(first.sequence()).orElseThrow();
-      f.accept(f.encrypt(0, Wish.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
+      f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
       assertThat(f.store.value(first)).isEmpty();
       assertThat(f.store.log().payload(first.sequence(), Part.DESCRIPTOR)).isPresent();
       assertThat(f.store.log().stored(first.sequence())).contains(entry);

@@ -6,7 +6,7 @@ import io.spike.store.entry.Part;
 import io.spike.store.merkle.Proofs;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.policy.PolicyCommand;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.testing.StoreFixture;
 import java.nio.file.Path;
@@ -37,9 +37,9 @@ class Invariant06LogNeverRewrittenTest {
       for (int i = 0; i < 120; i++) {
         String path = "p" + random.nextInt(5);
         switch (random.nextInt(6)) {
-          case 0 -> f.apply(f.encrypt(0, Wish.of(path, new SecretCommand.DestroyVersions(List.of()))));
-          case 1 -> f.apply(f.encrypt(0, Wish.of(path, new SecretCommand.DeleteVersions(List.of()))));
-          case 2 -> f.apply(f.encrypt(0, Wish.of(path, new PolicyCommand.DeletePolicy(OptionalLong.empty()))));
+          case 0 -> f.apply(f.encrypt(0, Mutation.of(path, new SecretCommand.DestroyVersions(List.of()))));
+          case 1 -> f.apply(f.encrypt(0, Mutation.of(path, new SecretCommand.DeleteVersions(List.of()))));
+          case 2 -> f.apply(f.encrypt(0, Mutation.of(path, new PolicyCommand.DeletePolicy(OptionalLong.empty()))));
           default -> {
             f.put(0, path, "{\"n\":\"" + i + "\"}");
             written.add(f.store.state().sequence());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.testing.StoreFixture;
 import java.io.BufferedInputStream;
@@ -38,7 +38,7 @@ class PlaintextTest {
     RandomGenerator.getDefault().nextBytes(masked);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("store"))) {
       byte[] value = value(masked, length);
-      f.accept(f.encrypt(0, Wish.of("a", new SecretCommand.WriteSecret(OptionalLong.empty(), 10), value)));
+      f.accept(f.encrypt(0, Mutation.of("a", new SecretCommand.WriteSecret(OptionalLong.empty(), 10), value)));
       Crypto.wipe(value);
       for (int i = 0; i < 3; i++) {
         byte[] read = f.store.secret(0, "a").flatMap(secret -> secret.live(0)).flatMap(f.store::value).orElseThrow();

@@ -9,7 +9,7 @@ import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyHistory;
 import io.spike.store.policy.PolicyText;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.testing.StoreFixture;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,8 +28,8 @@ class PolicyStoreTest {
   @TempDir
   Path directory;
 
-  private static Wish write(String name, String path) {
-    return Wish.of(name, new PolicyCommand.WritePolicy(OptionalLong.empty()),
+  private static Mutation write(String name, String path) {
+    return Mutation.of(name, new PolicyCommand.WritePolicy(OptionalLong.empty()),
         new PolicyText("^spiffe://spike\\.ist/alice$", path, List.of(Permission.READ),
             PatternForm.FULL).encode());
   }
@@ -49,7 +49,7 @@ class PolicyStoreTest {
       f.accept(f.encrypt(0, write("p", "^api$")));
       assertThat(f.store.allowing(ALICE, "db", Permission.READ)).isEmpty();
       assertThat(f.store.allowing(ALICE, "api", Permission.READ)).isPresent();
-      f.accept(f.encrypt(0, Wish.of("p", new PolicyCommand.DeletePolicy(OptionalLong.of(2)))));
+      f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.of(2)))));
       assertThat(f.store.allowing(ALICE, "api", Permission.READ)).isEmpty();
       assertThat(f.store.policies(0).all()).isEmpty();
     }
@@ -63,7 +63,7 @@ class PolicyStoreTest {
       ActivePolicy policy = f.store.policies(0).policy("p").orElseThrow();
       assertThat(policy.created()).isEqualTo(first);
       assertThat(policy.updated()).isEqualTo(second);
-      f.accept(f.encrypt(0, Wish.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty()))));
+      f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty()))));
       long anew = f.accept(f.encrypt(0, write("p", "^c$"))).logTime();
       assertThat(f.store.policies(0).policy("p").orElseThrow().created()).isEqualTo(anew);
       assertThat(f.store.policies(0).policy("p").orElseThrow().version()).isEqualTo(3);
@@ -83,7 +83,7 @@ class PolicyStoreTest {
         String name = NAMES.get(random.nextInt(NAMES.size()));
         f.clock += random.nextInt(1000);
         f.apply(f.encrypt(tenant, random.nextInt(3) == 0
-            ? Wish.of(name, new PolicyCommand.DeletePolicy(OptionalLong.empty()))
+            ? Mutation.of(name, new PolicyCommand.DeletePolicy(OptionalLong.empty()))
             : write(name, "^x" + i + "$")));
         if (random.nextInt(20) == 0) {
           f.put(tenant, "secret", "{}");
@@ -113,7 +113,7 @@ class PolicyStoreTest {
       for (int i = 0; i < 100; i++) {
         f.clock += random.nextInt(1000);
         f.apply(f.encrypt(tenants.get(random.nextInt(2)), random.nextInt(3) == 0
-            ? Wish.of("p" + random.nextInt(2), new PolicyCommand.DeletePolicy(OptionalLong.empty()))
+            ? Mutation.of("p" + random.nextInt(2), new PolicyCommand.DeletePolicy(OptionalLong.empty()))
             : write("p" + random.nextInt(2), "^x" + i + "$")));
       }
       long newest = f.store.state().sequence();
@@ -158,7 +158,8 @@ class PolicyStoreTest {
       long tenants = f.accept(f.encrypt(pepsi, write("p", "^a$"))).sequence();
       f.put(0, "p", "{}");
       long secret = f.store.state().sequence();
-      long last = f.accept(f.encrypt(0, Wish.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty())))).sequence();
+      long last = f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty()))))
+          .sequence();
       for (long from : new long[]{-1, 1, other, tenants, secret, last + 1, Long.MAX_VALUE}) {
         assertThat(f.store.policyHistory(0, "p", from, 9)).as("from %d", from).isEmpty();
       }
@@ -172,7 +173,7 @@ class PolicyStoreTest {
   void aVersionIsThereFromItsEntryOnWhateverBecomesOfIt() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.accept(f.encrypt(0, write("p", "^a$")));
-      f.accept(f.encrypt(0, Wish.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty()))));
+      f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty()))));
       long second = f.accept(f.encrypt(0, write("p", "^b$"))).sequence();
       assertThat(f.store.policyVersion(0, "p", 1, second).orElseThrow().text().pathPattern()).isEqualTo("^a$");
       assertThat(f.store.policyVersion(0, "p", 2, second).orElseThrow().text().pathPattern()).isEqualTo("^b$");
@@ -189,7 +190,7 @@ class PolicyStoreTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       f.createTenant("coke");
-      f.accept(f.encrypt(pepsi, Wish.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()),
+      f.accept(f.encrypt(pepsi, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()),
           new PolicyText("alice", "^db$", List.of(Permission.SUPER), PatternForm.INNER).encode())));
       assertThat(f.store.allowing(ALICE, "tenants/pepsi/db", Permission.WRITE)).isPresent();
       assertThat(f.store.allowing(ALICE, "tenants/coke/db", Permission.WRITE)).isEmpty();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.entry.Part;
 import io.spike.store.log.EventLogReplay;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.PruneDecider;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.secret.SecretEvent;
@@ -35,11 +35,11 @@ class PrunableValuesTest {
       long live = LongStream.range(0, 8).map(_ -> put(f, pepsi, "db")).max().orElseThrow();
       long other = put(f, 0, "db");
       long again = put(f, 0, "db");
-      f.accept(f.encrypt(pepsi, Wish.of("db", new SecretCommand.DeleteVersions(List.of(2L, 3L)))));
-      f.accept(f.encrypt(0, Wish.of("db", new SecretCommand.DeleteVersions(List.of(1L, 2L)))));
+      f.accept(f.encrypt(pepsi, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(2L, 3L)))));
+      f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(1L, 2L)))));
       f.clock += DAY;
-      f.accept(f.encrypt(pepsi, Wish.of("db", new SecretCommand.UndeleteVersions(List.of(3L)))));
-      f.accept(f.encrypt(0, Wish.of("db", new SecretCommand.DeleteVersions(List.of(2L)))));
+      f.accept(f.encrypt(pepsi, Mutation.of("db", new SecretCommand.UndeleteVersions(List.of(3L)))));
+      f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(2L)))));
       f.clock += PruneDecider.HISTORY - DAY;
       long young = put(f, 0, "db");
       long then = f.store.state().sequence();
@@ -63,7 +63,7 @@ class PrunableValuesTest {
   void aPrunedValueIsErasedWhenItIsAskedForAsOfThen() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long then = put(f, 0, "db");
-      f.accept(f.encrypt(0, Wish.of("db", new SecretCommand.DeleteVersions(List.of(1L)))));
+      f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(1L)))));
       f.clock += PruneDecider.HISTORY;
       put(f, 0, "other");
       assertThat(f.store.asOf(then).version(0, "db", 0).flatMap(f.store::value)).isPresent();
@@ -89,8 +89,9 @@ class PrunableValuesTest {
       int steps = 0;
       for (long at = 0; at < end; steps++) {
         PrunableValues.Step step = f.store.prunable().step(at, end, 500);
-        step.wishes().values().forEach(
-            wishes -> wishes.forEach(wish -> found.addAll(((SecretCommand.PruneVersions) wish.command()).entries())));
+        step.mutations().values().forEach(
+            mutations -> mutations
+                .forEach(mutation -> found.addAll(((SecretCommand.PruneVersions) mutation.command()).entries())));
         at = step.upTo();
       }
       assertThat(steps).isEqualTo(3);

@@ -18,7 +18,7 @@ import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.ControlEncrypter;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class RootRotationTest {
     pepsi = f.createTenant("pepsi");
     f.put(0, "a", "{\"v\":0}");
     f.put(pepsi, "b", "{\"v\":1}");
-    f.accept(f.encrypt(0, new TenantWish.ImportCipherKey(pepsi, "pepsi", THEIRS)));
+    f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", THEIRS)));
     encrypted = f.store.cipherKeys(pepsi).encrypt(TEXT);
   }
 
@@ -105,7 +105,7 @@ class RootRotationTest {
     assertThat(all).extracting(WrappedKey::type).containsExactlyInAnyOrder(WrappedKey.Type.TENANT,
         WrappedKey.Type.CIPHER, WrappedKey.Type.NAME, WrappedKey.Type.LOG, WrappedKey.Type.SEAL_TIME,
         WrappedKey.Type.TENANT, WrappedKey.Type.CIPHER, WrappedKey.Type.NAME, WrappedKey.Type.IMPORTED_CIPHER,
-        WrappedKey.Type.DEAL);
+        WrappedKey.Type.SHARE_SET);
     assertThat(f.store.accesses().decryptBySealTimeKey(waiting)).as("encrypted for later before").containsExactly(7);
     assertThat(f.store.rootRotation().epochs()).extracting(RootEpoch::number).containsExactly(3, 2, 1);
     assertThat(cluster().removed()).as("old keys are to be erased from the files").isEqualTo(cluster().last());
@@ -130,7 +130,7 @@ class RootRotationTest {
   @Test
   void stepsOutOfOrderAreRefused() {
     f.refuse(f.store.rootRotation().proposeClose(StoreFixture.ALICE, true, "close"), new Refusal.NothingNew());
-    byte[] underOld = f.encrypt(0, new TenantWish.CreateTenant("coke"));
+    byte[] underOld = f.encrypt(0, new TenantMutation.CreateTenant("coke"));
     byte[] second = start(false, Crypto.random(32));
     f.accept(start(false));
     f.refuse(second, new Refusal.NothingNew());

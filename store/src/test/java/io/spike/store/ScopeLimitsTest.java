@@ -20,7 +20,7 @@ import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
@@ -68,7 +68,7 @@ class ScopeLimitsTest {
   }
 
   private byte[] limiting(String folder, TenantSetting limit, long value) {
-    return store.encrypt(acme, Wish.of(folder,
+    return store.encrypt(acme, Mutation.of(folder,
         new ScopeEvent.ScopeLimited(ScopeEvent.ScopeLimited.AT_PATH, TenantSettings.of(limit, value))));
   }
 
@@ -103,7 +103,7 @@ class ScopeLimitsTest {
 
   private void anything(Random random) {
     List<Long> versions = List.of((long) random.nextInt(4));
-    store.apply(store.encrypt(acme, Wish.of(PATHS.get(random.nextInt(PATHS.size())), switch (random.nextInt(6)) {
+    store.apply(store.encrypt(acme, Mutation.of(PATHS.get(random.nextInt(PATHS.size())), switch (random.nextInt(6)) {
       case 0 -> new SecretCommand.DestroyVersions(versions);
       case 1 -> new SecretCommand.DeleteVersions(versions);
       case 2 -> new SecretCommand.UndeleteVersions(versions);
@@ -144,7 +144,7 @@ class ScopeLimitsTest {
     store.put(acme, "team-a/x", "{}");
     store.refuse(store.encrypt(acme, write("team-a/y", "{}")), new Refusal.LimitReached(1, MAX_SECRETS, 2, 2));
     store.accept(store.encrypt(0,
-        Wish.of("acme", new TenantEvent.TenantChanged(acme, TenantSettings.of(TenantSetting.MAX_SECRETS, 2)))));
+        Mutation.of("acme", new TenantEvent.TenantChanged(acme, TenantSettings.of(TenantSetting.MAX_SECRETS, 2)))));
     store.refuse(store.encrypt(acme, write("y", "{}")), new Refusal.LimitReached(0, MAX_SECRETS, 2, 2));
   }
 
@@ -185,8 +185,8 @@ class ScopeLimitsTest {
     store.put(acme, "team-a/y", "{}");
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
     store.put(acme, "team-a/x", "{}");
-    store.accept(store.encrypt(acme, Wish.of("team-a/x", new SecretCommand.DeleteVersions(List.of()))));
-    store.accept(store.encrypt(acme, Wish.of("team-a/x", new SecretCommand.UndeleteVersions(List.of(3L)))));
+    store.accept(store.encrypt(acme, Mutation.of("team-a/x", new SecretCommand.DeleteVersions(List.of()))));
+    store.accept(store.encrypt(acme, Mutation.of("team-a/x", new SecretCommand.UndeleteVersions(List.of(3L)))));
     store.refuse(store.encrypt(acme, write("team-a/z", "{}")), new Refusal.LimitReached(1, MAX_SECRETS, 1, 2));
     limit("team-a", TenantSetting.MAX_SECRETS, 0);
     store.put(acme, "team-a/z", "{}");
@@ -227,7 +227,7 @@ class ScopeLimitsTest {
     store.put(acme, "team-a/x", "{}");
     store.accept(limiting("team-a", TenantSetting.MAX_SECRETS, 1));
 
-    FutureTask<Optional<Wish>> count = new FutureTask<>(
+    FutureTask<Optional<Mutation>> count = new FutureTask<>(
         () -> new StoredScopes(log, learning::open).count(new TenantScopes.Place(acme, 1)));
     Thread counting = Thread.ofPlatform().unstarted(count);
     List<StoredEntry> both = log.withParts(before + 1, before + 2);
@@ -236,7 +236,7 @@ class ScopeLimitsTest {
           both.getLast()));
       return acme;
     });
-    assertThat(count.get().map(Wish::command)).contains(new ScopeEvent.ScopeCounted(1, new Use(1, 1, 64, 0)));
+    assertThat(count.get().map(Mutation::command)).contains(new ScopeEvent.ScopeCounted(1, new Use(1, 1, 64, 0)));
     learning.seal();
   }
 
@@ -274,7 +274,7 @@ class ScopeLimitsTest {
   @Test
   void aSecretWhoseNameLeadsNowhereKeepsNothingElseFromBeingCounted() {
     store.put(acme, "team-a/x", "{}");
-    store.accept(store.encrypt(acme, Wish.of("team-a/never-written",
+    store.accept(store.encrypt(acme, Mutation.of("team-a/never-written",
         new Misnamed(new SecretCommand.WriteSecret(OptionalLong.empty(), 3), new Blinded(1, 2)),
         "{}".getBytes(UTF_8))));
     limit("team-a", TenantSetting.MAX_SECRETS, 5);
@@ -290,7 +290,7 @@ class ScopeLimitsTest {
     store.refuse(store.encrypt(acme, write("team-a/y", "{}")), new Refusal.LimitReached(1, MAX_SECRETS, 1, 1));
     for (long sealed : List.of(1L, 0L)) {
       store.accept(store.encrypt(0,
-          Wish.of("acme", new TenantEvent.TenantChanged(acme, TenantSettings.of(TenantSetting.SEALED, sealed)))));
+          Mutation.of("acme", new TenantEvent.TenantChanged(acme, TenantSettings.of(TenantSetting.SEALED, sealed)))));
     }
     store.refuse(store.encrypt(acme, write("team-a/y", "{}")), new Refusal.LimitReached(1, MAX_SECRETS, 1, 1));
     limit("team-b", TenantSetting.MAX_SECRETS, 1);
@@ -319,12 +319,13 @@ class ScopeLimitsTest {
   void whatNoNodeWouldWishForIsRefused() {
     TenantSettings limits = TenantSettings.of(TenantSetting.MAX_SECRETS, 1);
     store.refuse(limiting("team-a", TenantSetting.MAX_POLICIES, 1), new Refusal.Malformed());
-    store.refuse(store.encrypt(acme, Wish.of("team-a", new ScopeEvent.ScopeLimited(2, limits))),
+    store.refuse(store.encrypt(acme, Mutation.of("team-a", new ScopeEvent.ScopeLimited(2, limits))),
         new Refusal.Malformed());
-    store.refuse(store.encrypt(0, Wish.of("team-a", new ScopeEvent.ScopeLimited(1, limits))), new Refusal.Malformed());
-    store.refuse(store.encrypt(acme, "both", Wish.of("team-a", new ScopeEvent.ScopeLimited(1, limits)),
+    store.refuse(store.encrypt(0, Mutation.of("team-a", new ScopeEvent.ScopeLimited(1, limits))),
+        new Refusal.Malformed());
+    store.refuse(store.encrypt(acme, "both", Mutation.of("team-a", new ScopeEvent.ScopeLimited(1, limits)),
         write("team-a/x", "{}")), new Refusal.Malformed());
-    Wish counted = Wish.of("team-a", new ScopeEvent.ScopeCounted(1, Use.NONE));
+    Mutation counted = Mutation.of("team-a", new ScopeEvent.ScopeCounted(1, Use.NONE));
     store.refuse(store.encrypt(acme, counted), new Refusal.Malformed());
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
     store.refuse(store.encrypt(acme, counted), new Refusal.NothingNew());
@@ -333,7 +334,7 @@ class ScopeLimitsTest {
   @Test
   void anErasedTenantHasNoPartsAndTheStoreOpensWithoutTheirNames() {
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
-    store.accept(store.encrypt(0, Wish.of("acme", new TenantEvent.TenantErased(acme))));
+    store.accept(store.encrypt(0, Mutation.of("acme", new TenantEvent.TenantErased(acme))));
     for (Optional<byte[]> step = erasure(); step.isPresent(); step = erasure()) {
       store.accept(step.get());
     }

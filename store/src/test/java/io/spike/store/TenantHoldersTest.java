@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.HoldersKey;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
@@ -17,14 +17,14 @@ import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantCommand;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,9 +71,9 @@ class TenantHoldersTest {
     return Objects.requireNonNull(f.store.state().tenants().get(held));
   }
 
-  private Wish hold(byte[] by) {
+  private Mutation hold(byte[] by) {
     try (SecretBytes secret = SecretBytes.copyOf(by)) {
-      return f.store.tenantHolders().hold(held, "held", DealCommitments.of(f.store.state().initialized().clusterId(),
+      return f.store.tenantHolders().hold(held, "held", ShareCommitments.of(f.store.state().initialized().clusterId(),
           HoldersKey.EPOCH, 1, List.of(secret)), secret);
     }
   }
@@ -122,7 +122,7 @@ class TenantHoldersTest {
   void nobodyIsToldThatTheTenantHasNothingWhileItsHoldersKeyIsNotHere() {
     String caller = "spiffe://spike.ist/app";
     String path = "tenants/held/db";
-    f.accept(f.encrypt(held, Wish.of("read", new PolicyCommand.WritePolicy(OptionalLong.empty()),
+    f.accept(f.encrypt(held, Mutation.of("read", new PolicyCommand.WritePolicy(OptionalLong.empty()),
         new PolicyText("^" + caller + "$", "^.*$", List.of(Permission.READ), PatternForm.INNER).encode())));
     long written = f.store.state().sequence();
     f.accept(f.encrypt(SYSTEM, hold(key)));
@@ -145,7 +145,7 @@ class TenantHoldersTest {
     assertThat(f.store.allowsWithin(caller, "tenants/other", Permission.READ)).isFalse();
     assertThat(f.store.allowsWithin(caller, "db", Permission.READ)).isFalse();
     assertThat(f.store.paths("tenants/other/", f.store.state())).hasSize(1);
-    f.accept(f.encrypt(other, Wish.of("read", new PolicyCommand.WritePolicy(OptionalLong.empty()),
+    f.accept(f.encrypt(other, Mutation.of("read", new PolicyCommand.WritePolicy(OptionalLong.empty()),
         new PolicyText("^" + caller + "$", "^.*$", List.of(Permission.READ), PatternForm.INNER).encode())));
     assertThat(f.store.allowsWithin(caller, "", Permission.READ)).as("by another tenant's policy").isTrue();
 
@@ -168,7 +168,7 @@ class TenantHoldersTest {
       f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
     }
     for (int part = 1; part <= 200; part++) {
-      f.accept(f.encrypt(held, Wish.of("part-" + part, new ScopeEvent.ScopeLimited(ScopeEvent.ScopeLimited.AT_PATH,
+      f.accept(f.encrypt(held, Mutation.of("part-" + part, new ScopeEvent.ScopeLimited(ScopeEvent.ScopeLimited.AT_PATH,
           TenantSettings.of(TenantSetting.MAX_SECRETS, 1)))));
     }
     f.put(held, "part-200/first", "{}");
@@ -194,14 +194,14 @@ class TenantHoldersTest {
   @Test
   void noKeyOfTheTenantOpensByTheRootKeyWhateverIsRotated() throws Exception {
     f.accept(f.encrypt(SYSTEM, hold(key)));
-    byte[] plain = f.encrypt(SYSTEM, new TenantWish.CreateTenant("later"));
-    assertThatThrownBy(() -> f.encrypt(SYSTEM, new TenantWish.RotateCipherKey(held, "held", 2)))
+    byte[] plain = f.encrypt(SYSTEM, new TenantMutation.CreateTenant("later"));
+    assertThatThrownBy(() -> f.encrypt(SYSTEM, new TenantMutation.RotateCipherKey(held, "held", 2)))
         .as("before this node has the key").isInstanceOf(SealedException.class);
     assertThat(take(key)).isTrue();
     f.accept(plain);
-    f.accept(f.encrypt(SYSTEM, new TenantWish.RotateCipherKey(held, "held", 2)));
-    f.accept(f.encrypt(SYSTEM, new TenantWish.RotateTenantKey(held, "held", 2)));
-    f.accept(f.encrypt(SYSTEM, new TenantWish.ImportCipherKey(held, "held", Crypto.random(32))));
+    f.accept(f.encrypt(SYSTEM, new TenantMutation.RotateCipherKey(held, "held", 2)));
+    f.accept(f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(held, "held", 2)));
+    f.accept(f.encrypt(SYSTEM, new TenantMutation.ImportCipherKey(held, "held", Crypto.random(32))));
     f.put(held, "db", "{\"v\":3}");
 
     assertThat(keysOfTheTenant()).hasSize(6).allMatch(WrappedKey::isHeld);
@@ -245,7 +245,7 @@ class TenantHoldersTest {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     take(key);
     f.accept(f.encrypt(SYSTEM, sealed(1)));
-    f.refuse(f.encrypt(SYSTEM, new TenantWish.MoveKeys("held", new TenantCommand.MoveKeys(
+    f.refuse(f.encrypt(SYSTEM, new TenantMutation.MoveKeys("held", new TenantCommand.MoveKeys(
         new TenantEvent.TenantKeysMoved(held, 0, new byte[0], List.of(), List.of(tenant().life().holders().since())),
         tenant().last()), List.of())), new Refusal.TenantSealed());
     f.accept(f.encrypt(SYSTEM, sealed(0)));
@@ -258,15 +258,15 @@ class TenantHoldersTest {
     assertThat(f.value(held, "db", 0)).isEqualTo("{\"v\":1}");
   }
 
-  private Wish sealed(long value) {
-    return Wish.of("held", new TenantEvent.TenantChanged(held, TenantSettings.of(TenantSetting.SEALED, value)));
+  private Mutation sealed(long value) {
+    return Mutation.of("held", new TenantEvent.TenantChanged(held, TenantSettings.of(TenantSetting.SEALED, value)));
   }
 
   @Test
   void keysThatCameMeanwhileAreNotLeftBehind() {
     byte[] late = f.encrypt(SYSTEM, hold(key));
-    byte[] plain = f.encrypt(SYSTEM, new TenantWish.RotateCipherKey(held, "held", 2));
-    f.accept(f.encrypt(SYSTEM, new TenantWish.ImportCipherKey(held, "held", Crypto.random(32))));
+    byte[] plain = f.encrypt(SYSTEM, new TenantMutation.RotateCipherKey(held, "held", 2));
+    f.accept(f.encrypt(SYSTEM, new TenantMutation.ImportCipherKey(held, "held", Crypto.random(32))));
     f.refuse(late, new Refusal.NothingNew());
     f.accept(f.encrypt(SYSTEM, hold(key)));
     f.refuse(plain, new Refusal.StaleEpoch());
@@ -280,7 +280,7 @@ class TenantHoldersTest {
   void theEventLogAloneLeadsToTheSameState() throws Exception {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     take(key);
-    f.accept(f.encrypt(SYSTEM, new TenantWish.RotateTenantKey(held, "held", 2)));
+    f.accept(f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(held, "held", 2)));
     f.accept(f.encrypt(SYSTEM, f.store.tenantHolders().giveBack(held, "held")));
     LogState state = f.store.state();
     assertThat(EventLogReplay.replay(f.store.log(), state.sequence(), directory.resolve("scratch")).digest())

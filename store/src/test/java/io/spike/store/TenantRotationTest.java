@@ -20,12 +20,12 @@ import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.proposal.ControlEncrypter;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantKeyDecider;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -73,10 +73,10 @@ class TenantRotationTest {
     Map<String, String> before = all();
     rotate(pepsi, "pepsi");
     assertThat(tenant(pepsi).keyEpoch()).isEqualTo(2);
-    assertThat(tenant(pepsi).isEncryptingAnew()).isTrue();
+    assertThat(tenant(pepsi).isReencrypting()).isTrue();
     f.put(pepsi, "later", "{\"v\":\"new\"}");
     int steps = 0;
-    for (Optional<byte[]> next; (next = encryptAnew(pepsi, 200)).isPresent(); steps++) {
+    for (Optional<byte[]> next; (next = reencrypt(pepsi, 200)).isPresent(); steps++) {
       assertThat(all()).containsAllEntriesOf(before);
       f.accept(next.get());
       if (steps == 2) {
@@ -88,7 +88,7 @@ class TenantRotationTest {
     assertThat(all()).containsAllEntriesOf(before).containsEntry("pepsi/later", "{\"v\":\"new\"}");
     assertThat(epochs(pepsi)).containsOnly(2);
     assertThat(epochs(coke)).as("another tenant").containsOnly(1);
-    assertThat(tenant(pepsi).isEncryptingAnew()).isFalse();
+    assertThat(tenant(pepsi).isReencrypting()).isFalse();
     assertThat(f.store.state().initialized().removed())
         .as("the old ciphertext is to be erased")
         .isEqualTo(tenant(pepsi).last());
@@ -113,7 +113,7 @@ class TenantRotationTest {
     LogState view = f.store.state();
     rotateWholly(pepsi, "pepsi");
     assertThat(f.store.rightsAreThoseOf(view)).isTrue();
-    f.accept(f.encrypt(SYSTEM, Wish.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text())));
+    f.accept(f.encrypt(SYSTEM, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text())));
     assertThat(f.store.rightsAreThoseOf(view)).isFalse();
   }
 
@@ -126,11 +126,11 @@ class TenantRotationTest {
 
   @Test
   void theSystemTenantsKeyIsRotatedTooWithPoliciesDescriptorsAndControlEntries() throws IOException {
-    f.accept(f.encrypt(SYSTEM, Wish.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text())));
+    f.accept(f.encrypt(SYSTEM, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text())));
     byte[] old = f.store.control().recoveryShardsGiven(StoreFixture.ALICE);
     rotate(SYSTEM, "");
     f.refuse(old, new Refusal.StaleEpoch());
-    for (Optional<byte[]> next; (next = encryptAnew(SYSTEM, 300)).isPresent();) {
+    for (Optional<byte[]> next; (next = reencrypt(SYSTEM, 300)).isPresent();) {
       f.accept(next.get());
     }
     assertThat(epochs(SYSTEM)).containsOnly(2);
@@ -150,14 +150,14 @@ class TenantRotationTest {
   @Test
   void aRotationOfTheRootKeyInTheMiddleLosesNoKey() {
     rotate(pepsi, "pepsi");
-    f.accept(encryptAnew(pepsi, 200).orElseThrow());
+    f.accept(reencrypt(pepsi, 200).orElseThrow());
     RootRotationTest.rotateRoot(f, 1);
     for (int i = 0; i < 2; i++) {
       assertThat(all()).containsKey("pepsi/secret0");
       f.store.seal();
       RootRotationTest.unsealByNext(f.store);
     }
-    for (Optional<byte[]> next; (next = encryptAnew(pepsi, 1000)).isPresent();) {
+    for (Optional<byte[]> next; (next = reencrypt(pepsi, 1000)).isPresent();) {
       f.accept(next.get());
     }
     assertThat(epochs(pepsi)).containsOnly(2);
@@ -168,7 +168,7 @@ class TenantRotationTest {
     Map<String, String> before = all();
     rotate(pepsi, "pepsi");
     assertThat(f.store.tenantRotation().retirable()).as("while payloads are left under it").isEmpty();
-    for (Optional<byte[]> next; (next = encryptAnew(pepsi, 500)).isPresent();) {
+    for (Optional<byte[]> next; (next = reencrypt(pepsi, 500)).isPresent();) {
       f.accept(next.get());
     }
     rotateWholly(SYSTEM, "");
@@ -198,7 +198,7 @@ class TenantRotationTest {
     refuseRetirement(1, row(pepsi, 1), new Refusal.Malformed());
     rotate(pepsi, "pepsi");
     refuseRetirement(1, row(pepsi, 1), new Refusal.NotReady());
-    for (Optional<byte[]> next; (next = encryptAnew(pepsi, 500)).isPresent();) {
+    for (Optional<byte[]> next; (next = reencrypt(pepsi, 500)).isPresent();) {
       f.accept(next.get());
     }
     refuseRetirement(2, row(pepsi, 2), new Refusal.Malformed());
@@ -265,9 +265,9 @@ class TenantRotationTest {
   void bothReplaysGiveTheLiveState() throws IOException {
     rotateWholly(pepsi, "pepsi");
     retireAll();
-    f.accept(f.encrypt(pepsi, Wish.of("secret0", new SecretCommand.DestroyVersions(List.of()))));
+    f.accept(f.encrypt(pepsi, Mutation.of("secret0", new SecretCommand.DestroyVersions(List.of()))));
     rotate(coke, "coke");
-    f.accept(encryptAnew(coke, 100).orElseThrow());
+    f.accept(reencrypt(coke, 100).orElseThrow());
     LogState state = f.store.state();
     assertThat(EventLogReplay.replay(f.store.log(), state.sequence(), directory.resolve("scratch")).digest())
         .isEqualTo(state.digest());
@@ -282,37 +282,37 @@ class TenantRotationTest {
   @Test
   void whatIsEncryptedUnderTheOldKeyOrPassesOverSomethingIsRefused() {
     byte[] old = f.encrypt(pepsi, StoreFixture.write("a", "{}"));
-    byte[] twice = f.encrypt(SYSTEM, new TenantWish.RotateTenantKey(pepsi, "pepsi", 2));
+    byte[] twice = f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(pepsi, "pepsi", 2));
     rotate(pepsi, "pepsi");
     f.refuse(old, new Refusal.StaleEpoch());
     f.refuse(twice, new Refusal.NothingNew());
-    f.refuse(f.encrypt(SYSTEM, new TenantWish.RotateTenantKey(pepsi, "pepsi", 3)), new Refusal.NothingNew());
-    byte[] step = encryptAnew(pepsi, 1_000_000).orElseThrow();
-    f.accept(f.encrypt(pepsi, Wish.of("secret0", new SecretCommand.DestroyVersions(List.of()))));
+    f.refuse(f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(pepsi, "pepsi", 3)), new Refusal.NothingNew());
+    byte[] step = reencrypt(pepsi, 1_000_000).orElseThrow();
+    f.accept(f.encrypt(pepsi, Mutation.of("secret0", new SecretCommand.DestroyVersions(List.of()))));
     f.refuse(step, new Refusal.NothingNew());
-    byte[] first = encryptAnew(pepsi, 100).orElseThrow();
+    byte[] first = reencrypt(pepsi, 100).orElseThrow();
     f.accept(first);
     f.refuse(first, new Refusal.NothingNew());
-    f.accept(encryptAnew(pepsi, 1_000_000).orElseThrow());
-    assertThat(encryptAnew(pepsi, 100)).isEmpty();
-    assertThat(TenantKeyDecider.MOST_ENTRIES).isGreaterThan(100);
-    f.accept(f.encrypt(SYSTEM, new TenantWish.RotateTenantKey(pepsi, "pepsi", 3)));
-    f.refuse(f.encrypt(SYSTEM, new TenantWish.RotateTenantKey(99, "coke", 2)), new Refusal.TenantUnknown());
+    f.accept(reencrypt(pepsi, 1_000_000).orElseThrow());
+    assertThat(reencrypt(pepsi, 100)).isEmpty();
+    assertThat(TenantKeyDecider.MAX_ENTRIES).isGreaterThan(100);
+    f.accept(f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(pepsi, "pepsi", 3)));
+    f.refuse(f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(99, "coke", 2)), new Refusal.TenantUnknown());
   }
 
   private void rotate(int number, String name) {
-    f.accept(f.encrypt(SYSTEM, new TenantWish.RotateTenantKey(number, name, tenant(number).keyEpoch() + 1)));
+    f.accept(f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(number, name, tenant(number).keyEpoch() + 1)));
   }
 
   private void rotateWholly(int number, String name) {
     rotate(number, name);
-    for (Optional<byte[]> next; (next = encryptAnew(number, 500)).isPresent();) {
+    for (Optional<byte[]> next; (next = reencrypt(number, 500)).isPresent();) {
       f.accept(next.get());
     }
   }
 
-  private Optional<byte[]> encryptAnew(int number, int bytes) {
-    return f.store.tenantRotation().proposeEncryptAnew(number, StoreFixture.ALICE, bytes);
+  private Optional<byte[]> reencrypt(int number, int bytes) {
+    return f.store.tenantRotation().proposeReencrypt(number, StoreFixture.ALICE, bytes);
   }
 
   private Tenant tenant(int number) {

@@ -14,7 +14,7 @@ import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.Tenant;
@@ -64,7 +64,8 @@ class TenantUseTest {
   private void set(TenantSetting setting, long value) {
     store
         .accept(
-            store.encrypt(0, Wish.of("acme", new TenantEvent.TenantChanged(acme, TenantSettings.of(setting, value)))));
+            store.encrypt(0,
+                Mutation.of("acme", new TenantEvent.TenantChanged(acme, TenantSettings.of(setting, value)))));
   }
 
   private Use use(int tenant) {
@@ -89,20 +90,20 @@ class TenantUseTest {
   private void anything(Random random) {
     int tenant = List.of(0, acme, other).get(random.nextInt(3));
     String path = "p" + random.nextInt(PATHS);
-    Wish wish = switch (random.nextInt(7)) {
-      case 0 -> Wish.of(path, new SecretCommand.DestroyVersions(List.of((long) random.nextInt(4))));
-      case 1 -> Wish.of(path, new SecretCommand.DeleteVersions(List.of((long) random.nextInt(4))));
-      case 2 -> Wish.of(path, new SecretCommand.UndeleteVersions(List.of((long) random.nextInt(4))));
+    Mutation mutation = switch (random.nextInt(7)) {
+      case 0 -> Mutation.of(path, new SecretCommand.DestroyVersions(List.of((long) random.nextInt(4))));
+      case 1 -> Mutation.of(path, new SecretCommand.DeleteVersions(List.of((long) random.nextInt(4))));
+      case 2 -> Mutation.of(path, new SecretCommand.UndeleteVersions(List.of((long) random.nextInt(4))));
       case 3 -> policy(path);
-      case 4 -> Wish.of(path, new PolicyCommand.DeletePolicy(OptionalLong.empty()));
-      default -> Wish.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 3),
+      case 4 -> Mutation.of(path, new PolicyCommand.DeletePolicy(OptionalLong.empty()));
+      default -> Mutation.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 3),
           ("{\"a\":\"" + "x".repeat(random.nextInt(3000)) + "\"}").getBytes(UTF_8));
     };
-    store.apply(store.encrypt(tenant, wish));
+    store.apply(store.encrypt(tenant, mutation));
   }
 
-  private static Wish policy(String name) {
-    return Wish.of(name, new PolicyCommand.WritePolicy(OptionalLong.empty()),
+  private static Mutation policy(String name) {
+    return Mutation.of(name, new PolicyCommand.WritePolicy(OptionalLong.empty()),
         new PolicyText("^spiffe://a$", "^p$", List.of(Permission.READ), PatternForm.INNER).encode());
   }
 
@@ -138,7 +139,7 @@ class TenantUseTest {
     store.put(acme, "b", "{}");
     set(TenantSetting.MAX_VERSIONS, 2);
     store.refuse(store.encrypt(acme, write("b", "{}")), new Refusal.LimitReached(0, 17, 2, 3));
-    store.accept(store.encrypt(acme, Wish.of("b", new SecretCommand.DestroyVersions(List.of(1L, 2L)))));
+    store.accept(store.encrypt(acme, Mutation.of("b", new SecretCommand.DestroyVersions(List.of(1L, 2L)))));
     assertThat(use(acme)).isEqualTo(new Use(1, 1, 64, 0));
     store.put(acme, "c", "{}");
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.entry.Entry;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.PruneDecider;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
@@ -36,8 +36,8 @@ class TimeTravelTest {
   private record Seen(long sequence, long logTime, Map<String, Secret> secrets, Map<String, String> values,
       List<String> paths, boolean pepsi) {}
 
-  private static Wish write(String path, String json, int maxVersions) {
-    return Wish.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), maxVersions),
+  private static Mutation write(String path, String json, int maxVersions) {
+    return Mutation.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), maxVersions),
         json.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -60,11 +60,11 @@ class TimeTravelTest {
           before = f.store.state().sequence();
         }
         f.clock += random.nextInt(50) == 0 ? PruneDecider.HISTORY : random.nextInt(1000);
-        Wish[] wishes = new Wish[1 + (random.nextInt(4) == 0 ? random.nextInt(3) : 0)];
-        for (int n = 0; n < wishes.length; n++) {
-          wishes[n] = wish(random, i);
+        Mutation[] mutations = new Mutation[1 + (random.nextInt(4) == 0 ? random.nextInt(3) : 0)];
+        for (int n = 0; n < mutations.length; n++) {
+          mutations[n] = mutation(random, i);
         }
-        f.apply(f.encrypt(0, "r" + i, wishes));
+        f.apply(f.encrypt(0, "r" + i, mutations));
         if (f.store.state().sequence() > before) {
           history.add(look(f));
         }
@@ -84,17 +84,17 @@ class TimeTravelTest {
     }
   }
 
-  private static Wish wish(Random random, int i) {
+  private static Mutation mutation(Random random, int i) {
     int secret = random.nextInt(4);
     String path = "p" + secret;
     List<Long> versions = random.nextInt(4) == 0
         ? List.of()
         : random.longs(1 + random.nextInt(3), 0, 12).boxed().toList();
     return switch (random.nextInt(10)) {
-      case 0, 1, 2 -> Wish.of(path, new SecretCommand.DeleteVersions(versions));
-      case 3, 4 -> Wish.of(path, new SecretCommand.UndeleteVersions(versions));
-      case 5 -> Wish.of(path, new SecretCommand.DestroyVersions(versions));
-      case 6 -> Wish.of(path, new SecretCommand.WriteKeeping(1 + random.nextInt(10)),
+      case 0, 1, 2 -> Mutation.of(path, new SecretCommand.DeleteVersions(versions));
+      case 3, 4 -> Mutation.of(path, new SecretCommand.UndeleteVersions(versions));
+      case 5 -> Mutation.of(path, new SecretCommand.DestroyVersions(versions));
+      case 6 -> Mutation.of(path, new SecretCommand.WriteKeeping(1 + random.nextInt(10)),
           ("{\"i\":\"" + i + "\"}").getBytes(StandardCharsets.UTF_8));
       default -> secret == 1 || random.nextInt(4) == 0
           ? imported(random, path, 1 + i / 35 + random.nextInt(2), 1 + 3 * secret)
@@ -103,9 +103,9 @@ class TimeTravelTest {
   }
 
   /** Numbers with gaps, some of them refused, and times in no order. */
-  private static Wish imported(Random random, String path, long version, int maxVersions) {
+  private static Mutation imported(Random random, String path, long version, int maxVersions) {
     byte[] json = ("{\"v\":\"" + version + "\"}").getBytes(StandardCharsets.UTF_8);
-    return Wish.of(path, new SecretCommand.ImportSecret(version, 1 + random.nextInt(1_000_000),
+    return Mutation.of(path, new SecretCommand.ImportSecret(version, 1 + random.nextInt(1_000_000),
         1 + random.nextInt(1_000_000), maxVersions), json);
   }
 
@@ -148,9 +148,9 @@ class TimeTravelTest {
   void howManyVersionsASecretKeptIsToldAsItWasThen() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       for (int most : List.of(10, 2, 5)) {
-        f.accept(f.encrypt(0, Wish.of("a", new SecretCommand.WriteKeeping(most), new byte[]{'{', '}'})));
+        f.accept(f.encrypt(0, Mutation.of("a", new SecretCommand.WriteKeeping(most), new byte[]{'{', '}'})));
       }
-      f.accept(f.encrypt(0, Wish.of("a", new SecretCommand.DeleteVersions(List.of()))));
+      f.accept(f.encrypt(0, Mutation.of("a", new SecretCommand.DeleteVersions(List.of()))));
       long last = f.store.state().sequence();
       assertThat(LongStream.rangeClosed(last - 3, last)
           .map(sequence -> f.store.asOf(sequence).secret(0, "a").orElseThrow().maxVersions()))

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.DenialWish;
+import io.spike.store.audit.DenialMutation;
 import io.spike.store.entry.Part;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.log.LogState;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.testing.StoreFixture;
 import java.io.ByteArrayOutputStream;
@@ -50,8 +50,8 @@ class VerifyDocumentTest {
       f.createTenant("pepsi");
       int pepsi = f.store.tenant("pepsi").orElseThrow();
       f.accept(f.encrypt(pepsi, "my-request", StoreFixture.write("db/creds", "{\"user\":\"app\"}")));
-      f.accept(f.encrypt(pepsi, Wish.of("db/creds", new SecretCommand.DeleteVersions(List.of()))));
-      f.accept(f.encrypt(0, new DenialWish("x", "read", new AuditEvent.AccessDenied("nexus-1", 3, 7, 9))));
+      f.accept(f.encrypt(pepsi, Mutation.of("db/creds", new SecretCommand.DeleteVersions(List.of()))));
+      f.accept(f.encrypt(0, new DenialMutation("x", "read", new AuditEvent.AccessDenied("nexus-1", 3, 7, 9))));
       f.accept(f.store.control().checkpoint(StoreFixture.ALICE));
       f.clock += 2_000_000_000;
       byte[] rootOf7 = f.store.state().root();

@@ -19,7 +19,7 @@ import java.time.Instant;
  */
 public final class AuditStream implements AutoCloseable {
 
-  private static final int MOST_WAITING_BYTES = 4 << 20;
+  private static final int MAX_WAITING_BYTES = 4 << 20;
 
   private final BoundedLines lines;
   private final boolean resources;
@@ -42,11 +42,11 @@ public final class AuditStream implements AutoCloseable {
    * @param resources whether lines name what requests are about
    */
   public AuditStream(Sink sink, boolean resources) {
-    this(sink, resources, MOST_WAITING_BYTES);
+    this(sink, resources, MAX_WAITING_BYTES);
   }
 
-  AuditStream(Sink sink, boolean resources, int mostWaitingBytes) {
-    this.lines = new BoundedLines("audit-stream", sink, mostWaitingBytes, this::gap);
+  AuditStream(Sink sink, boolean resources, int maxWaitingBytes) {
+    this.lines = new BoundedLines("audit-stream", sink, maxWaitingBytes, this::gap);
     this.resources = resources;
   }
 

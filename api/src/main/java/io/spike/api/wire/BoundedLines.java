@@ -18,7 +18,7 @@ final class BoundedLines implements AutoCloseable {
   private static final int FEW_BYTES = 1024;
 
   private final AuditStream.Sink sink;
-  private final int mostBytes;
+  private final int maxBytes;
   private final LongFunction<byte[]> gap;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition added = lock.newCondition();
@@ -41,12 +41,12 @@ final class BoundedLines implements AutoCloseable {
    * Starts the thread.
    *
    * @param name of the thread
-   * @param mostBytes that wait while others are written
+   * @param maxBytes that wait while others are written
    * @param gap the line that stands for so many that are missing
    */
-  BoundedLines(String name, AuditStream.Sink sink, int mostBytes, LongFunction<byte[]> gap) {
+  BoundedLines(String name, AuditStream.Sink sink, int maxBytes, LongFunction<byte[]> gap) {
     this.sink = sink;
-    this.mostBytes = mostBytes;
+    this.maxBytes = maxBytes;
     this.gap = gap;
     Thread.ofPlatform().daemon().name(name).start(this::writeAll);
   }
@@ -57,7 +57,7 @@ final class BoundedLines implements AutoCloseable {
     try {
       total++;
       // Behind a dropped line none is taken until the gap has its place.
-      if (missing > 0 || waiting.size() + line.length > mostBytes) {
+      if (missing > 0 || waiting.size() + line.length > maxBytes) {
         missing++;
         dropped++;
       } else {

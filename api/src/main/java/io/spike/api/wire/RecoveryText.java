@@ -12,7 +12,7 @@ public final class RecoveryText {
 
   private static final byte[] PREFIX = "spike:".getBytes(StandardCharsets.US_ASCII);
   private static final int BYTES = 32;
-  private static final int MOST_DIGITS = 4;
+  private static final int MAX_DIGITS = 4;
 
   private RecoveryText() {}
 
@@ -44,7 +44,7 @@ public final class RecoveryText {
     }
     int colon = to - 2 * BYTES - 1;
     int number = from + PREFIX.length;
-    if (colon <= number || colon > number + MOST_DIGITS || text[colon] != ':'
+    if (colon <= number || colon > number + MAX_DIGITS || text[colon] != ':'
         || !Arrays.equals(PREFIX, Arrays.copyOfRange(text, from, number)))
       throw new IllegalArgumentException("a shard reads spike:<index>:<64 hex digits>");
     int index = 0;

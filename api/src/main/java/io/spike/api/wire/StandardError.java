@@ -16,22 +16,22 @@ import java.util.Arrays;
  */
 public final class StandardError extends OutputStream {
 
-  private static final int MOST_WAITING_BYTES = 1 << 20;
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final int MAX_WAITING_BYTES = 1 << 20;
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final BoundedLines lines;
   private volatile boolean stalled;
 
-  StandardError(AuditStream.Sink sink, int mostWaitingBytes) {
+  StandardError(AuditStream.Sink sink, int maxWaitingBytes) {
     this.lines = new BoundedLines("standard-error", written -> {
       sink.write(written);
       stalled = false;
-    }, mostWaitingBytes, StandardError::gap);
+    }, maxWaitingBytes, StandardError::gap);
   }
 
   /** Has {@link System#err} go this way. */
   public static void install() {
-    OutputStream out = new StandardError(new FileOutputStream(FileDescriptor.err)::write, MOST_WAITING_BYTES);
+    OutputStream out = new StandardError(new FileOutputStream(FileDescriptor.err)::write, MAX_WAITING_BYTES);
     System.setErr(new PrintStream(out, true, System.err.charset()));
   }
 
@@ -51,7 +51,7 @@ public final class StandardError extends OutputStream {
 
   @Override
   public void flush() {
-    if (!stalled && !lines.await(PATIENCE)) {
+    if (!stalled && !lines.await(TIMEOUT)) {
       stalled = true;
     }
   }

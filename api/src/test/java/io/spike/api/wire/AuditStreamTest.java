@@ -23,7 +23,7 @@ class AuditStreamTest {
       Duration.ZERO, "spiffe://spike.ist/app", "10.0.0.7", "secret get", "/v1/store/secrets?action=get",
       "a\n<b>", "", 401, "", "access_unauthorized: no policy", "");
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** What the sink was given, write by write. */
   private final List<String> writes = Collections.synchronizedList(new ArrayList<>());
@@ -31,7 +31,7 @@ class AuditStreamTest {
   private void told(boolean resources, AuditLine line) {
     AuditStream stream = new AuditStream(written -> writes.add(new String(written, UTF_8)), resources);
     stream.tell(line);
-    assertThat(stream.await(PATIENCE)).isTrue();
+    assertThat(stream.await(TIMEOUT)).isTrue();
     stream.close();
   }
 
@@ -81,9 +81,9 @@ class AuditStreamTest {
     }
     long dropped = stream.dropped();
     read.countDown();
-    assertThat(stream.await(PATIENCE)).isTrue();
+    assertThat(stream.await(TIMEOUT)).isTrue();
     stream.tell(READ);
-    assertThat(stream.await(PATIENCE)).isTrue();
+    assertThat(stream.await(TIMEOUT)).isTrue();
 
     List<String> lines = String.join("", writes).lines().toList();
     assertThat(dropped).isBetween(900L, 999L).isEqualTo(stream.dropped());
@@ -103,7 +103,7 @@ class AuditStreamTest {
     }, true);
     for (int i = 0; i < 4; i++) {
       stream.tell(READ);
-      assertThat(stream.await(PATIENCE)).isTrue();
+      assertThat(stream.await(TIMEOUT)).isTrue();
     }
 
     assertThat(stream.dropped()).isEqualTo(2);

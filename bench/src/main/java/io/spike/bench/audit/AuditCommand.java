@@ -1,7 +1,7 @@
 package io.spike.bench.audit;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.spike.bench.alone.LoneStore;
+import io.spike.bench.alone.InProcessStore;
 import io.spike.bench.alone.WorkDirectory;
 import io.spike.bench.command.BenchVerb;
 import io.spike.cli.CommandException;
@@ -9,7 +9,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.nexus.journal.Journal;
-import io.spike.nexus.journal.JournalDuty;
+import io.spike.nexus.journal.JournalTask;
 import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.log.Writer;
 import io.spike.store.Accesses;
@@ -99,7 +99,7 @@ public final class AuditCommand extends BenchVerb {
 
   private void record(RecordingMode mode) throws Exception {
     Path directory = work.begin();
-    try (LoneStore lone = LoneStore.begin(directory.resolve("store"), 1);
+    try (InProcessStore lone = InProcessStore.begin(directory.resolve("store"), 1);
         AuditIndex index = lone.store().auditIndex(directory.resolve("audit"));
         Journal journal = Journal.open(directory.resolve("journal"), InstantSource.system(), _ -> 0)) {
       long start = cpu();
@@ -113,7 +113,7 @@ public final class AuditCommand extends BenchVerb {
       long kept = cpu();
       Writer writer = writer(lone);
       lone.store().projections().add(index);
-      try (JournalDuty _ = new JournalDuty(journal, lone.store(), writer, InstantSource.system(), NODE, "spiffe://a/b",
+      try (JournalTask _ = new JournalTask(journal, lone.store(), writer, InstantSource.system(), NODE, "spiffe://a/b",
           _ -> mode)) {
         while (journal.backlog().bytes() > 0 || index.position() < lone.store().state().sequence()) {
           Thread.sleep(10);
@@ -128,7 +128,7 @@ public final class AuditCommand extends BenchVerb {
     }
   }
 
-  private static Writer writer(LoneStore lone) {
+  private static Writer writer(InProcessStore lone) {
     return new Writer(lone.store(), (proposal, _) -> applied(lone, proposal), InstantSource.system());
   }
 
@@ -167,10 +167,10 @@ public final class AuditCommand extends BenchVerb {
     return sorted[sorted.length / 2];
   }
 
-  private static CompletableFuture<byte[]> applied(LoneStore lone, byte[] proposal) {
+  private static CompletableFuture<byte[]> applied(InProcessStore lone, byte[] proposal) {
     try {
       return CompletableFuture
-          .completedFuture(BatchFrame.outcomes(lone.apply(BatchFrame.encode(LoneStore.START, List.of(proposal))))
+          .completedFuture(BatchFrame.outcomes(lone.apply(BatchFrame.encode(InProcessStore.START, List.of(proposal))))
               .getFirst());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -181,12 +181,12 @@ public final class AuditCommand extends BenchVerb {
     return new AccessRecord("spiffe://example.org/ns/production/sa/workload-" + identity, "secret get",
         "clusters/eu-1/services/service-" + secret + "/credentials", "policy readers-of-services version 3",
         "10.20.30.40",
-        request, LoneStore.START + time, "", 1, 1, LoneStore.START + time);
+        request, InProcessStore.START + time, "", 1, 1, InProcessStore.START + time);
   }
 
   private void find() throws Exception {
     Path directory = work.begin();
-    try (LoneStore lone = LoneStore.begin(directory.resolve("store"), 1);
+    try (InProcessStore lone = InProcessStore.begin(directory.resolve("store"), 1);
         AuditIndex index = lone.store().auditIndex(directory.resolve("audit"))) {
       long begin = System.nanoTime();
       lone.store().projections().add(index);
@@ -198,8 +198,9 @@ public final class AuditCommand extends BenchVerb {
           frame.add(read(random.nextInt(identities), random.nextInt(secrets), i * step, "request-" + i).encode());
         }
         lone.accept(
-            BatchFrame.encode(LoneStore.START, List.of(lone.store().accesses().propose(0, LoneStore.CALLER, NODE,
-                1, first + 1L, frame))));
+            BatchFrame.encode(InProcessStore.START,
+                List.of(lone.store().accesses().propose(0, InProcessStore.CALLER, NODE,
+                    1, first + 1L, frame))));
       }
       while (index.position() < lone.store().state().sequence()) {
         Thread.sleep(10);
@@ -207,7 +208,7 @@ public final class AuditCommand extends BenchVerb {
       double seconds = (System.nanoTime() - begin) / 1e9;
       print("%d records in %.0f s; bytes for each: %d in the log, %d in the index%n", records, seconds,
           size(directory.resolve("store")) / records, size(directory.resolve("audit")) / records);
-      long newest = LoneStore.START + records * step;
+      long newest = InProcessStore.START + records * step;
       answer("an identity's last hour", index,
           (found, i) -> page(found, filter(read(i % identities, 0, 0, "").actor(), "",
               newest - HOUR)));
@@ -224,7 +225,7 @@ public final class AuditCommand extends BenchVerb {
   }
 
   /** How many seconds a node answers no question after its index was lost. */
-  private static double rebuild(LoneStore lone, AuditIndex index) throws InterruptedException {
+  private static double rebuild(InProcessStore lone, AuditIndex index) throws InterruptedException {
     int before = index.builds();
     long begin = System.nanoTime();
     lone.store().projections().rebuild(AuditIndex.NAME);
@@ -245,11 +246,11 @@ public final class AuditCommand extends BenchVerb {
   }
 
   /** One question; how many rows it found. */
-  private interface Question {
+  private interface PeerRpc {
     int ask(IndexReader found, int i);
   }
 
-  private void answer(String what, AuditIndex index, Question question) {
+  private void answer(String what, AuditIndex index, PeerRpc question) {
     long[] nanos = new long[QUESTIONS];
     long rows = 0;
     for (int i = 0; i < QUESTIONS; i++) {

@@ -6,7 +6,7 @@ import io.spike.api.GetSecretRequest;
 import io.spike.api.Limits;
 import io.spike.api.Routes;
 import io.spike.api.wire.SecretCodecs;
-import io.spike.bench.alone.LoneStore;
+import io.spike.bench.alone.InProcessStore;
 import io.spike.bench.http.SharedConnection;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
@@ -18,12 +18,12 @@ import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.config.ClusterMember;
-import io.spike.nexus.face.spike.SecretRoutes;
-import io.spike.nexus.face.spike.SpikeFace;
+import io.spike.nexus.api.spike.SecretRoutes;
+import io.spike.nexus.api.spike.SpikeApi;
 import io.spike.nexus.http.Router;
 import io.spike.nexus.journal.Journal;
-import io.spike.nexus.journal.JournalDuty;
-import io.spike.nexus.journal.KeptAnswers;
+import io.spike.nexus.journal.JournalTask;
+import io.spike.nexus.journal.AccessJournal;
 import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
@@ -34,7 +34,7 @@ import io.spike.nexus.tenant.Tenants;
 import io.spike.raft.Member;
 import io.spike.store.index.AuditIndex;
 import io.spike.store.log.BatchFrame;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -68,11 +68,11 @@ final class RecordedReads implements AutoCloseable {
   private static final String NODE = "nexus-1";
   private static final SpiffeId NEXUS = SpiffeId.parse("spiffe://spike.ist/spike/nexus");
 
-  private final LoneStore lone;
+  private final InProcessStore lone;
   private final AuditIndex index;
   private final Journal journal;
-  private final JournalDuty duty;
-  private final KeptAnswers kept;
+  private final JournalTask task;
+  private final AccessJournal kept;
   private final SvidSource nexus;
   private final SvidSource pilot;
   private final MtlsServer server;
@@ -89,21 +89,21 @@ final class RecordedReads implements AutoCloseable {
   record Cost(double rate, double micros) {}
 
   /** Its store lies in {@code directory}. */
-  RecordedReads(Path directory, Function<LoneStore, Writer> writing) throws IOException {
+  RecordedReads(Path directory, Function<InProcessStore, Writer> writing) throws IOException {
     DevAuthority authority = DevAuthority.create(NEXUS.trustDomain(), Duration.ofHours(1));
     nexus = authority.svidSource(NEXUS);
-    pilot = authority.svidSource(SpiffeId.parse(LoneStore.CALLER.spiffeId()));
-    lone = LoneStore.begin(directory.resolve("store"), 2);
+    pilot = authority.svidSource(SpiffeId.parse(InProcessStore.CALLER.spiffeId()));
+    lone = InProcessStore.begin(directory.resolve("store"), 2);
     index = lone.store().auditIndex(directory.resolve("audit"));
     lone.store().projections().add(index);
     journal = Journal.open(directory.resolve("journal"), InstantSource.system(), _ -> 0);
     Writer writer = writing.apply(lone);
-    duty = new JournalDuty(journal, lone.store(), writer, InstantSource.system(), NODE, NEXUS.toString(), _ -> mode());
-    kept = new KeptAnswers(lone.store(), journal, duty, _ -> mode());
+    task = new JournalTask(journal, lone.store(), writer, InstantSource.system(), NODE, NEXUS.toString(), _ -> mode());
+    kept = new AccessJournal(lone.store(), journal, task, _ -> mode());
     int tenant = lone.store().tenant("tenant-1").orElseThrow();
     for (int i = 0; i < SECRETS; i++) {
-      lone.accept(BatchFrame.encode(LoneStore.START, List.of(lone.encrypt(tenant, "put-" + i, LoneStore.START,
-          Wish.of("secret-" + i, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
+      lone.accept(BatchFrame.encode(InProcessStore.START, List.of(lone.encrypt(tenant, "put-" + i, InProcessStore.START,
+          Mutation.of("secret-" + i, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
               ("{\"value\":\"" + "x".repeat(256) + "\"}").getBytes(UTF_8))))));
       requests.add(SecretCodecs.GET_REQUEST.encode(new GetSecretRequest("tenants/tenant-1/secret-" + i, 0)));
     }
@@ -125,7 +125,7 @@ final class RecordedReads implements AutoCloseable {
     ClusterMember self = new ClusterMember(new Member(NODE, "127.0.0.1:1"), URI.create("https://127.0.0.1:1"));
     Reader reader = new Reader(lone.store(), _ -> CompletableFuture.completedFuture(null), InstantSource.system());
     Tenants tenants = new Tenants(lone.store(), reader, writer, false);
-    SpikeFace face = new SpikeFace(SecretRoutes.of(
+    SpikeApi api = new SpikeApi(SecretRoutes.of(
         new Secrets(lone.store(), tenants, reader, writer, new SecretNames(lone.store(), reader), 10),
         new SecretImport(lone.store(), tenants, reader, writer, 10)));
     Audit audit = new Audit((_, _, _) -> {}, answer -> {
@@ -133,7 +133,7 @@ final class RecordedReads implements AutoCloseable {
         kept.keep(answer);
       }
     });
-    return new Router(List.of(face),
+    return new Router(List.of(api),
         new Authorizer(Roles.from(java.util.Map.of()), lone.store()::allowing, lone.store()::tenant), audit, _ -> {},
         new NodeState(self, List.of(self), lone.store(), InstantSource.system(), "", ""), reader::confirm);
   }
@@ -179,7 +179,7 @@ final class RecordedReads implements AutoCloseable {
   public void close() throws IOException, InterruptedException {
     connections.forEach(SharedConnection::close);
     server.close();
-    duty.close();
+    task.close();
     journal.close();
     lone.store().projections().close();
     index.close();

@@ -7,10 +7,10 @@ import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
-import io.spike.nexus.access.Ruling;
+import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Operation;
 import io.spike.store.log.LogState;
-import io.spike.store.policy.PoliciesInForce;
+import io.spike.store.policy.ActivePolicies;
 import java.util.Map;
 import java.util.Optional;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -28,7 +28,7 @@ public class AuthorizerBenchmark {
   private static final int SYSTEM = 0;
   private static final int POLICIES = 10;
 
-  private final PoliciesInForce policies = new PoliciesInForce();
+  private final ActivePolicies policies = new ActivePolicies();
   private Authorizer authorizer = new Authorizer(Roles.from(Map.of()),
       (caller, path, wanted) -> policies.allowing(caller, path, SYSTEM, wanted), _ -> Optional.of(SYSTEM));
   private Requests requests = new Requests(POLICIES);
@@ -38,26 +38,26 @@ public class AuthorizerBenchmark {
   @Setup
   public void begin() {
     policies.set(SYSTEM, PolicyShape.ANCHORED.set(POLICIES));
-    if (!(superuser() instanceof Ruling.Allowed)) {
+    if (!(superuser() instanceof AuthorizationDecision.Allowed)) {
       throw new IllegalStateException("the superuser is not known");
     }
   }
 
   /** Measured. */
   @Benchmark
-  public Ruling workload() {
+  public AuthorizationDecision workload() {
     Request request = requests.next();
-    return judge(SpiffeId.parse(request.caller()), request);
+    return authorize(SpiffeId.parse(request.caller()), request);
   }
 
   /** Measured. */
   @Benchmark
-  public Ruling superuser() {
-    return judge(superuser, requests.next());
+  public AuthorizationDecision superuser() {
+    return authorize(superuser, requests.next());
   }
 
-  private Ruling judge(SpiffeId caller, Request request) {
-    return authorizer.judge(new Access(authorizer.principal(caller), Operation.SECRET_GET, request.path()),
+  private AuthorizationDecision authorize(SpiffeId caller, Request request) {
+    return authorizer.authorize(new Access(authorizer.principal(caller), Operation.SECRET_GET, request.path()),
         LogState.EMPTY);
   }
 }

@@ -1,7 +1,7 @@
 package io.spike.bench.micro;
 
 import com.google.protobuf.ByteString;
-import io.spike.bench.alone.LoneStore;
+import io.spike.bench.alone.InProcessStore;
 import io.spike.store.codec.ProposalReader;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.Payload;
@@ -17,7 +17,7 @@ import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPart;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Encrypter;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import java.util.List;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Scope;
@@ -33,10 +33,10 @@ public class EnvelopeBenchmark {
   private static final int EPOCH = 1;
 
   private byte[] clusterId = Crypto.random(16);
-  private RootKey root = new RootKey(LoneStore.rootKey(), clusterId, EPOCH);
+  private RootKey root = new RootKey(InProcessStore.rootKey(), clusterId, EPOCH);
   private TenantKeys keys = tenantKeys();
-  private Encrypter.Bounds bounds = new Encrypter.Bounds(LoneStore.START, 1, 1);
-  private List<Wish> wishes = List.of(Samples.put(0));
+  private Encrypter.Bounds bounds = new Encrypter.Bounds(InProcessStore.START, 1, 1);
+  private List<Mutation> mutations = List.of(Samples.put(0));
 
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
   private Payload.Context context;
@@ -62,8 +62,8 @@ public class EnvelopeBenchmark {
   /** Measured. */
   @Benchmark
   public byte[] encrypt() {
-    return Encrypter.encrypt(root, root::wrap, keys, LogAtEncryption.EMPTY, LoneStore.CALLER, "request", bounds,
-        wishes);
+    return Encrypter.encrypt(root, root::wrap, keys, LogAtEncryption.EMPTY, InProcessStore.CALLER, "request", bounds,
+        mutations);
   }
 
   /** Measured. */

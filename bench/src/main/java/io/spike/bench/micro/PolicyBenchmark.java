@@ -4,7 +4,7 @@ import io.spike.bench.micro.Requests.Request;
 import io.spike.bench.policy.PolicyShape;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
-import io.spike.store.policy.PoliciesInForce;
+import io.spike.store.policy.ActivePolicies;
 import io.spike.store.policy.PolicySet;
 import java.util.Optional;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -26,7 +26,7 @@ public class PolicyBenchmark {
   @Param({"10", "10000"})
   public int policies;
 
-  private final PoliciesInForce remembering = new PoliciesInForce();
+  private final ActivePolicies remembering = new ActivePolicies();
 
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
   private PolicySet set;

@@ -1,6 +1,6 @@
 package io.spike.bench.micro;
 
-import io.spike.bench.alone.LoneStore;
+import io.spike.bench.alone.InProcessStore;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.BatchFrame;
 import java.io.IOException;
@@ -42,16 +42,16 @@ public class PutBenchmark {
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
   private Path directory;
   @SuppressWarnings("NullAway.Init") // likewise
-  private LoneStore lone;
+  private InProcessStore lone;
 
   /** Encrypts everything. */
   @Setup(Level.Trial)
   public void begin() throws IOException {
     directory = Files.createTempDirectory("spike-puts-");
-    lone = LoneStore.begin(directory, TENANT + 1);
+    lone = InProcessStore.begin(directory, TENANT + 1);
     first = lone.first();
     for (int i = 0; i < BATCHES; i++) {
-      long clock = LoneStore.START + i * BETWEEN_BATCHES;
+      long clock = InProcessStore.START + i * BETWEEN_BATCHES;
       int from = i * BATCH;
       batches.add(BatchFrame.encode(clock, IntStream.range(from, from + BATCH)
           .mapToObj(number -> lone.encrypt(TENANT, "request-" + number, clock, Samples.put(number))).toList()));
@@ -64,7 +64,7 @@ public class PutBenchmark {
   public void refill() throws IOException {
     if (next == BATCHES) {
       end();
-      lone = LoneStore.begin(directory, first);
+      lone = InProcessStore.begin(directory, first);
       fillWindow();
     }
   }

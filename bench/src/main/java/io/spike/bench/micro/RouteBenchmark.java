@@ -6,16 +6,16 @@ import io.spike.api.Routes;
 import io.spike.api.SecretValues;
 import io.spike.api.wire.AuditStream;
 import io.spike.api.wire.SecretCodecs;
-import io.spike.bench.alone.LoneStore;
+import io.spike.bench.alone.InProcessStore;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.face.spike.SecretRoutes;
-import io.spike.nexus.face.spike.SpikeFace;
+import io.spike.nexus.api.spike.SecretRoutes;
+import io.spike.nexus.api.spike.SpikeApi;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.LoneFace;
+import io.spike.nexus.http.InProcessApi;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
 import io.spike.nexus.secret.SecretImport;
@@ -59,7 +59,7 @@ public class RouteBenchmark {
   private static final Map<String, String> PUT = Map.of();
   private static final Map<String, String> GET = Map.of(Routes.ACTION, Routes.ACTION_GET);
 
-  private final SpiffeId superuser = SpiffeId.parse(LoneStore.CALLER.spiffeId());
+  private final SpiffeId superuser = SpiffeId.parse(InProcessStore.CALLER.spiffeId());
   private final List<byte[]> puts = new ArrayList<>();
   private final List<byte[]> gets = new ArrayList<>();
   private int next;
@@ -70,9 +70,9 @@ public class RouteBenchmark {
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
   private Path directory;
   @SuppressWarnings("NullAway.Init") // likewise
-  private LoneStore lone;
+  private InProcessStore lone;
   @SuppressWarnings("NullAway.Init") // likewise
-  private LoneFace face;
+  private InProcessApi api;
 
   /** Encodes the requests, and puts all versions that are kept. */
   @Setup
@@ -84,15 +84,15 @@ public class RouteBenchmark {
       gets.add(SecretCodecs.GET_REQUEST.encode(new GetSecretRequest(path, 0)));
     }
     directory = Files.createTempDirectory("spike-routes-");
-    lone = LoneStore.begin(directory, 2);
-    clock = LoneStore.START;
+    lone = InProcessStore.begin(directory, 2);
+    clock = InProcessStore.START;
     EventStore store = lone.store();
     InstantSource time = () -> Instant.ofEpochSecond(0, clock);
     Reader reader = new Reader(store, _ -> CompletableFuture.completedFuture(null), time);
     Writer writer = new Writer(store, (proposal, _) -> decide(proposal), time);
     Tenants tenants = new Tenants(store, reader, writer, false);
-    face = new LoneFace(
-        new SpikeFace(
+    api = new InProcessApi(
+        new SpikeApi(
             SecretRoutes.of(new Secrets(store, tenants, reader, writer, new SecretNames(store, reader), VERSIONS_KEPT),
                 new SecretImport(store, tenants, reader, writer, VERSIONS_KEPT))),
         new Authorizer(Roles.from(Map.of()), store::allowing, store::tenant), new Audit((_, _, _) -> {}, _ -> {}),
@@ -125,7 +125,7 @@ public class RouteBenchmark {
   }
 
   private byte[] answer(Map<String, String> query, List<byte[]> requests) throws Failure {
-    HttpResponse answer = face.post(Routes.SECRETS, query, requests.get(next++ & SECRETS - 1).clone(), superuser);
+    HttpResponse answer = api.post(Routes.SECRETS, query, requests.get(next++ & SECRETS - 1).clone(), superuser);
     if (answer.status() != OK) {
       throw new IllegalStateException("a request was refused: " + answer.status() + " " + answer.message());
     }

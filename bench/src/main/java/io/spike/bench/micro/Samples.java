@@ -2,7 +2,7 @@ package io.spike.bench.micro;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -36,7 +36,7 @@ final class Samples {
   }
 
   /** A wish to put a value there. */
-  static Wish put(int number) {
-    return Wish.of(path(number), new SecretCommand.WriteSecret(OptionalLong.empty(), VERSIONS_KEPT), value());
+  static Mutation put(int number) {
+    return Mutation.of(path(number), new SecretCommand.WriteSecret(OptionalLong.empty(), VERSIONS_KEPT), value());
   }
 }

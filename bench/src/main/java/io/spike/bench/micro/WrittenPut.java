@@ -1,6 +1,6 @@
 package io.spike.bench.micro;
 
-import io.spike.bench.alone.LoneStore;
+import io.spike.bench.alone.InProcessStore;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.BatchFrame;
 import java.io.IOException;
@@ -20,9 +20,9 @@ record WrittenPut(byte[] proposal, byte[] entry) {
   /** Has a store write one. */
   static WrittenPut write() throws IOException {
     Path directory = Files.createTempDirectory("spike-put-");
-    try (LoneStore lone = LoneStore.begin(directory, 2)) {
-      byte[] proposal = lone.encrypt(1, "request", LoneStore.START, Samples.put(0));
-      lone.accept(BatchFrame.encode(LoneStore.START, List.of(proposal)));
+    try (InProcessStore lone = InProcessStore.begin(directory, 2)) {
+      byte[] proposal = lone.encrypt(1, "request", InProcessStore.START, Samples.put(0));
+      lone.accept(BatchFrame.encode(InProcessStore.START, List.of(proposal)));
       return new WrittenPut(proposal, lone.store().log().stored(lone.store().state().sequence()).orElseThrow());
     } finally {
       FileTrees.delete(directory);

@@ -6,7 +6,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.store.policy.Permission;
-import io.spike.store.policy.PoliciesInForce;
+import io.spike.store.policy.ActivePolicies;
 import io.spike.store.policy.PolicySet;
 import java.io.PrintWriter;
 import java.util.Arrays;
@@ -80,7 +80,7 @@ public final class PolicyCommand extends BenchVerb {
 
   /** One in two is allowed; each is about a path of its own. */
   private long[] decide(PolicyShape shape, int size, Random random, PolicySet set) {
-    PoliciesInForce policies = new PoliciesInForce();
+    ActivePolicies policies = new ActivePolicies();
     policies.set(SYSTEM, set);
     long[] nanos = new long[decisions];
     for (int i = 0; i < decisions; i++) {
@@ -95,7 +95,7 @@ public final class PolicyCommand extends BenchVerb {
   }
 
   private long[] again(PolicyShape shape, int size, PolicySet set) {
-    PoliciesInForce policies = new PoliciesInForce();
+    ActivePolicies policies = new ActivePolicies();
     policies.set(SYSTEM, set);
     Random random = new Random(3);
     String caller = PolicyShape.caller(random, size, true);

@@ -1,8 +1,8 @@
 package io.spike.bench.replay;
 
-import io.spike.bench.alone.LoneStore;
+import io.spike.bench.alone.InProcessStore;
 import io.spike.store.log.BatchFrame;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -41,7 +41,7 @@ final class RaftLog {
   /** Writes the log; {@code scratch} is left for the caller to delete. */
   static void write(Path file, Path scratch, int secrets, int valueBytes) throws IOException {
     try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
-        LoneStore store = LoneStore.begin(scratch, TENANTS)) {
+        InProcessStore store = InProcessStore.begin(scratch, TENANTS)) {
       Writer writer = new Writer(store, out);
       for (byte[] entry : store.first()) {
         writer.write(entry);
@@ -84,11 +84,11 @@ final class RaftLog {
 
   private static final class Writer {
 
-    private final LoneStore store;
+    private final InProcessStore store;
     private final DataOutputStream out;
-    private long clock = LoneStore.START;
+    private long clock = InProcessStore.START;
 
-    Writer(LoneStore store, DataOutputStream out) {
+    Writer(InProcessStore store, DataOutputStream out) {
       this.store = store;
       this.out = out;
     }
@@ -103,7 +103,7 @@ final class RaftLog {
         long at = clock;
         List<byte[]> encrypted = IntStream.range(from, Math.min(count, from + step)).parallel()
             .mapToObj(i -> store.encrypt(i % TENANTS, request + i, at + (i - from) / BATCH * BETWEEN_BATCHES,
-                Wish.of(path(i), new SecretCommand.WriteSecret(OptionalLong.empty(), 10), value)))
+                Mutation.of(path(i), new SecretCommand.WriteSecret(OptionalLong.empty(), 10), value)))
             .toList();
         for (int i = 0; i < encrypted.size(); i += BATCH) {
           write(BatchFrame.encode(clock, new ArrayList<>(encrypted.subList(i, Math.min(encrypted.size(), i + BATCH)))));

@@ -29,10 +29,10 @@ public final class AuditUses extends ClusterVerb {
   private final Supplier<Command> command;
   private final int arguments;
   private final String none;
-  private final Question question;
+  private final PeerRpc question;
 
   /** What is asked of the cluster. */
-  private interface Question {
+  private interface PeerRpc {
     List<SecretUse> ask(Asked asked) throws CommandException;
   }
 
@@ -45,7 +45,7 @@ public final class AuditUses extends ClusterVerb {
     }
   }
 
-  private AuditUses(Supplier<Command> command, int arguments, String none, Question question) {
+  private AuditUses(Supplier<Command> command, int arguments, String none, PeerRpc question) {
     super(false);
     this.command = command;
     this.arguments = arguments;

@@ -36,7 +36,7 @@ final class Cosigning {
 
   private static final String WITNESS = "--witness";
   private static final String CA = "--witness-ca";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   /** Others may have newer heads signed meanwhile. */
   private static final int ATTEMPTS = 10;
   private static final Duration BETWEEN = Duration.ofMillis(200);
@@ -105,7 +105,7 @@ final class Cosigning {
       throws CommandException {
     if (witness == null || key == null)
       return newest.get();
-    HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(PATIENCE);
+    HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(TIMEOUT);
     try (HttpClient http = (tls == null ? builder : builder.sslContext(tls)).build()) {
       long seen = 0;
       T answer = newest.get();
@@ -177,7 +177,7 @@ final class Cosigning {
   private static Reply send(HttpClient http, URI to, String request) throws CommandException {
     try {
       HttpResponse<InputStream> answer = http.send(
-          HttpRequest.newBuilder(to).timeout(PATIENCE).POST(HttpRequest.BodyPublishers.ofString(request)).build(),
+          HttpRequest.newBuilder(to).timeout(TIMEOUT).POST(HttpRequest.BodyPublishers.ofString(request)).build(),
           HttpResponse.BodyHandlers.ofInputStream());
       try (InputStream body = answer.body()) {
         return new Reply(answer.statusCode(), new String(body.readNBytes(LONGEST_ANSWER), UTF_8));

@@ -22,7 +22,7 @@ import java.util.List;
 final class ProvenSearch {
 
   /** Of a file. */
-  private static final int MOST_ENTRIES = 1000;
+  private static final int MAX_ENTRIES = 1000;
   /** Of what the log has no record of, there is none to name. */
   private static final String MISSING = "missing";
 
@@ -97,9 +97,9 @@ final class ProvenSearch {
   private static void requireFew(long first, long last) throws CommandException {
     if (last < first)
       throw CommandException.usage("the query covers no entry of the log, so there is nothing to prove: widen it.");
-    if (last - first >= MOST_ENTRIES)
+    if (last - first >= MAX_ENTRIES)
       throw CommandException.usage("the query covers " + (last - first + 1) + " entries of the log, " + first + " to "
-          + last + ", and a file proves " + MOST_ENTRIES
+          + last + ", and a file proves " + MAX_ENTRIES
           + " at most: narrow it with --since and --until, or with --from and --to.");
   }
 }

@@ -27,7 +27,7 @@ final class CipherFiles {
   static final String FILE = "--file";
   static final String OUT = "--out";
 
-  private static final long MOST = (long) Limits.MAX_CIPHER_BYTES + CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES;
+  private static final long MAX = (long) Limits.MAX_CIPHER_BYTES + CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES;
   /** What comes from a pipe is kept up to this size, so that another node can be tried. */
   private static final int KEPT = 1024 * 1024;
   /** Inputs up to this size are sent too quickly for a progress line. */
@@ -56,7 +56,7 @@ final class CipherFiles {
       if (!Files.isRegularFile(file))
         return pipe(Files.newInputStream(file), "the file '" + name + "'", console);
       long length = Files.size(file);
-      if (length > MOST) {
+      if (length > MAX) {
         throw CommandException.usage("the input is longer than " + Limits.MAX_CIPHER_BYTES
             + " bytes, which is more than any server takes at a time.");
       }

@@ -118,8 +118,8 @@ final class ControlServer implements AutoCloseable {
     private boolean wanted;
 
     @Override
-    public void onHangUp(Runnable wish) {
-      action = wish;
+    public void onHangUp(Runnable mutation) {
+      action = mutation;
       wanted = true;
     }
 

@@ -240,10 +240,11 @@ final class DevCluster implements AutoCloseable {
     return count == 0 ? 3 : count;
   }
 
-  private static void mustAgree(String option, int wish, int have, DevDirectory directory) throws DevException {
-    if (wish != 0 && wish != have) {
-      throw new DevException(option + " " + wish + " does not fit the cluster in " + directory.root() + ", which has "
-          + have + "; leave it out, or start anew with --fresh");
+  private static void mustAgree(String option, int mutation, int have, DevDirectory directory) throws DevException {
+    if (mutation != 0 && mutation != have) {
+      throw new DevException(
+          option + " " + mutation + " does not fit the cluster in " + directory.root() + ", which has "
+              + have + "; leave it out, or start anew with --fresh");
     }
   }
 

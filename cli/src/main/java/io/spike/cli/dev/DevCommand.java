@@ -22,10 +22,10 @@ import java.util.Map;
  */
 record DevCommand(String name) implements DevVerb {
 
-  private static final int MOST_NODES = 9;
+  private static final int MAX_NODES = 9;
   private static final int LOWEST_PORT = 1024;
   /** MiB; less and a node hardly starts. */
-  private static final int LEAST_HEAP = 64;
+  private static final int MIN_HEAP = 64;
   /** Nine nodes fit above it. */
   private static final int HIGHEST_PORT = 64_000;
 
@@ -63,8 +63,8 @@ record DevCommand(String name) implements DevVerb {
     int nodes = count(given, "--nodes");
     int keepers = count(given, "--keepers");
     int zones = given.number("--zones");
-    if (zones < 0 || zones > MOST_NODES)
-      throw CommandException.usage("--zones " + zones + " is not from 0 to " + MOST_NODES + ".");
+    if (zones < 0 || zones > MAX_NODES)
+      throw CommandException.usage("--zones " + zones + " is not from 0 to " + MAX_NODES + ".");
     int port = given.number("--port");
     if (port < LOWEST_PORT || port > HIGHEST_PORT)
       throw CommandException.usage("--port " + port + " is not from " + LOWEST_PORT + " to " + HIGHEST_PORT + ".");
@@ -72,8 +72,8 @@ record DevCommand(String name) implements DevVerb {
     if (svidTtl < 2)
       throw CommandException.usage("--svid-ttl " + svidTtl + " is less than 2 seconds.");
     int heap = given.number("--heap");
-    if (heap < LEAST_HEAP)
-      throw CommandException.usage("--heap " + heap + " is less than " + LEAST_HEAP + " MiB.");
+    if (heap < MIN_HEAP)
+      throw CommandException.usage("--heap " + heap + " is less than " + MIN_HEAP + " MiB.");
     Map<String, String> variables = given.pairs("--set");
     refuseAgents();
     DevCluster
@@ -98,8 +98,8 @@ record DevCommand(String name) implements DevVerb {
     if (!given.has(flag))
       return 0;
     int count = given.number(flag);
-    if (count < 1 || count > MOST_NODES)
-      throw CommandException.usage(flag + " " + count + " is not from 1 to " + MOST_NODES + ".");
+    if (count < 1 || count > MAX_NODES)
+      throw CommandException.usage(flag + " " + count + " is not from 1 to " + MAX_NODES + ".");
     return count;
   }
 

@@ -33,7 +33,7 @@ final class Environment {
   /** Of one Nexus node. */
   static Map<String, String> nexus(Layout layout, Layout.Nexus node, Path data, String socket, String trustRoot) {
     Map<String, String> variables = common(socket, trustRoot);
-    variables.putAll(deal(layout));
+    variables.putAll(shareSet(layout));
     variables.put("SPIKE_NEXUS_TLS_PORT", "127.0.0.1:" + node.apiPort());
     variables.put("SPIKE_NEXUS_HEALTH_PORT", Integer.toString(node.healthPort()));
     variables.put("SPIKE_NEXUS_DATA_DIR", data.toString());
@@ -50,7 +50,7 @@ final class Environment {
     return Map.of("SPIKE_NEXUS_VAULT_PORT", "127.0.0.1:" + port, "SPIKE_NEXUS_TOKEN_TTL", "24h");
   }
 
-  private static Map<String, String> deal(Layout layout) {
+  private static Map<String, String> shareSet(Layout layout) {
     return Map.of("SPIKE_NEXUS_KEEPER_PEERS", layout.keeperPeers(), "SPIKE_NEXUS_SHAMIR_SHARES",
         Integer.toString(layout.keepers().size()), "SPIKE_NEXUS_SHAMIR_THRESHOLD",
         Integer.toString(layout.threshold()));

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 final class VaultLogin {
 
   /** A busy machine takes its time, and without a token no client can do anything. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private VaultLogin() {}
 
@@ -48,11 +48,11 @@ final class VaultLogin {
   private static String token(DevFile cluster, String socket)
       throws IOException, BadMessageException, InterruptedException {
     Roles roles = Roles.from(Environment.trustRoots(cluster.trustRoot()));
-    try (SvidSource identity = WorkloadSvidSource.open(socket, PATIENCE, _ -> true);
+    try (SvidSource identity = WorkloadSvidSource.open(socket, TIMEOUT, _ -> true);
         HttpClient client = HttpClient.newBuilder().sslContext(Tls.client(identity, roles::isNexus))
-            .sslParameters(Tls.parameters()).connectTimeout(PATIENCE).build()) {
+            .sslParameters(Tls.parameters()).connectTimeout(TIMEOUT).build()) {
       HttpResponse<byte[]> answer = client.send(
-          HttpRequest.newBuilder(URI.create(cluster.addresses().getFirst() + "/v1/auth/cert/login")).timeout(PATIENCE)
+          HttpRequest.newBuilder(URI.create(cluster.addresses().getFirst() + "/v1/auth/cert/login")).timeout(TIMEOUT)
               .POST(BodyPublishers.noBody()).build(),
           BodyHandlers.ofByteArray());
       if (answer.statusCode() != 200) {

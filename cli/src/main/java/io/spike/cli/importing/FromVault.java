@@ -33,7 +33,7 @@ final class FromVault {
           "--to-tenant")
       .orEmpty();
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private FromVault() {}
 
@@ -101,7 +101,7 @@ final class FromVault {
     if ((chain == null) != (key == null)) {
       throw CommandException.usage("set both VAULT_CLIENT_CERT and VAULT_CLIENT_KEY, or neither.");
     }
-    HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(PATIENCE);
+    HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(TIMEOUT);
     if (ca == null && address.getScheme().equals("http")) {
       return client.build();
     }

@@ -123,14 +123,14 @@ final class Importer {
       return;
     }
     try {
-      PoliciesHere ours = new PoliciesHere(here, dryRun, report);
+      PolicyImporter ours = new PolicyImporter(here, dryRun, report);
       there.forEach(policy -> policy(policy, ours));
     } catch (SpikeException e) {
       throw ended(HERE, e);
     }
   }
 
-  private void policy(PolicyDetails listed, PoliciesHere ours) {
+  private void policy(PolicyDetails listed, PolicyImporter ours) {
     PolicyDetails policy;
     try {
       // Today's SPIKE lists names alone; releases up to v0.8.0 list all, and know other ids.

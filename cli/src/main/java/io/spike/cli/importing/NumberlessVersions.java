@@ -21,7 +21,7 @@ import java.util.TreeSet;
 final class NumberlessVersions {
 
   /** Above this the answers that are still missing would take too many calls to come by chance. */
-  private static final int MOST = 32;
+  private static final int MAX = 32;
   private static final int CALLS_FOR_EACH = 24;
 
   private final SpikeClient source;
@@ -51,7 +51,7 @@ final class NumberlessVersions {
         deleted.add(number);
       }
     }
-    for (int calls = live.size() > MOST ? 0 : CALLS_FOR_EACH * live.size(); calls > 0 && !isComplete(); calls--) {
+    for (int calls = live.size() > MAX ? 0 : CALLS_FOR_EACH * live.size(); calls > 0 && !isComplete(); calls--) {
       look(0);
     }
     SortedMap<Long, Instant> found = new TreeMap<>();

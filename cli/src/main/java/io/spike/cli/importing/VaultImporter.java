@@ -162,7 +162,7 @@ final class VaultImporter {
     }
     Map<String, RawJson> ours = known("secret/config");
     String differs = there.entrySet().stream()
-        .filter(each -> VaultTerms.isNews(each.getValue(), ours.get(each.getKey())))
+        .filter(each -> VaultMetadata.isNews(each.getValue(), ours.get(each.getKey())))
         .map(each -> each.getKey() + "=" + each.getValue().text()).sorted().collect(Collectors.joining(" "));
     if (!differs.isEmpty()) {
       report.notCarried(what, differs + ": here they are the tenant's, and are set by 'vault write secret/config'");
@@ -265,7 +265,7 @@ final class VaultImporter {
     Objects.requireNonNull(metadata.get("versions")).members()
         .forEach((number, version) -> versions.put(Long.parseLong(number), version));
     Map<String, RawJson> ours = known(METADATA + VaultApi.encoded(place));
-    terms(place, VaultTerms.of(mount, metadata, ours));
+    terms(place, VaultMetadata.of(mount, metadata, ours));
     RawJson known = ours.get("versions");
     Map<String, RawJson> versionsHere = known == null ? Map.of() : known.members();
     boolean isAnother = !versionsHere.isEmpty()
@@ -401,7 +401,7 @@ final class VaultImporter {
    * What is said of the secret. It goes first, so that an import that was cut short is not taken for what somebody has said here, which
    * stays.
    */
-  private void terms(String place, VaultTerms terms) throws IOException, InterruptedException {
+  private void terms(String place, VaultMetadata terms) throws IOException, InterruptedException {
     if (!terms.staying().isEmpty()) {
       lost(place, "its metadata there has " + terms.staying() + "; here it differs, and stays");
     }
@@ -437,7 +437,7 @@ final class VaultImporter {
     }
     List<VaultRule> denials = rules.values().stream().flatMap(List::stream)
         .filter(rule -> rule.can().contains(VaultRule.DENY)).toList();
-    PoliciesHere ours = new PoliciesHere(here, dryRun, report);
+    PolicyImporter ours = new PolicyImporter(here, dryRun, report);
     Set<String> given = new HashSet<>(BUILT_IN);
     for (VaultRoles.Role role : roles) {
       given.addAll(role.policies());
@@ -446,7 +446,7 @@ final class VaultImporter {
             + ", which policies here cannot check: write it with 'spike policy create'");
         continue;
       }
-      VaultRights rights = new VaultRights(
+      VaultPermissions rights = new VaultPermissions(
           role.policies().stream().flatMap(name -> rules.getOrDefault(name, List.of()).stream()).toList(), denials);
       Set<String> lost = new TreeSet<>();
       for (VaultMount mount : mounts) {
@@ -470,7 +470,7 @@ final class VaultImporter {
     return rules.stream().map(VaultRule::conditional).toList();
   }
 
-  private void take(PoliciesHere ours, VaultRoles.Role role, VaultMount mount, VaultRights.Right right,
+  private void take(PolicyImporter ours, VaultRoles.Role role, VaultMount mount, VaultPermissions.Right right,
       Set<String> lost) {
     String place = full(mount.placeOf(right.place()));
     String end = right.below() ? "*" : "";
@@ -501,7 +501,7 @@ final class VaultImporter {
   }
 
   /** Whether secrets of other mounts are here among those that a right is about. */
-  private boolean reachesOthers(VaultMount mount, VaultRights.Right right) {
+  private boolean reachesOthers(VaultMount mount, VaultPermissions.Right right) {
     String place = mount.placeOf(right.place());
     return claims.tailMap(place).entrySet().stream()
         .takeWhile(each -> right.below() ? each.getKey().startsWith(place) : each.getKey().equals(place))

@@ -17,7 +17,7 @@ record VaultMount(String path, boolean versioned, Map<String, RawJson> settings)
   private static final String MAX_VERSIONS = "max_versions";
   private static final long USUALLY_KEPT = 10;
   /** More cannot be said here. */
-  private static final long MOST_KEPT = 10_000;
+  private static final long MAX_KEPT = 10_000;
 
   /** What {@code sys/mounts} says of a path, without settings yet; empty where that is no key-value engine. */
   static Optional<VaultMount> of(String path, RawJson said) {
@@ -42,7 +42,7 @@ record VaultMount(String path, boolean versioned, Map<String, RawJson> settings)
   /** How many versions a secret keeps there: the larger number counts, of its own metadata and of the mount. */
   long keeps(Map<String, RawJson> metadata) {
     long said = Math.max(number(metadata), number(settings));
-    return said == 0 ? USUALLY_KEPT : Math.min(said, MOST_KEPT);
+    return said == 0 ? USUALLY_KEPT : Math.min(said, MAX_KEPT);
   }
 
   private static long number(Map<String, RawJson> said) {

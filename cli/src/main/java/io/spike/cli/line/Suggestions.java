@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** Which commands somebody may have meant by a word that is none. */
 final class Suggestions {
 
-  private static final int MOST = 3;
+  private static final int MAX = 3;
   private static final int LETTERS_FOR_EACH_MISTAKE = 3;
 
   private Suggestions() {}
@@ -15,12 +15,12 @@ final class Suggestions {
   /** Paths of commands: those of that name further below, else those beside it that are spelled almost so. Empty for none. */
   static List<String> by(String word, Command group) {
     String name = word.toLowerCase(Locale.ROOT);
-    List<String> same = below(group).filter(command -> command.name().equals(name)).map(Command::path).limit(MOST)
+    List<String> same = below(group).filter(command -> command.name().equals(name)).map(Command::path).limit(MAX)
         .toList();
     return same.isEmpty()
         ? group.commands().stream()
             .filter(command -> mistakes(name, command.name()) <= name.length() / LETTERS_FOR_EACH_MISTAKE)
-            .map(Command::path).limit(MOST).toList()
+            .map(Command::path).limit(MAX).toList()
         : same;
   }
 

@@ -5,7 +5,7 @@ import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ReadArguments;
-import io.spike.cli.env.Successor;
+import io.spike.cli.env.ProcessExec;
 import io.spike.cli.env.Variables;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
@@ -48,7 +48,7 @@ public final class SecretRun extends ClusterVerb {
     for (String path : arguments.subList(0, paths)) {
       SecretArguments.path(path);
     }
-    Successor successor = new Successor();
+    ProcessExec successor = new ProcessExec();
     return client -> {
       try (Variables variables = new Variables(parsed, console)) {
         for (String path : arguments.subList(0, paths)) {

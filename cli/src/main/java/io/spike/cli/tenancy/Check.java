@@ -100,7 +100,7 @@ enum Check {
   };
 
   /** How many secrets of a tenant are asked about: each takes up to four calls. */
-  private static final int MOST_SECRETS = 10;
+  private static final int MAX_SECRETS = 10;
   private static final String ACTIVE = "active";
 
   private final String id;
@@ -134,7 +134,7 @@ enum Check {
       Map<String, String> byFolder = new LinkedHashMap<>();
       secrets.forEach(path -> byFolder.putIfAbsent(path.substring(0, path.lastIndexOf('/')), path));
       return Stream.concat(Stream.of(root + "tenancy-check"),
-          Stream.concat(byFolder.values().stream(), secrets.stream()).distinct().limit(MOST_SECRETS)).toList();
+          Stream.concat(byFolder.values().stream(), secrets.stream()).distinct().limit(MAX_SECRETS)).toList();
     }
 
     /** None of a tenant that does not serve, or has as many requests as it may. */

@@ -10,7 +10,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeException;
-import io.spike.keeper.Deal;
+import io.spike.keeper.ShareSet;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
 import io.spike.keeper.ShardText;
@@ -26,7 +26,7 @@ public final class TenantHoldKey extends ClusterVerb {
 
   private static final String SHARDS = "--shards";
   private static final String THRESHOLD = "--threshold";
-  private static final int MOST = 255;
+  private static final int MAX = 255;
 
   /** Writes. */
   public TenantHoldKey() {
@@ -77,16 +77,16 @@ public final class TenantHoldKey extends ClusterVerb {
 
   private static int number(Parsed parsed, String flag, int otherwise) throws CommandException {
     String text = parsed.value(flag, String.valueOf(otherwise));
-    if (!text.matches("[1-9][0-9]{0,2}") || Integer.parseInt(text) > MOST)
-      throw CommandException.usage(flag + " is '" + text + "', not a whole number from 1 to " + MOST + ".");
+    if (!text.matches("[1-9][0-9]{0,2}") || Integer.parseInt(text) > MAX)
+      throw CommandException.usage(flag + " is '" + text + "', not a whole number from 1 to " + MAX + ".");
     return Integer.parseInt(text);
   }
 
   private static void dealt(Console console, int threshold, int shares, SortedMap<Integer, byte[]> all)
       throws CommandException {
     SecureRandom random = new SecureRandom();
-    try (SecretBytes key = Shamir.newKey(random); Deal deal = Shamir.deal(key, threshold, shares, random)) {
-      List<Shard> shards = deal.shards(key);
+    try (SecretBytes key = Shamir.newKey(random); ShareSet shareSet = Shamir.shareSet(key, threshold, shares, random)) {
+      List<Shard> shards = shareSet.shards(key);
       for (Shard shard : shards) {
         byte[] text = ShardText.print(shard);
         console.out().write(text, 0, text.length);

@@ -12,7 +12,7 @@ import io.spike.store.EventStore;
 import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.DenialWish;
+import io.spike.store.audit.DenialMutation;
 import io.spike.store.audit.RetentionHead;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.crypto.Crypto;
@@ -28,12 +28,12 @@ import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -78,14 +78,14 @@ public final class Bundles implements AutoCloseable {
       log.store.unseal(key.duplicate());
     }
     log.propose(log.store.control().distributed(SUPERUSER, 1));
-    log.wish(0, new TenantWish.CreateTenant("pepsi"));
+    log.mutation(0, new TenantMutation.CreateTenant("pepsi"));
     int pepsi = log.store.tenant("pepsi").orElseThrow();
-    log.wish(pepsi, write("db/creds"));
-    log.wish(0, write("über/<&>\u2028\"\\"));
-    log.wish(0,
-        new DenialWish("db/creds", "secret get", new AuditEvent.AccessDenied("nexus-1", 3, START, START + SECOND)));
+    log.mutation(pepsi, write("db/creds"));
+    log.mutation(0, write("über/<&>\u2028\"\\"));
+    log.mutation(0,
+        new DenialMutation("db/creds", "secret get", new AuditEvent.AccessDenied("nexus-1", 3, START, START + SECOND)));
     log.sign();
-    log.wish(pepsi, write("db/creds"));
+    log.mutation(pepsi, write("db/creds"));
     log.sign();
     return log;
   }
@@ -103,18 +103,18 @@ public final class Bundles implements AutoCloseable {
     fork.clock = clock;
     fork.count = count;
     for (String path : List.of("db/other", "db/another")) {
-      fork.wish(store.tenant("pepsi").orElseThrow(), write(path));
+      fork.mutation(store.tenant("pepsi").orElseThrow(), write(path));
       fork.sign();
     }
     return fork;
   }
 
-  private static Wish write(String path) {
-    return Wish.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10), VALUE.getBytes(UTF_8));
+  private static Mutation write(String path) {
+    return Mutation.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10), VALUE.getBytes(UTF_8));
   }
 
-  private void wish(int tenant, Wish wish) throws IOException {
-    propose(store.encrypt(tenant, SUPERUSER, "request-" + ++count, clock + SECOND, store.state(), List.of(wish)));
+  private void mutation(int tenant, Mutation mutation) throws IOException {
+    propose(store.encrypt(tenant, SUPERUSER, "request-" + ++count, clock + SECOND, store.state(), List.of(mutation)));
   }
 
   private void sign() throws IOException {
@@ -186,9 +186,9 @@ public final class Bundles implements AutoCloseable {
   /** Has retention remove the answers of this entry of the system tenant. */
   public void expire(long answers) throws IOException {
     upgrade();
-    wish(0, Wish.of("", new AuditEvent.RetentionChanged(1, 0)));
+    mutation(0, Mutation.of("", new AuditEvent.RetentionChanged(1, 0)));
     clock += 2 * 86_400 * SECOND;
-    wish(0, write("later"));
+    mutation(0, write("later"));
     propose(store.expired().propose(new ExpiredRecords.Place(0, RetentionHead.Records.ANSWERS), List.of(answers),
         SUPERUSER));
     sign();
@@ -197,7 +197,7 @@ public final class Bundles implements AutoCloseable {
   /** Erases the tenant that is there. */
   public void erase() throws IOException {
     upgrade();
-    wish(0, Wish.of("pepsi", new TenantEvent.TenantErased(store.tenant("pepsi").orElseThrow())));
+    mutation(0, Mutation.of("pepsi", new TenantEvent.TenantErased(store.tenant("pepsi").orElseThrow())));
     sign();
   }
 
@@ -208,12 +208,12 @@ public final class Bundles implements AutoCloseable {
     for (TenantSetting setting : List.of(TenantSetting.SUSPENDED, TenantSetting.SEALED,
         TenantSetting.CLOSED_TO_OPERATOR)) {
       for (long value : new long[]{1, 0}) {
-        wish(0, Wish.of("pepsi", new TenantEvent.TenantChanged(pepsi, TenantSettings.of(setting, value))));
+        mutation(0, Mutation.of("pepsi", new TenantEvent.TenantChanged(pepsi, TenantSettings.of(setting, value))));
       }
     }
-    wish(pepsi, write("it's --node 'x"));
+    mutation(pepsi, write("it's --node 'x"));
     for (int tenant : List.of(0, pepsi)) {
-      wish(tenant, new DenialWish(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",
+      mutation(tenant, new DenialMutation(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",
           new AuditEvent.AccessDenied("nexus-2", 1, clock, clock)));
     }
     propose(store.encrypt(pepsi, new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER), "presented",
@@ -250,11 +250,11 @@ public final class Bundles implements AutoCloseable {
   public void policies() throws IOException {
     int pepsi = store.tenant("pepsi").orElseThrow();
     for (String path : List.of("^tenants/pepsi/old/", "^tenants/pepsi/new/")) {
-      wish(pepsi, Wish.of("readers", new PolicyCommand.WritePolicy(OptionalLong.empty()),
+      mutation(pepsi, Mutation.of("readers", new PolicyCommand.WritePolicy(OptionalLong.empty()),
           new PolicyText("^spiffe://spike.ist/app$", path, List.of(Permission.READ, Permission.LIST), PatternForm.FULL)
               .encode()));
     }
-    wish(pepsi, Wish.of("readers", new PolicyCommand.DeletePolicy(OptionalLong.empty())));
+    mutation(pepsi, Mutation.of("readers", new PolicyCommand.DeletePolicy(OptionalLong.empty())));
     sign();
   }
 

@@ -62,10 +62,10 @@ final class DevRecoveryTest {
 
   @Test
   void theFileFollowsARotationAndRemembersAKeeperThatIsDown() throws Exception {
-    deal(OLD, 1, 2, 3);
+    shareSet(OLD, 1, 2, 3);
     assertThat(recovery.refresh()).isTrue();
     assertThat(lines()).containsExactly(line(1, OLD), line(2, OLD), line(3, OLD));
-    deal(NEW, 1, 2, 3);
+    shareSet(NEW, 1, 2, 3);
     keepers.get(2).close();
     assertThat(recovery.refresh()).isFalse();
     assertThat(lines()).containsExactly(line(1, NEW), line(2, NEW), line(3, OLD));
@@ -73,9 +73,9 @@ final class DevRecoveryTest {
 
   @Test
   void tooFewKeepersToOpenTheClusterChangeNothing() throws Exception {
-    deal(OLD, 1, 2, 3);
+    shareSet(OLD, 1, 2, 3);
     recovery.refresh();
-    deal(NEW, 1);
+    shareSet(NEW, 1);
     keepers.get(1).close();
     keepers.get(2).close();
     assertThat(recovery.refresh()).isFalse();
@@ -84,17 +84,17 @@ final class DevRecoveryTest {
 
   @Test
   void beforeAnEndAFileIsRefreshedAndNoneIsMadeOfABootstrapThatMayHaveFailed() throws Exception {
-    deal(OLD, 1, 2, 3);
+    shareSet(OLD, 1, 2, 3);
     recovery.refreshBeforeAnEnd();
     assertThat(recovery.exists()).isFalse();
     recovery.refresh();
-    deal(NEW, 1, 2, 3);
+    shareSet(NEW, 1, 2, 3);
     recovery.refreshBeforeAnEnd();
     assertThat(lines()).containsExactly(line(1, NEW), line(2, NEW), line(3, NEW));
   }
 
   /** Gives some Keepers a shard of a root epoch, all bytes of which are its number. */
-  private void deal(int epoch, int... indexes) throws Exception {
+  private void shareSet(int epoch, int... indexes) throws Exception {
     List<URI> addresses = layout.keepers().stream().map(keeper -> URI.create(keeper.address())).toList();
     byte[] bytes = new byte[32];
     Arrays.fill(bytes, (byte) epoch);

@@ -64,7 +64,7 @@ public final class HistoryVerifier {
       throw new UnprovenException("the history is of tenant " + begin.tenant() + ", which cannot be a tenant's number");
     }
     TreeHead head = TreeHead.of(begin.checkpoint(), key);
-    ToldEntries told = new ToldEntries(true);
+    EntryClaims told = new EntryClaims(true);
     long next = 1;
     long entries = 0;
     for (Optional<AuditHistory> read = Optional.of(begin); read.isPresent(); read = page(history)) {
@@ -85,7 +85,7 @@ public final class HistoryVerifier {
     return new Proven(key.name(), begin.checkpoint(), head.size(), begin.tenant(), entries, told.closed());
   }
 
-  private static void verify(AuditHistory page, TreeHead head, VerifierKey key, ToldEntries told)
+  private static void verify(AuditHistory page, TreeHead head, VerifierKey key, EntryClaims told)
       throws UnprovenException {
     SortedMap<Long, byte[]> leaves = new TreeMap<>();
     ByteBuffer signed = ByteBuffer.allocate(LABEL.length + head.root().length + 4 + 8 * (2 + page.entries().size()))

@@ -46,7 +46,7 @@ record SpanRecord(Found place, long tenant, String target, String actor, String 
   /** The records of one entry. */
   static List<SpanRecord> of(AuditSpan.Entry entry) throws UnprovenException {
     StoredEntry stored = StoredEntry.read(entry.entry());
-    if (stored.kind() == ToldEntries.ACCESS_RECORDED) {
+    if (stored.kind() == EntryClaims.ACCESS_RECORDED) {
       return answers(entry, stored);
     }
     Descriptor said = BundleVerifier.descriptor(entry.parts(), stored);

@@ -78,7 +78,7 @@ public final class SpanVerifier {
     if (!beside.isEmpty() || !Arrays.equals(root, head.root())) {
       throw new UnprovenException("the log has other entries in this span: one is missing, or was changed");
     }
-    ToldEntries told = new ToldEntries(false);
+    EntryClaims told = new EntryClaims(false);
     for (AuditSpan.Support support : read.support()) {
       StoredEntry stored = StoredEntry.read(support.entry());
       if (!head.includes(support.entry(), stored.sequence() - 1, support.inclusion())) {

@@ -128,7 +128,7 @@ public final class MtlsServer implements AutoCloseable {
     ALPNServerConnectionFactory alpn = new ALPNServerConnectionFactory();
     alpn.setDefaultProtocol(http1.getProtocol());
     ServerConnector connector = new ServerConnector(server, ACCEPTORS, SELECTORS,
-        new GatheredAnswers(tls, alpn.getProtocol()), alpn, http2, http1);
+        new CoalescedResponses(tls, alpn.getProtocol()), alpn, http2, http1);
     connector.addBean(retiring);
     connector.setIdleTimeout(settings.idleTimeout.toMillis());
     return new MtlsServer(RunningServer.start(server, connector, settings.bind));

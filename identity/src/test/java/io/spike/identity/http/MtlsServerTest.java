@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class MtlsServerTest {
 
   private static final Duration SHORT = Duration.ofSeconds(1);
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofMinutes(10));
   private final DevSvidSource nexus = authority.svidSource(TestNet.NEXUS);
@@ -274,10 +274,10 @@ class MtlsServerTest {
       // One connection, on which all the others go.
       get(client, server.port());
       CompletableFuture<HttpResponse<String>> other = client
-          .sendAsync(TestNet.request(server.port(), "/held").timeout(PATIENCE).build(), BodyHandlers.ofString());
+          .sendAsync(TestNet.request(server.port(), "/held").timeout(TIMEOUT).build(), BodyHandlers.ofString());
       List<CompletableFuture<HttpResponse<String>>> calls = new ArrayList<>();
       for (int i = 0; i < callers; i++) {
-        calls.add(client.sendAsync(TestNet.request(server.port(), "/stalled").timeout(PATIENCE).build(),
+        calls.add(client.sendAsync(TestNet.request(server.port(), "/stalled").timeout(TIMEOUT).build(),
             BodyHandlers.ofString()));
       }
       awaitAll(here);

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Authorizer {
 
-  private static final Ruling ANYBODY = new Ruling.Allowed("any identity");
-  private static final Ruling[] BY_ROLE = Arrays.stream(Role.values())
-      .map(role -> new Ruling.Allowed("role " + role.path())).toArray(Ruling[]::new);
+  private static final AuthorizationDecision ANYBODY = new AuthorizationDecision.Allowed("any identity");
+  private static final AuthorizationDecision[] BY_ROLE = Arrays.stream(Role.values())
+      .map(role -> new AuthorizationDecision.Allowed("role " + role.path())).toArray(AuthorizationDecision[]::new);
   private static final String TENANTS = "tenants/";
 
   private final Roles trustRoots;
@@ -75,14 +75,14 @@ public final class Authorizer {
    *
    * @param view taken before: rights are those in force there or later, and the caller binds what follows to it
    */
-  public Ruling judge(Access access, LogState view) {
-    Ruling ruling = judge(access);
-    if (!(ruling instanceof Ruling.Allowed) || !access.operation().needsTenantToServe()) {
-      return ruling;
+  public AuthorizationDecision authorize(Access access, LogState view) {
+    AuthorizationDecision decision = authorize(access);
+    if (!(decision instanceof AuthorizationDecision.Allowed) || !access.operation().needsTenantToServe()) {
+      return decision;
     }
     // Whoever has no right is not told of the tenant's state.
     return tenant(access, view).map(Tenant::state).filter(state -> state != Tenant.State.ACTIVE)
-        .<Ruling>map(Ruling.Closed::new).orElse(ruling);
+        .<AuthorizationDecision>map(AuthorizationDecision.Closed::new).orElse(decision);
   }
 
   /** The tenant whose secrets, policies or keys an access needs; empty where it needs none, or one that does not exist. */
@@ -93,14 +93,14 @@ public final class Authorizer {
   }
 
   /** Judges the access as if its tenant served. */
-  Ruling judge(Access access) {
+  AuthorizationDecision authorize(Access access) {
     Principal principal = access.principal();
     Operation operation = access.operation();
     Optional<Scope> scope = principal.scope();
     if (scope.isPresent() && operation.scoped() != Operation.Scoped.AS_OTHERS) {
-      return ruling(scope.get(), isInside(scope.get(), operation, access.resource()));
+      return decision(scope.get(), isInside(scope.get(), operation, access.resource()));
     }
-    Needs needs = operation.needs();
+    RequiredPermissions needs = operation.needs();
     for (Role role : needs.roles()) {
       if (principal.has(role)) {
         return operation.isOfValues() ? operator(access.resource()) : allowed(role);
@@ -112,11 +112,11 @@ public final class Authorizer {
     @Nullable
     Permission wanted = needs.permission();
     if (wanted != null) {
-      return judge(principal, access.resource(), wanted, policies);
+      return authorize(principal, access.resource(), wanted, policies);
     }
     return needs.roles().isEmpty()
         ? ANYBODY
-        : new Ruling.Denied("not of role " + needs.roles().getFirst().path(), true);
+        : new AuthorizationDecision.Denied("not of role " + needs.roles().getFirst().path(), true);
   }
 
   /**
@@ -136,19 +136,19 @@ public final class Authorizer {
             : scope.isOfTenant());
   }
 
-  private static Ruling ruling(Scope scope, boolean inside) {
+  private static AuthorizationDecision decision(Scope scope, boolean inside) {
     return inside
-        ? new Ruling.Allowed(scope.toString())
-        : new Ruling.Denied("outside " + scope, true);
+        ? new AuthorizationDecision.Allowed(scope.toString())
+        : new AuthorizationDecision.Denied("outside " + scope, true);
   }
 
   /** Judges whether the same access, to a secret, is allowed by super rights, whatever lesser ones do. */
-  public Ruling judgeSuper(Access access) {
-    return judge(access.principal(), access.resource(), Permission.SUPER, policies);
+  public AuthorizationDecision authorizeSuper(Access access) {
+    return authorize(access.principal(), access.resource(), Permission.SUPER, policies);
   }
 
   /** Judges by roles and by {@code inForce} what policies can allow on a secret, or on a path that stands for operations. */
-  public Ruling judge(Principal principal, String path, Permission wanted, PolicyLookup inForce) {
+  public AuthorizationDecision authorize(Principal principal, String path, Permission wanted, PolicyLookup inForce) {
     if (principal.has(Role.SUPERUSER)) {
       return operator(path);
     }
@@ -156,10 +156,11 @@ public final class Authorizer {
     if (principal.has(Role.LITE)) {
       return cipher
           ? allowed(Role.LITE)
-          : new Ruling.Denied("role " + Role.LITE.path() + " has no secrets and no policies", true);
+          : new AuthorizationDecision.Denied("role " + Role.LITE.path() + " has no secrets and no policies", true);
     }
     if (principal.has(Role.AUDITOR)) {
-      return new Ruling.Denied("role " + Role.AUDITOR.path() + " has no values, no lists and changes nothing", true);
+      return new AuthorizationDecision.Denied(
+          "role " + Role.AUDITOR.path() + " has no values, no lists and changes nothing", true);
     }
     Optional<Scope> confined = principal.scope();
     if (confined.isPresent()) {
@@ -167,25 +168,26 @@ public final class Authorizer {
       // The cipher's keys are the whole tenant's.
       return cipher && !scope.auditor() && scope.isOfTenant() && !scope.isPart()
           ? byPolicies(principal, path, wanted, inForce)
-          : ruling(scope, !scope.auditor() && scope.covers(path));
+          : decision(scope, !scope.auditor() && scope.covers(path));
     }
     return byPolicies(principal, path, wanted, inForce);
   }
 
   /** What a superuser may, at the path of a secret or of an operation. */
-  private Ruling operator(String path) {
+  private AuthorizationDecision operator(String path) {
     return tenants.isClosedToOperators(path)
-        ? new Ruling.Denied("the tenant is closed to operators, and there is no grant", false)
+        ? new AuthorizationDecision.Denied("the tenant is closed to operators, and there is no grant", false)
         : allowed(Role.SUPERUSER);
   }
 
-  private static Ruling byPolicies(Principal principal, String path, Permission wanted, PolicyLookup inForce) {
+  private static AuthorizationDecision byPolicies(Principal principal, String path, Permission wanted,
+      PolicyLookup inForce) {
     return inForce.allowing(principal.toString(), path, wanted)
-        .<Ruling>map(policy -> new Ruling.Allowed(policy.toString()))
-        .orElseGet(() -> new Ruling.Denied("no policy allows " + wanted.word(), false));
+        .<AuthorizationDecision>map(policy -> new AuthorizationDecision.Allowed(policy.toString()))
+        .orElseGet(() -> new AuthorizationDecision.Denied("no policy allows " + wanted.word(), false));
   }
 
-  private static Ruling allowed(Role role) {
+  private static AuthorizationDecision allowed(Role role) {
     return BY_ROLE[role.ordinal()];
   }
 }

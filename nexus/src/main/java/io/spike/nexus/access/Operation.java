@@ -1,7 +1,7 @@
 package io.spike.nexus.access;
 
-import static io.spike.nexus.access.Needs.policy;
-import static io.spike.nexus.access.Needs.role;
+import static io.spike.nexus.access.RequiredPermissions.policy;
+import static io.spike.nexus.access.RequiredPermissions.role;
 import static io.spike.nexus.access.Operation.Scoped.AS_OTHERS;
 import static io.spike.nexus.access.Operation.Scoped.NOBODY;
 import static io.spike.nexus.access.Operation.Scoped.PILOT;
@@ -38,7 +38,7 @@ public enum Operation {
   /** Learn all paths. */
   SECRET_LIST("secret list", policy(Permission.LIST), PILOT, PARTS, AS_OF),
   /** Learn those paths that one may see: each is judged by itself. */
-  SECRET_NAMES("secret names", Needs.NOTHING, AS_OTHERS, AS_OF),
+  SECRET_NAMES("secret names", RequiredPermissions.NOTHING, AS_OTHERS, AS_OF),
   /** Read times and numbers of versions. */
   SECRET_METADATA("secret metadata", policy(Permission.READ, Role.AUDITOR), PILOT_AND_AUDITOR, ONE_SECRET, AS_OF),
   /** Say what holds for a secret besides its versions: labels, limits, how long versions last. */
@@ -132,7 +132,7 @@ public enum Operation {
   /** See nodes and Keepers. */
   CLUSTER_READ("cluster read", role(Role.SUPERUSER, Role.AUDITOR), NOBODY, UNRECORDED),
   /** Get a signed head of the log, or a public key of the cluster: all say nothing of what is in the log. */
-  CHECKPOINT_READ("checkpoint read", Needs.NOTHING, AS_OTHERS, UNRECORDED),
+  CHECKPOINT_READ("checkpoint read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED),
   /** Have an entry proven, its names opened, or that the log only grew. */
   ENTRY_PROVE("entry prove", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, PARTS, UNRECORDED),
   /** See entries of the log, their names opened. */
@@ -140,15 +140,15 @@ public enum Operation {
   /** Ask who did what, who could, and what that means for secrets. */
   AUDIT_QUERY("audit query", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, AS_OF),
   /** Get a token for the identity that one has proven to have. */
-  LOGIN("login", Needs.NOTHING, AS_OTHERS),
+  LOGIN("login", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Have a token that one holds count longer, or no more. */
-  TOKEN_CHANGE("token change", Needs.NOTHING, AS_OTHERS),
+  TOKEN_CHANGE("token change", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Learn what a face offers, and what oneself may do. */
-  OFFER_READ("offer read", Needs.NOTHING, AS_OTHERS, UNRECORDED),
+  OFFER_READ("offer read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED),
   /** Be told of what changes: each change is judged by itself. */
-  WATCH("watch", Needs.NOTHING, AS_OTHERS),
+  WATCH("watch", RequiredPermissions.NOTHING, AS_OTHERS),
   /** See one node's state. */
-  HEALTH_READ("health read", Needs.NOTHING, AS_OTHERS, UNRECORDED);
+  HEALTH_READ("health read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED);
 
   /** Who of those that are confined to a scope may do it inside, whatever policies say. */
   enum Scoped {
@@ -183,7 +183,7 @@ public enum Operation {
   }
 
   private final String word;
-  private final Needs needs;
+  private final RequiredPermissions needs;
   private final Scoped scoped;
   private final boolean ofOneSecret;
   private final boolean ofParts;
@@ -191,7 +191,7 @@ public enum Operation {
   private final boolean recorded;
   private final boolean ofValues;
 
-  Operation(String word, Needs needs, Scoped scoped, Trait... traits) {
+  Operation(String word, RequiredPermissions needs, Scoped scoped, Trait... traits) {
     this.word = word;
     this.needs = needs;
     this.scoped = scoped;
@@ -209,7 +209,7 @@ public enum Operation {
         .map(operation -> operation.needs.permission());
   }
 
-  Needs needs() {
+  RequiredPermissions needs() {
     return needs;
   }
 

@@ -53,7 +53,7 @@ public final class Principal {
   }
 
   /** Whether policies alone say which secrets it may know of: no role and no scope lets it see any, or keeps it from all. */
-  public boolean isJudgedByPolicies() {
+  public boolean isAuthorizedByPolicies() {
     return scope == null && !has(Role.SUPERUSER) && !has(Role.AUDITOR) && !has(Role.LITE);
   }
 

@@ -1,6 +1,6 @@
 package io.spike.nexus.audit;
 
-import io.spike.nexus.access.Rights;
+import io.spike.nexus.access.Permissions;
 import io.spike.store.proposal.Caller;
 import java.time.Instant;
 
@@ -17,5 +17,5 @@ import java.time.Instant;
  * @param giver name of the tenant by whose policy it tells names; empty for the system tenant, and where it tells none
  * @param deadline when the caller will have gone
  */
-public record Answer(Rights rights, Caller caller, String subject, String request, Instant time, String outcome,
+public record Answer(Permissions rights, Caller caller, String subject, String request, Instant time, String outcome,
     long version, String giver, Instant deadline) {}

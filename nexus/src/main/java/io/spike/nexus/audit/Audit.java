@@ -20,7 +20,7 @@ public final class Audit {
   private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
 
   private final Ledger denials;
-  private final Answers answers;
+  private final Responses answers;
 
   /** Where denials are recorded. */
   @FunctionalInterface
@@ -31,13 +31,13 @@ public final class Audit {
 
   /** Where answers are recorded. */
   @FunctionalInterface
-  public interface Answers {
+  public interface Responses {
     /** Returns once it is on this node's disk, or there is no cluster yet that could keep it; throws when it cannot be. */
     void keep(Answer answer) throws Exception;
   }
 
   /** Records denials and answers there. */
-  public Audit(Ledger denials, Answers answers) {
+  public Audit(Ledger denials, Responses answers) {
     this.denials = denials;
     this.answers = answers;
   }

@@ -1,18 +1,18 @@
 package io.spike.nexus.audit;
 
 import io.spike.nexus.access.DeniedException;
-import io.spike.nexus.duty.Duty;
-import io.spike.nexus.duty.RunningDuty;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.Writer;
 import io.spike.store.EventStore;
 import io.spike.store.SealedException;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.DenialWish;
+import io.spike.store.audit.DenialMutation;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,8 +44,8 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
   private final String node;
   private final InstantSource clock;
   private final DenialWindows windows;
-  private final KeptDenials kept;
-  private final RunningDuty folding;
+  private final PendingDenials kept;
+  private final RunningTask folding;
   private volatile boolean closed;
 
   /**
@@ -62,8 +62,8 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     this.clock = clock;
     this.node = node;
     this.windows = new DenialWindows(self);
-    this.kept = new KeptDenials(directory, store.accesses());
-    this.folding = Duty.every("denials", FOLD_EVERY, this::fold).start();
+    this.kept = new PendingDenials(directory, store.accesses());
+    this.folding = PeriodicTask.every("denials", FOLD_EVERY, this::fold).start();
   }
 
   /** Returns once the denial is on record, or counted: see above. */
@@ -111,10 +111,10 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
   }
 
   private void commit(Denial denial, Place place, Instant deadline) throws Exception {
-    Wish wish = new DenialWish(place.path, denial.operation(), denial.denied(),
+    Mutation mutation = new DenialMutation(place.path, denial.operation(), denial.denied(),
         new AuditEvent.AccessDenied(node, denial.count(), denial.first(), denial.last()));
     Caller caller = denial.caller();
-    writer.write(denial.request(), List.of(wish), deadline, _ -> new Writer.Judged(place.tenant, caller));
+    writer.write(denial.request(), List.of(mutation), deadline, _ -> new Writer.Authorized(place.tenant, caller));
     LOG.info("denied {} to {}: {}, {} times", denial.operation(), caller.spiffeId(), caller.policy(),
         denial.count());
   }

@@ -5,7 +5,7 @@ import io.spike.api.Reason;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.cluster.Facts;
+import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Reader;
 import io.spike.raft.PeerReport;
@@ -112,7 +112,7 @@ public final class BackupRequests {
     List<PeerReport> reports = Await.on(raft.peers(ASK_PEERS), deadline);
     boolean all = reports.stream().map(PeerReport::id).collect(Collectors.toSet()).containsAll(raft.members())
         && reports.stream().allMatch(
-            peer -> peer.reachable() && Facts.decode(peer.facts()).featureLevel() >= FeatureLevel.EPOCHS);
+            peer -> peer.reachable() && NodeStatus.decode(peer.facts()).featureLevel() >= FeatureLevel.EPOCHS);
     if (!all) {
       throw Failure.notReady(Reason.UNINITIALIZED,
           "all nodes must run, in a version that knows feature level " + FeatureLevel.EPOCHS);

@@ -2,7 +2,7 @@ package io.spike.nexus.call;
 
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Principal;
-import io.spike.nexus.access.Rights;
+import io.spike.nexus.access.Permissions;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.store.tenant.Tenant;
 import java.time.Duration;
@@ -17,7 +17,7 @@ public final class Call {
   /** How long a request may take: SPIKE's Go clients wait ten seconds for the first byte of an answer. */
   public static final Duration TIME_LIMIT = Duration.ofSeconds(9);
 
-  private final Rights rights;
+  private final Permissions rights;
   private final String requestId;
   private final ReadMode mode;
   private final Rates rates;
@@ -54,7 +54,7 @@ public final class Call {
    * @param rates for a request of which only its service finds out that it is a tenant's
    * @param denials for an answer that ends with one
    */
-  public Call(Rights rights, String requestId, ReadMode mode, Instant deadline, Rates rates, Denials denials) {
+  public Call(Permissions rights, String requestId, ReadMode mode, Instant deadline, Rates rates, Denials denials) {
     this.rates = rates;
     this.denials = denials;
     this.rights = rights;
@@ -64,7 +64,7 @@ public final class Call {
   }
 
   /** The same where no tenant is limited, and no answer goes on. */
-  public Call(Rights rights, String requestId, ReadMode mode, Instant deadline) {
+  public Call(Permissions rights, String requestId, ReadMode mode, Instant deadline) {
     this(rights, requestId, mode, deadline, _ -> {}, denial -> {
       throw denial;
     });
@@ -76,7 +76,7 @@ public final class Call {
   }
 
   /** Who asks for what, to be judged on the view that the answer comes from. */
-  public Rights rights() {
+  public Permissions rights() {
     return rights;
   }
 

@@ -10,7 +10,7 @@ import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.log.LogPosition;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 
 /** Takes the key that a Go deployment encrypted with, so that a tenant's cipher opens what it left behind. Thread-safe. */
 public final class CipherKeyImport {
@@ -48,6 +48,7 @@ public final class CipherKeyImport {
     if (store.cipherKeys(tenant).hasImported(key)) {
       return new Result<>(false, before);
     }
-    return new Result<>(true, writer.write(call, SYSTEM, new TenantWish.ImportCipherKey(tenant, name, key)).position());
+    return new Result<>(true,
+        writer.write(call, SYSTEM, new TenantMutation.ImportCipherKey(tenant, name, key)).position());
   }
 }

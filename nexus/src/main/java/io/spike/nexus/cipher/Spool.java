@@ -25,10 +25,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Spool {
 
   /** Ciphertexts at a time. */
-  private static final int MOST = 4;
+  private static final int MAX = 4;
 
   private final Path directory;
-  private final Semaphore free = new Semaphore(MOST);
+  private final Semaphore free = new Semaphore(MAX);
 
   private Spool(Path directory) {
     this.directory = directory;

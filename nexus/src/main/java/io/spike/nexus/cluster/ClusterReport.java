@@ -68,22 +68,22 @@ public final class ClusterReport {
   }
 
   private Optional<String> growth(List<PeerReport> peers) {
-    Map<String, Facts> facts = new TreeMap<>();
-    peers.stream().filter(PeerReport::reachable).forEach(peer -> facts.put(peer.id(), Facts.decode(peer.facts())));
+    Map<String, NodeStatus> facts = new TreeMap<>();
+    peers.stream().filter(PeerReport::reachable).forEach(peer -> facts.put(peer.id(), NodeStatus.decode(peer.facts())));
     return StoreGrowth.of(log, Instant.now()).map(growth -> growth.describe() + firstFullDisk(facts));
   }
 
   /** Repeats the earliest of the nodes' own forecasts, so that it cannot contradict that node's warning. */
-  static String firstFullDisk(Map<String, Facts> nodes) {
+  static String firstFullDisk(Map<String, NodeStatus> nodes) {
     return nodes.entrySet().stream().filter(node -> node.getValue().secondsUntilFull() >= 0)
         .min(Comparator.comparingLong(node -> node.getValue().secondsUntilFull()))
         .map(node -> "; the disk of " + node.getKey() + " "
-            + DiskRoom.forecast(Duration.ofSeconds(node.getValue().secondsUntilFull())))
+            + DiskForecast.forecast(Duration.ofSeconds(node.getValue().secondsUntilFull())))
         .orElse("");
   }
 
   private ClusterNode node(PeerReport peer, Optional<PeerReport> leading, long middleClock) {
-    Facts facts = peer.reachable() ? Facts.decode(peer.facts()) : Facts.UNKNOWN;
+    NodeStatus facts = peer.reachable() ? NodeStatus.decode(peer.facts()) : NodeStatus.UNKNOWN;
     String address = facts.address().isEmpty()
         ? node.address(peer.id()).map(URI::toString).orElse("")
         : facts.address();
@@ -102,7 +102,7 @@ public final class ClusterReport {
     return suspicion.apply(peer.id()).map(found -> said + "; " + found).orElse(said);
   }
 
-  private @Nullable String reason(PeerReport peer, Facts facts) {
+  private @Nullable String reason(PeerReport peer, NodeStatus facts) {
     String all = Stream.of(Optional.of(facts.reason()).filter(said -> !said.isEmpty()), suspicion.apply(peer.id()))
         .flatMap(Optional::stream).collect(Collectors.joining("; "));
     return all.isEmpty() ? null : all;
@@ -115,10 +115,10 @@ public final class ClusterReport {
 
   /** The leader looks after the Keepers; where it does not, any node that has just asked them will do. */
   private List<ClusterKeeper> keepers(List<PeerReport> peers, Optional<PeerReport> leading) {
-    List<KeeperState> states = leading.map(peer -> Facts.decode(peer.facts()).keepers()).orElse(List.of());
+    List<KeeperState> states = leading.map(peer -> NodeStatus.decode(peer.facts()).keepers()).orElse(List.of());
     for (PeerReport peer : peers) {
       if (states.isEmpty() && peer.reachable()) {
-        states = Facts.decode(peer.facts()).keepers();
+        states = NodeStatus.decode(peer.facts()).keepers();
       }
     }
     List<ClusterKeeper> all = new ArrayList<>();

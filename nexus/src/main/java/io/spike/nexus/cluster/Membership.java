@@ -9,8 +9,8 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
-import io.spike.raft.Heirs;
-import io.spike.raft.MemberOrder;
+import io.spike.raft.TransferCandidates;
+import io.spike.raft.MembershipRequest;
 import io.spike.raft.Newcomer;
 import io.spike.raft.PeerReport;
 import io.spike.raft.RaftNode;
@@ -33,16 +33,17 @@ public final class Membership {
 
   private final EventStore store;
   private final RaftNode raft;
-  private final Heirs heirs;
+  private final TransferCandidates candidates;
   private final Reader reader;
   private final Writer writer;
   private final NodeState node;
 
   /** Of this node's group. */
-  public Membership(EventStore store, RaftNode raft, Heirs heirs, Reader reader, Writer writer, NodeState node) {
+  public Membership(EventStore store, RaftNode raft, TransferCandidates candidates, Reader reader, Writer writer,
+      NodeState node) {
     this.store = store;
     this.raft = raft;
-    this.heirs = heirs;
+    this.candidates = candidates;
     this.reader = reader;
     this.writer = writer;
     this.node = node;
@@ -55,7 +56,7 @@ public final class Membership {
     long end = 0;
     for (PeerReport peer : peers()) {
       end = Math.max(end, peer.applied());
-      Facts facts = Facts.decode(peer.facts());
+      NodeStatus facts = NodeStatus.decode(peer.facts());
       all.add(new MemberDetails(peer.id(), MemberDetails.VOTER, peer.id().equals(leader),
           node.address(peer.id()).map(Object::toString).orElse(facts.address()),
           raft.addressOf(peer.id()).orElse(""), facts.zone(), reason(peer, facts)));
@@ -63,8 +64,8 @@ public final class Membership {
     for (Newcomer newcomer : newcomers()) {
       PeerReport report = newcomer.report();
       all.add(new MemberDetails(report.id(), newcomer.admitted() ? MemberDetails.JOINING : MemberDetails.ASKING, false,
-          Facts.decode(report.facts()).address(), newcomer.member().raftAddress(),
-          Facts.decode(report.facts()).zone(), waitsFor(newcomer, end)));
+          NodeStatus.decode(report.facts()).address(), newcomer.member().raftAddress(),
+          NodeStatus.decode(report.facts()).zone(), waitsFor(newcomer, end)));
     }
     return all;
   }
@@ -85,7 +86,7 @@ public final class Membership {
         : "let it join with 'spike operator members add " + report.id() + "'";
   }
 
-  private static String reason(PeerReport peer, Facts facts) {
+  private static String reason(PeerReport peer, NodeStatus facts) {
     return peer.reachable() ? facts.reason() : peer.waiting().isEmpty() ? "no answer" : peer.waiting();
   }
 
@@ -101,22 +102,22 @@ public final class Membership {
   public Result<List<MemberDetails>> add(Call call, String name) throws Exception {
     Optional<Newcomer> newcomer = newcomers().stream().filter(one -> one.member().id().equals(name)).findFirst();
     if (newcomer.isPresent() && newcomer.get().report().reachable()) {
-      int known = Facts.decode(newcomer.get().report().facts()).featureLevel();
+      int known = NodeStatus.decode(newcomer.get().report().facts()).featureLevel();
       int level = store.state().initialized().featureLevel();
       if (known < level) {
         throw refused("the version that node " + name + " runs knows feature level " + known + ", and the log is at "
             + level);
       }
     }
-    return change(call, new MemberOrder(MemberOrder.Kind.ADD, name, false));
+    return change(call, new MembershipRequest(MembershipRequest.Kind.ADD, name, false));
   }
 
   /** Takes a node out of those that vote, whether it runs or not; it ends. */
   public Result<List<MemberDetails>> remove(Call call, String name) throws Exception {
-    return change(call, new MemberOrder(MemberOrder.Kind.REMOVE, name, false));
+    return change(call, new MembershipRequest(MembershipRequest.Kind.REMOVE, name, false));
   }
 
-  private Result<List<MemberDetails>> change(Call call, MemberOrder order) throws Exception {
+  private Result<List<MemberDetails>> change(Call call, MembershipRequest order) throws Exception {
     reader.confirm(call.deadline());
     Failure notReady = node.notReady().orElse(null);
     if (notReady != null) {
@@ -125,7 +126,7 @@ public final class Membership {
     order(call, order.asTrial(true));
     Caller caller = call.rights().on(store.state());
     Outcome outcome = writer.control(
-        () -> store.control().memberChanged(caller, order.kind() == MemberOrder.Kind.ADD, order.node()),
+        () -> store.control().memberChanged(caller, order.kind() == MembershipRequest.Kind.ADD, order.node()),
         call.deadline());
     if (outcome instanceof Outcome.Refused) {
       throw Failure.notReady(Reason.LAGGING,
@@ -136,7 +137,7 @@ public final class Membership {
     return new Result<>(list(), store.state().position());
   }
 
-  private void order(Call call, MemberOrder order) throws Exception {
+  private void order(Call call, MembershipRequest order) throws Exception {
     Optional<String> no = Await.on(raft.order(order, call.deadline()), call.deadline());
     if (no.isPresent()) {
       throw refused(no.get());
@@ -149,17 +150,17 @@ public final class Membership {
 
   /** Has another node lead; with an empty name the best of those that can serve. */
   public Result<List<MemberDetails>> transfer(Call call, String name) throws Exception {
-    String heir = name.isEmpty() ? heir() : name;
-    if (!node.leaderName().filter(heir::equals).isPresent()) {
-      order(call, new MemberOrder(MemberOrder.Kind.LEAD, heir, false));
+    String candidate = name.isEmpty() ? candidate() : name;
+    if (!node.leaderName().filter(candidate::equals).isPresent()) {
+      order(call, new MembershipRequest(MembershipRequest.Kind.LEAD, candidate, false));
     }
     return new Result<>(list(), store.state().position());
   }
 
-  private String heir() throws Exception {
+  private String candidate() throws Exception {
     String leader = node.leaderName().orElse("");
-    return heirs.best(peers().stream().filter(peer -> peer.reachable() && !peer.id().equals(leader))
-        .filter(heirs::mayLead).toList()).map(PeerReport::id)
+    return candidates.best(peers().stream().filter(peer -> peer.reachable() && !peer.id().equals(leader))
+        .filter(candidates::mayLead).toList()).map(PeerReport::id)
         .orElseThrow(() -> refused("no other node can lead"));
   }
 }

@@ -88,12 +88,12 @@ public final class NodeState {
   }
 
   /** Reports this disk's forecast to peers from now on. */
-  public void forecastBy(DiskDuty disk) {
+  public void forecastBy(DiskTask disk) {
     secondsUntilFull = disk::secondsUntilFull;
   }
 
   /** Asks {@code neighbours} from now on where clients reach nodes. */
-  public void locate(Neighbours neighbours) {
+  public void locate(PeerStatusCache neighbours) {
     told = neighbours::address;
     members = neighbours::addresses;
   }
@@ -224,9 +224,9 @@ public final class NodeState {
   }
 
   /** What it tells its peers. */
-  public Facts facts() {
+  public NodeStatus facts() {
     List<KeeperState> keepers = keepers().stream().map(KeeperReport::state).toList();
-    return new Facts(seal(), self.address().toString(), version, noteworthy(), keepers, store.isUnsealed(),
+    return new NodeStatus(seal(), self.address().toString(), version, noteworthy(), keepers, store.isUnsealed(),
         FeatureLevel.NEWEST, zone, parts.free.getAsLong(), secondsUntilFull.getAsLong());
   }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 record StoreGrowth(long bytes, long daily) {
 
   private static final Duration LOOKED_AT = Duration.ofDays(7);
-  private static final Duration LEAST = Duration.ofHours(1);
+  private static final Duration MIN = Duration.ofHours(1);
   private static final double DAY = TimeUnit.DAYS.toNanos(1);
   private static final int STEP = 1024;
 
@@ -49,7 +49,7 @@ record StoreGrowth(long bytes, long daily) {
    */
   static StoreGrowth of(long bytes, long entries, long late, long nanos) {
     return new StoreGrowth(bytes,
-        nanos < LEAST.toNanos() ? 0 : (long) ((double) bytes / entries * late / (nanos / DAY)));
+        nanos < MIN.toNanos() ? 0 : (long) ((double) bytes / entries * late / (nanos / DAY)));
   }
 
   /** One clause for people. */

@@ -187,14 +187,14 @@ public final class Comparisons {
   // ---- what follows
 
   /** Judges all that is open; why this node must fence itself, one clause, empty when it need not. */
-  synchronized Optional<String> judge() {
+  synchronized Optional<String> authorize() {
     Set<String> voters = members.get();
     if (!voters.contains(self)) {
       // It is on its way into the group, or out of it.
       return Optional.empty();
     }
     for (Point point : points.values()) {
-      Optional<String> fence = point.isClosed() ? Optional.empty() : judge(point, voters);
+      Optional<String> fence = point.isClosed() ? Optional.empty() : authorize(point, voters);
       if (fence.isPresent()) {
         return fence;
       }
@@ -202,7 +202,7 @@ public final class Comparisons {
     return Optional.empty();
   }
 
-  private Optional<String> judge(Point point, Set<String> voters) {
+  private Optional<String> authorize(Point point, Set<String> voters) {
     Map<String, Finding> others = new HashMap<>(heard.getOrDefault(point.index(), Map.of()));
     others.keySet().retainAll(voters);
     int size = voters.size();

@@ -22,7 +22,7 @@ import java.util.Optional;
 record Report(String node, long life, long applied, List<Finding> findings) {
 
   private static final int FORMAT = 1;
-  private static final int MOST = 64;
+  private static final int MAX = 64;
   private static final int HASH = 32;
   private static final int HOLDS = 1;
   private static final int BROKEN = 2;
@@ -76,7 +76,7 @@ record Report(String node, long life, long applied, List<Finding> findings) {
       long life = in.readLong();
       long applied = in.readLong();
       int count = in.readUnsignedByte();
-      require(count <= MOST);
+      require(count <= MAX);
       List<Finding> findings = new ArrayList<>();
       for (int i = 0; i < count; i++) {
         findings.add(new Finding(in.readLong(), read(in).orElseThrow(Report::malformed), read(in)));

@@ -38,7 +38,7 @@ final class Failures {
       case Failure e -> e;
       case BadMessageException e -> Failure.badRequest(String.valueOf(e.getMessage()));
       case BodyTooLargeException e -> Failure.badRequest(String.valueOf(e.getMessage()));
-      case ArrivingBody.LimitException e -> Failure.badRequest(String.valueOf(e.getMessage()));
+      case StreamingBody.LimitException e -> Failure.badRequest(String.valueOf(e.getMessage()));
       case UnreadBodyException _ -> Failure.of(ErrorCode.DATA_READ_FAILURE, "the request body could not be read");
       case IOException e -> outOfReach(e);
       case UncheckedIOException e -> outOfReach(e);

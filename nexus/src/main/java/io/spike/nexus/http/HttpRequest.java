@@ -34,7 +34,7 @@ public interface HttpRequest {
   byte[] body() throws Exception;
 
   /** The body as it arrives, of any length, instead of {@link #body}; always the same. */
-  ArrivingBody arriving();
+  StreamingBody arriving();
 
   /** Whether the client sends its body only when somebody begins to read it, and takes a no without having sent it. */
   boolean awaitsLeave();

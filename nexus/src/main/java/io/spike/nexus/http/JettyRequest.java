@@ -23,7 +23,7 @@ final class JettyRequest implements HttpRequest {
 
   private final Request request;
   private final Instant deadline;
-  private final ArrivingBody arriving;
+  private final StreamingBody arriving;
   private final String path;
   private volatile boolean begun;
   /** Decoded when somebody asks. */
@@ -38,7 +38,7 @@ final class JettyRequest implements HttpRequest {
     this.request = request;
     this.deadline = deadline;
     this.path = String.valueOf(request.getHttpURI().getPath());
-    this.arriving = new ArrivingBody(request, request.getLength(), deadline);
+    this.arriving = new StreamingBody(request, request.getLength(), deadline);
   }
 
   @Override
@@ -87,7 +87,7 @@ final class JettyRequest implements HttpRequest {
   }
 
   @Override
-  public ArrivingBody arriving() {
+  public StreamingBody arriving() {
     return arriving;
   }
 

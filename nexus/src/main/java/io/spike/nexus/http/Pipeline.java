@@ -5,7 +5,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.DeniedException;
-import io.spike.nexus.access.Rights;
+import io.spike.nexus.access.Permissions;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.audit.Answer;
 import io.spike.nexus.audit.Audit;
@@ -39,7 +39,7 @@ final class Pipeline {
   private static final int MAX_DISCARDED = 6 << 20;
 
   private final TenantRates rates = new TenantRates();
-  private final TenantTurns turns = new TenantTurns(Admission.MAX_REQUESTS, System::nanoTime);
+  private final FairQueue turns = new FairQueue(Admission.MAX_REQUESTS, System::nanoTime);
   private final Authorizer authorizer;
   private final Audit audit;
   private final Supplier<LogState> view;
@@ -57,13 +57,13 @@ final class Pipeline {
   }
 
   /** Throws nothing, unless an {@link Error} keeps it from making any answer. */
-  <Q> HttpResponse run(Face face, Match<Q> match, HttpRequest in, RequestId id, Instant deadline, RequestNotes notes) {
-    HttpResponse answer = answer(face, match, in, id, deadline, notes);
-    return notes.areForTheLog() ? recorded(face, match.route(), notes, answer, deadline) : answer;
+  <Q> HttpResponse run(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline, RequestContext notes) {
+    HttpResponse answer = answer(api, match, in, id, deadline, notes);
+    return notes.areForTheLog() ? recorded(api, match.route(), notes, answer, deadline) : answer;
   }
 
   /** What cannot be recorded is not given. */
-  private HttpResponse recorded(Face face, Route<?> route, RequestNotes notes, HttpResponse answer, Instant deadline) {
+  private HttpResponse recorded(Api api, Route<?> route, RequestContext notes, HttpResponse answer, Instant deadline) {
     // Who sent or asked for much knows that it takes its time.
     Optional<Answer> record = notes.answer(answer, route.streamed() ? Call.deadlineFromNow() : deadline);
     if (record.isEmpty()) {
@@ -74,19 +74,19 @@ final class Pipeline {
       return answer;
     } catch (Throwable e) {
       answer.abandon();
-      return failed(face, route, e);
+      return failed(api, route, e);
     }
   }
 
-  private <Q> HttpResponse answer(Face face, Match<Q> match, HttpRequest in, RequestId id, Instant deadline,
-      RequestNotes notes) {
+  private <Q> HttpResponse answer(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline,
+      RequestContext notes) {
     Route<Q> route = match.route();
     notes.asks(route.operation());
     try {
-      judgeBeforeBody(face, route, in, deadline, notes);
+      authorizeBeforeBody(api, route, in, deadline, notes);
       Q request = route.source().of(in, match.variables());
       try {
-        return authorized(face, route, request, in, id, deadline, notes);
+        return authorized(api, route, request, in, id, deadline, notes);
       } finally {
         if (route.streamed()) {
           discardBody(in);
@@ -96,44 +96,44 @@ final class Pipeline {
       }
     } catch (DeniedException e) {
       notes.deniedBecause(String.valueOf(e.getMessage()));
-      return denied(face, route, e, id, deadline);
+      return denied(api, route, e, id, deadline);
     } catch (Throwable e) {
       // An Error, such as a stack that is too deep, ends this request alone.
-      return failed(face, route, e);
+      return failed(api, route, e);
     }
   }
 
-  private void judgeBeforeBody(Face face, Route<?> route, HttpRequest in, Instant deadline, RequestNotes notes)
+  private void authorizeBeforeBody(Api api, Route<?> route, HttpRequest in, Instant deadline, RequestContext notes)
       throws Exception {
-    String resource = route.judgedFirst();
+    String resource = route.authorizedFirst();
     if (resource == null) {
       return;
     }
     notes.about(resource);
     try {
-      judge(rights(face, route, resource, in, notes), deadline);
+      authorize(rights(api, route, resource, in, notes), deadline);
     } catch (Exception e) {
       discardBody(in);
       throw e;
     }
   }
 
-  private Rights rights(Face face, Route<?> route, String resource, HttpRequest in, RequestNotes notes)
+  private Permissions rights(Api api, Route<?> route, String resource, HttpRequest in, RequestContext notes)
       throws Exception {
     try {
-      return rights(face.caller(in), face, route, resource, in, notes);
+      return rights(api.caller(in), api, route, resource, in, notes);
     } catch (RejectedCredentialException e) {
-      Rights rights = rights(e.identity(), face, route, resource, in, notes);
+      Permissions rights = rights(e.identity(), api, route, resource, in, notes);
       throw e.isInvalid() ? rights.invalidToken(e.reason()) : rights.denial(e.reason());
     }
   }
 
-  private Rights rights(SpiffeId caller, Face face, Route<?> route, String resource, HttpRequest in,
-      RequestNotes notes) {
+  private Permissions rights(SpiffeId caller, Api api, Route<?> route, String resource, HttpRequest in,
+      RequestContext notes) {
     Access access = new Access(authorizer.principal(caller), route.operation(), resource);
-    String presenter = face.certificate(in).filter(peer -> !peer.equals(caller)).map(SpiffeId::toString).orElse("");
+    String presenter = api.certificate(in).filter(peer -> !peer.equals(caller)).map(SpiffeId::toString).orElse("");
     notes.judges(access, presenter);
-    Rights rights = new Rights(authorizer, access, in.address());
+    Permissions rights = new Permissions(authorizer, access, in.address());
     return presenter.isEmpty() ? rights : rights.presentedBy(presenter);
   }
 
@@ -153,12 +153,12 @@ final class Pipeline {
     }
   }
 
-  private <Q> HttpResponse authorized(Face face, Route<Q> route, Q request, HttpRequest in, RequestId id,
-      Instant deadline, RequestNotes notes) throws Exception {
+  private <Q> HttpResponse authorized(Api api, Route<Q> route, Q request, HttpRequest in, RequestId id,
+      Instant deadline, RequestContext notes) throws Exception {
     notes.about(route.subject().apply(request));
-    Rights rights = rights(face, route, route.resource().apply(request), in, notes);
+    Permissions rights = rights(api, route, route.resource().apply(request), in, notes);
     try {
-      notes.allowed(rights, judge(rights, deadline));
+      notes.allowed(rights, authorize(rights, deadline));
     } catch (TenantClosedException e) {
       // Auditors must see who tried while it was suspended or sealed. An erased tenant's paths must not return to the log.
       if (e.state() != Tenant.State.ERASED) {
@@ -176,7 +176,7 @@ final class Pipeline {
     if (fault != null) {
       throw Failure.badRequest(fault);
     }
-    Call call = new Call(rights, id.value(), face.mode(route.operation(), in), deadline,
+    Call call = new Call(rights, id.value(), api.mode(route.operation(), in), deadline,
         of -> rates.take(of, System.nanoTime()),
         denial -> audit.denied(denial, id.value(), Call.deadlineFromNow()));
     notes.goesOnAs(call);
@@ -184,14 +184,14 @@ final class Pipeline {
   }
 
   private <Q> HttpResponse inTurn(Route<Q> route, Call call, Q request) throws Exception {
-    try (TenantTurns.Turn turn = turns.ask(call.rights().access().tenant())) {
+    try (FairQueue.RunCondition turn = turns.ask(call.rights().access().tenant())) {
       turn.await(call.deadline());
       return route.handler().handle(call, request);
     }
   }
 
   /** Nobody is denied for what this node has not yet heard of: a right may have been granted through another one. */
-  private Caller judge(Rights rights, Instant deadline) throws Exception {
+  private Caller authorize(Permissions rights, Instant deadline) throws Exception {
     try {
       return rights.on(view.get());
     } catch (DeniedException e) {
@@ -203,23 +203,23 @@ final class Pipeline {
     }
   }
 
-  private HttpResponse denied(Face face, Route<?> route, DeniedException denial, RequestId id, Instant deadline) {
+  private HttpResponse denied(Api api, Route<?> route, DeniedException denial, RequestId id, Instant deadline) {
     try {
       // Denied on a second look, when its body had arrived, it was long under way.
       audit.denied(denial, id.value(), route.streamed() ? Call.deadlineFromNow() : deadline);
-      return failed(face, route, denial);
+      return failed(api, route, denial);
     } catch (Exception unrecorded) {
-      return failed(face, route, unrecorded);
+      return failed(api, route, unrecorded);
     }
   }
 
   /** What went wrong on a node that was sealed under the request says nothing about data: a name not found, a wiped key. */
-  private HttpResponse failed(Face face, Route<?> route, Throwable thrown) {
+  private HttpResponse failed(Api api, Route<?> route, Throwable thrown) {
     Failure failure = Failures.of(thrown);
     if (failure.code() != ErrorCode.STATE_NOT_READY && !route.always()) {
       failure = notReady.get().orElse(failure);
     }
     Function<Failure, HttpResponse> form = route.failed();
-    return (form == null ? face.failed(failure) : form.apply(failure)).because(failure);
+    return (form == null ? api.failed(failure) : form.apply(failure)).because(failure);
   }
 }

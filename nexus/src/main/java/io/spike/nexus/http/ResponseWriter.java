@@ -24,7 +24,7 @@ final class ResponseWriter {
    * How long an answer may wait for its client in all before that has taken {@link #STEP} bytes more: what it holds, others wait
    * for.
    */
-  private static final Duration PATIENCE = Duration.ofMinutes(15);
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final int STEP = 16 << 20;
 
   /** On every answer, so encoded once. */
@@ -94,7 +94,7 @@ final class ResponseWriter {
         if (taken >= STEP) {
           waited = Duration.ZERO;
           taken = 0;
-        } else if (waited.compareTo(PATIENCE) > 0) {
+        } else if (waited.compareTo(TIMEOUT) > 0) {
           throw new IOException("the client hardly reads");
         }
       }

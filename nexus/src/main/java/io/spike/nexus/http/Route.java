@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param handler calls a service and renders its result
  * @param failed status, type and body of a failure; null for those of its face
  * @param always whether it is served also by a node that is sealed, or before the cluster is initialized
- * @param judgedFirst what the caller is judged by before the body is looked at; null where that follows from the body alone
+ * @param authorizedFirst what the caller is judged by before the body is looked at; null where that follows from the body alone
  * @param streamed whether the handler reads the body as it arrives, and holds little of it
  */
 public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String> resource, Function<Q, String> subject,
     Function<Q, @Nullable String> validator, Handler<Q> handler, @Nullable Function<Failure, HttpResponse> failed,
-    boolean always, @Nullable String judgedFirst, boolean streamed) {
+    boolean always, @Nullable String authorizedFirst, boolean streamed) {
 
   /** A route of a ready node. */
   public Route(Operation operation, Source<Q> source, Function<Q, String> resource, Handler<Q> handler) {
@@ -36,33 +36,36 @@ public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String
   }
 
   /** A route whose handler reads the body as it arrives, once the caller was found to have the right to {@code resource}. */
-  public static Route<ArrivingBody> streamed(Operation operation, String resource, Handler<ArrivingBody> handler) {
+  public static Route<StreamingBody> streamed(Operation operation, String resource, Handler<StreamingBody> handler) {
     return new Route<>(operation, (request, _) -> request.arriving(), _ -> resource, _ -> resource, _ -> null, handler,
         null, false, resource, true);
   }
 
   /** The same, for a resource that only stands for what is asked: records say what it is about. */
   public Route<Q> about(Function<Q, String> what) {
-    return new Route<>(operation, source, resource, what, validator, handler, failed, always, judgedFirst, streamed);
+    return new Route<>(operation, source, resource, what, validator, handler, failed, always, authorizedFirst,
+        streamed);
   }
 
   /** The same, for requests that {@code fault} finds none in. */
   public Route<Q> checked(Function<Q, @Nullable String> fault) {
-    return new Route<>(operation, source, resource, subject, fault, handler, failed, always, judgedFirst, streamed);
+    return new Route<>(operation, source, resource, subject, fault, handler, failed, always, authorizedFirst, streamed);
   }
 
   /** The same, with failures of its own form. */
   public Route<Q> failing(Function<Failure, HttpResponse> form) {
-    return new Route<>(operation, source, resource, subject, validator, handler, form, always, judgedFirst, streamed);
+    return new Route<>(operation, source, resource, subject, validator, handler, form, always, authorizedFirst,
+        streamed);
   }
 
   /** The same, served in every state of the node. */
   public Route<Q> inEveryState() {
-    return new Route<>(operation, source, resource, subject, validator, handler, failed, true, judgedFirst, streamed);
+    return new Route<>(operation, source, resource, subject, validator, handler, failed, true, authorizedFirst,
+        streamed);
   }
 
   /** The same, but who has no right to {@code what} is told so before the body is looked at. */
-  public Route<Q> judgedFirstBy(String what) {
+  public Route<Q> authorizedFirstBy(String what) {
     return new Route<>(operation, source, resource, subject, validator, handler, failed, always, what, streamed);
   }
 

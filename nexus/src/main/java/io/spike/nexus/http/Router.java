@@ -37,7 +37,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
   /** Where lines of the operational log have the id of the request that they are about. */
   private static final String REQUEST = "request";
 
-  private final List<Face> faces;
+  private final List<Api> apis;
   private final Pipeline pipeline;
   private final Admission admission;
   private final NodeState node;
@@ -53,19 +53,19 @@ public final class Router extends Handler.Abstract.NonBlocking {
   /**
    * Serves {@code faces}.
    *
-   * @param faces asked in turn; the last has what no other takes
+   * @param apis asked in turn; the last has what no other takes
    * @param told hears of every answer before it is sent; must return at once
    * @param confirmation before a caller is denied what a policy may allow since
    */
-  public Router(List<Face> faces, Authorizer authorizer, Audit audit, Consumer<AuditLine> told, NodeState node,
+  public Router(List<Api> apis, Authorizer authorizer, Audit audit, Consumer<AuditLine> told, NodeState node,
       Confirmation confirmation) {
-    this(faces, new Pipeline(authorizer, audit, node::state, confirmation, node::notReady),
+    this(apis, new Pipeline(authorizer, audit, node::state, confirmation, node::notReady),
         new Admission(MemoryBudget.PROCESS), node,
         told);
   }
 
-  private Router(List<Face> faces, Pipeline pipeline, Admission admission, NodeState node, Consumer<AuditLine> told) {
-    this.faces = List.copyOf(faces);
+  private Router(List<Api> apis, Pipeline pipeline, Admission admission, NodeState node, Consumer<AuditLine> told) {
+    this.apis = List.copyOf(apis);
     this.pipeline = pipeline;
     this.admission = admission;
     this.node = node;
@@ -73,7 +73,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
   }
 
   /** One for another port of the same node: its limits are those of both together. */
-  public Router beside(List<Face> others) {
+  public Router beside(List<Api> others) {
     return new Router(others, pipeline, admission, node, told);
   }
 
@@ -102,22 +102,22 @@ public final class Router extends Handler.Abstract.NonBlocking {
     private final Request request;
     private final Response response;
     private final JettyRequest in;
-    private final Face face;
+    private final Api api;
     private final RequestId id;
-    private final RequestNotes notes;
+    private final RequestContext notes;
 
     private Exchange(Request request, Response response, Instant deadline) {
       this.request = request;
       this.response = response;
       this.in = new JettyRequest(request, deadline);
-      this.face = faceOf(in.path());
-      this.id = RequestId.of(in.header(Headers.REQUEST_ID), face::newRequestId);
-      this.notes = new RequestNotes(id);
+      this.api = apiOf(in.path());
+      this.id = RequestId.of(in.header(Headers.REQUEST_ID), api::newRequestId);
+      this.notes = new RequestContext(id);
     }
 
     private Match<?> find() throws Failure {
       Optional<Failure> notReady = node.notReady();
-      Match<?> match = face.find(in, notReady);
+      Match<?> match = api.find(in, notReady);
       if (notReady.isPresent() && !match.route().always()) {
         throw notReady.get();
       }
@@ -128,7 +128,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
       try (var _ = MDC.putCloseable(REQUEST, id.value())) {
         HttpResponse answer;
         try {
-          answer = admitted(match, pipeline.run(face, match, in, id, deadline, notes), ticket);
+          answer = admitted(match, pipeline.run(api, match, in, id, deadline, notes), ticket);
         } catch (Throwable e) {
           // Whatever it is: what was admitted counts until its callback is called.
           callback.failed(e);
@@ -146,13 +146,13 @@ public final class Router extends Handler.Abstract.NonBlocking {
         return response;
       } catch (Failure overloaded) {
         response.abandon();
-        return face.failed(overloaded).because(overloaded);
+        return api.failed(overloaded).because(overloaded);
       }
     }
 
     /** On a thread of its own: those for requests are few, and the client may take its time to send what nobody wants. */
     private void refuse(Failure refusal, Callback callback) {
-      HttpResponse answer = face.failed(refusal).because(refusal);
+      HttpResponse answer = api.failed(refusal).because(refusal);
       Thread.ofVirtual().name("refusal").start(() -> {
         try {
           Pipeline.discardBody(in);
@@ -164,10 +164,10 @@ public final class Router extends Handler.Abstract.NonBlocking {
 
     private void send(HttpResponse answer, Callback callback) {
       try {
-        told.accept(notes.line(node.name(), in, face.target(in), answer));
+        told.accept(notes.line(node.name(), in, api.target(in), answer));
         ResponseWriter writer = new ResponseWriter(response, answer);
         LogPosition position = answer.position();
-        face.headers(answer,
+        api.headers(answer,
             new Origin(node.name(), node.leader(), node.members(), id.value(),
                 position == null ? node.state().position() : position),
             writer::header);
@@ -185,12 +185,12 @@ public final class Router extends Handler.Abstract.NonBlocking {
     }
   }
 
-  private Face faceOf(String path) {
-    for (Face face : faces) {
-      if (face.takes(path)) {
-        return face;
+  private Api apiOf(String path) {
+    for (Api api : apis) {
+      if (api.takes(path)) {
+        return api;
       }
     }
-    return faces.getLast();
+    return apis.getLast();
   }
 }

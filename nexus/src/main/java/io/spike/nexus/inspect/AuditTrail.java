@@ -50,13 +50,13 @@ public final class AuditTrail {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuditTrail.class);
   /** Records looked at for one page, so that a rare kind does not make a request long. */
-  private static final int MOST_LOOKED_AT = 20_000;
+  private static final int MAX_SCANNED = 20_000;
   /** The same where they are counted alone. */
-  private static final int MOST_COUNTED = 100_000;
+  private static final int MAX_COUNTED = 100_000;
   /** Entries that an index lacks which is in use. */
   private static final int NEAR = 1000;
   /** So long an answer waits for an index that lags. */
-  private static final int PATIENCE = 2;
+  private static final int TIMEOUT = 2;
 
   private final EventStore store;
   private final AuditIndex index;
@@ -74,12 +74,12 @@ public final class AuditTrail {
   }
 
   /** What an answer is made from. */
-  interface Question<T> {
+  interface PeerRpc<T> {
     T on(IndexReader found, ReadView view) throws Exception;
   }
 
   /** Asks an index that holds all that the view does; of now, and refuses to tell that as an earlier moment's answer. */
-  <T> Result<T> ask(Call call, Question<T> question) throws Exception {
+  <T> Result<T> ask(Call call, PeerRpc<T> question) throws Exception {
     if (call.mode().asOf() != null) {
       throw Failure.badRequest("this question is answered as of now alone: ask it without " + Headers.AS_OF
           + ", outside of 'spike audit replay'");
@@ -88,10 +88,10 @@ public final class AuditTrail {
   }
 
   /** The same for questions that answer from the view what depends on the moment. */
-  <T> Result<T> askAsOf(Call call, Question<T> question) throws Exception {
+  <T> Result<T> askAsOf(Call call, PeerRpc<T> question) throws Exception {
     return reader.read(call, view -> {
       long newest = view.state().sequence();
-      Instant patience = Instant.now().plusSeconds(PATIENCE);
+      Instant patience = Instant.now().plusSeconds(TIMEOUT);
       int builds = index.builds();
       if (!index.await(newest, patience.isBefore(call.deadline()) ? patience : call.deadline())) {
         throw Failure.notReady(Reason.LAGGING, "the audit index is being built: "
@@ -182,7 +182,7 @@ public final class AuditTrail {
   private AuditPage page(IndexReader found, AuditFilter filter, AuditQuery query, LogState state) throws Failure {
     long limit = query.limit() == 0 ? Limits.MAX_AUDIT_RECORDS : query.limit();
     List<AuditRecord> records = new ArrayList<>();
-    Indexed.Place last = found.walk(filter, place(query.after()), MOST_LOOKED_AT, record -> {
+    Indexed.Place last = found.walk(filter, place(query.after()), MAX_SCANNED, record -> {
       records.add(record(record));
       return records.size() < limit;
     });
@@ -203,7 +203,7 @@ public final class AuditTrail {
 
   private AuditPage counted(IndexReader found, AuditFilter filter, AuditQuery query) throws Failure {
     Map<String, Long> counts = new TreeMap<>();
-    Indexed.Place last = found.walk(filter, place(query.after()), MOST_COUNTED, record -> {
+    Indexed.Place last = found.walk(filter, place(query.after()), MAX_COUNTED, record -> {
       counts.merge(key(query.groupBy(), record), (long) record.what().count(), Long::sum);
       return true;
     });

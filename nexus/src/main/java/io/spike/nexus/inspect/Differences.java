@@ -20,7 +20,7 @@ import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
-import io.spike.store.note.SecretTerms;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.tenant.TenantPath;
@@ -40,7 +40,7 @@ public final class Differences {
   /** Entries looked at for one page. */
   private static final int MAX_LOOKED_AT = 20_000;
   /** Things on one page. */
-  private static final int MOST = 1000;
+  private static final int MAX = 1000;
   /** What keeps the cluster going and changes nothing that anybody could see. */
   private static final Set<EntryKind> UPKEEP = Set.of(EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.KEYS_REWRAPPED,
       EntryKind.TENANT_KEY_RETIRED, EntryKind.SHARDS_DISTRIBUTED, EntryKind.SCOPE_COUNTED);
@@ -114,7 +114,7 @@ public final class Differences {
     DiffAnswer fill(long next) {
       long begin = Math.max(first + 1, next);
       long at = begin;
-      for (; at <= last && at - begin < MAX_LOOKED_AT && found.size() < MOST; at++) {
+      for (; at <= last && at - begin < MAX_LOOKED_AT && found.size() < MAX; at++) {
         byte[] stored = store.log().stored(at).orElseThrow();
         Entry entry = EntryCodec.decode(stored);
         EntryKind kind = entry.header().kind();
@@ -133,7 +133,7 @@ public final class Differences {
       String described = descriptor == null ? "" : descriptor.path();
       String tenant = told.tenantName() == null ? "" : told.tenantName();
       boolean isNote = entry.header().kind().subject() == Subject.NOTE;
-      Optional<String> ofTerms = isNote ? SecretTerms.path(described) : Optional.empty();
+      Optional<String> ofTerms = isNote ? MetadataFields.path(described) : Optional.empty();
       if (isNote && ofTerms.isEmpty()) {
         return;
       }

@@ -17,7 +17,7 @@ import io.spike.store.entry.Header;
 import io.spike.store.entry.PartInfo;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.node.NodeEvent;
-import io.spike.store.note.NoteEvent;
+import io.spike.store.metadata.MetadataEvent;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.SecretEvent;
@@ -144,7 +144,7 @@ final class EntryDescriber {
       case AuditEvent e -> facts(e);
       case NodeEvent e -> facts(e);
       case LogEvent e -> facts(e);
-      case NoteEvent _ -> "";
+      case MetadataEvent _ -> "";
       case ScopeEvent e -> facts(e);
       default -> throw new IllegalArgumentException("no subject has " + event.kind());
     };

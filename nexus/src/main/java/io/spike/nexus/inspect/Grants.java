@@ -82,13 +82,13 @@ public final class Grants {
     Optional<Permission> wanted = Operation.permission(what.operation());
     // A listing records its prefix, and is allowed name by name.
     return (wanted.isPresent() && !what.operation().equals(Operation.SECRET_LIST.word()))
-        ? alone.allowing(what.actor(), judgedPath(what), wanted.get()).isPresent()
+        ? alone.allowing(what.actor(), authorizedPath(what), wanted.get()).isPresent()
         : Stream.of(Permission.LIST, Permission.READ).anyMatch(
             each -> alone.allowsWithin(what.actor(), what.path().substring(0, what.path().lastIndexOf('/') + 1), each));
   }
 
   /** Operations on policies record the policy's name, and are all authorized by one reserved path. */
-  static String judgedPath(AccessRecord what) {
+  static String authorizedPath(AccessRecord what) {
     return what.operation().startsWith("policy ") ? ReservedPaths.ACL : what.path();
   }
 }

@@ -6,7 +6,7 @@ import io.spike.api.WhyAnswer;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.access.Ruling;
+import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -17,7 +17,7 @@ import io.spike.store.entry.Header;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.Indexed;
 import io.spike.store.policy.Explanation;
-import io.spike.store.policy.LostRight;
+import io.spike.store.policy.RevokedPermission;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.projection.OpenedDescriptor;
@@ -80,8 +80,8 @@ public final class Reasons {
           .filter(each -> mayKnow(call, each.policy().sequence())).map(this::near).forEach(near::add);
       lost = store.lost(what.actor(), what.path(), wanted.get(), sequence)
           .filter(right -> mayKnow(call, right.ended())).map(this::lost).orElse(null);
-      allowedNow = authorizer.judge(authorizer.principal(SpiffeId.parse(what.actor())), what.path(), wanted.get(),
-          store::allowing) instanceof Ruling.Allowed;
+      allowedNow = authorizer.authorize(authorizer.principal(SpiffeId.parse(what.actor())), what.path(), wanted.get(),
+          store::allowing) instanceof AuthorizationDecision.Allowed;
     }
     return new WhyAnswer(position(sequence), Clocks.instant(what.last()), what.actor(), what.operation(), what.path(),
         what.policy(), what.count(), near, lost, allowedNow, null, closed.stream().toList());
@@ -100,7 +100,7 @@ public final class Reasons {
         position(policy.sequence()));
   }
 
-  private WhyAnswer.Lost lost(LostRight right) {
+  private WhyAnswer.Lost lost(RevokedPermission right) {
     var entry = store.log().requireEntry(right.ended());
     String change = switch (entry.event()) {
       case PolicyEvent.PolicyDeleted _ -> "deleted";

@@ -10,7 +10,7 @@ import io.spike.api.WhoCanAnswer;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
-import io.spike.nexus.access.Ruling;
+import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -52,9 +52,9 @@ import org.jspecify.annotations.Nullable;
 public final class SecretUses {
 
   /** Records counted for one answer. */
-  private static final int MOST_COUNTED = 100_000;
+  private static final int MAX_COUNTED = 100_000;
   /** Secrets looked at for one answer. */
-  private static final int MOST_SECRETS = 5_000;
+  private static final int MAX_SECRETS = 5_000;
   private static final int SYSTEM = 0;
   private static final Position NONE = new Position(0, 0);
 
@@ -84,13 +84,13 @@ public final class SecretUses {
       call.rights().requireWithin(asked.path());
     }
     return trail.ask(call, (found, view) -> {
-      Question question = new Question(call, asked, trail.confined(call, null), found);
+      PeerRpc question = new PeerRpc(call, asked, trail.confined(call, null), found);
       return asked.path().isEmpty() && asked.actor().isEmpty() ? question.debt(view) : question.used();
     });
   }
 
   /** One page of one question. */
-  private final class Question {
+  private final class PeerRpc {
 
     private final Call call;
     private final SecretUsesRequest asked;
@@ -102,7 +102,7 @@ public final class SecretUses {
     private final Exposure exposure;
     private final Grants grants = new Grants(store);
 
-    Question(Call call, SecretUsesRequest asked, @Nullable Integer tenant, IndexReader found) {
+    PeerRpc(Call call, SecretUsesRequest asked, @Nullable Integer tenant, IndexReader found) {
       this.call = call;
       this.asked = asked;
       this.tenant = tenant;
@@ -116,7 +116,7 @@ public final class SecretUses {
     SecretUsesAnswer used() throws Failure {
       AuditFilter filter = new AuditFilter(tenant, asked.actor(), asked.path(), "", "", AuditFilter.DONE, "", "", "",
           since, until, 0, 0);
-      IndexReader.Uses uses = found.uses(filter, trail.place(asked.after()), MOST_COUNTED);
+      IndexReader.Uses uses = found.uses(filter, trail.place(asked.after()), MAX_COUNTED);
       Collection<SummedUse> exported = asked.path().isEmpty() || !asked.after().isEmpty()
           ? List.of()
           : exports.of(asked.path(), _ -> true);
@@ -134,7 +134,7 @@ public final class SecretUses {
       String root = call.principal().scope().map(Scope::root).orElse("");
       List<SecretUse> uses = new ArrayList<>();
       String last = asked.after();
-      for (int looked = 0; looked < MOST_SECRETS; looked++) {
+      for (int looked = 0; looked < MAX_SECRETS; looked++) {
         Optional<String> next = view.firstPath(root, last.isEmpty() ? root : last + "\0");
         if (next.isEmpty()) {
           return new SecretUsesAnswer(uses, "", null, gaps());
@@ -207,8 +207,8 @@ public final class SecretUses {
   private Optional<String> allowed(Authorizer decider, String actor, String path, Permission wanted,
       Authorizer.PolicyLookup inForce) {
     try {
-      return decider.judge(authorizer.principal(SpiffeId.parse(actor)), path, wanted,
-          inForce) instanceof Ruling.Allowed(String rule) ? Optional.of(rule) : Optional.empty();
+      return decider.authorize(authorizer.principal(SpiffeId.parse(actor)), path, wanted,
+          inForce) instanceof AuthorizationDecision.Allowed(String rule) ? Optional.of(rule) : Optional.empty();
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }

@@ -5,7 +5,7 @@ import io.spike.api.SimulateAnswer.Effect;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.access.Ruling;
+import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -36,7 +36,7 @@ public final class Simulation {
 
   private static final int SYSTEM = 0;
   /** Records looked at for one page. */
-  private static final int MOST = 50_000;
+  private static final int MAX = 50_000;
 
   private final EventStore store;
   private final AuditTrail trail;
@@ -58,7 +58,7 @@ public final class Simulation {
       AuditFilter filter = new AuditFilter(trail.confined(call, null), "", "", "", "", "", "", "", "",
           AuditTrail.nanos(since), 0, 0, 0);
       Run run = new Run(changed(call, change, view.state()));
-      Indexed.Place last = found.walk(filter, trail.place(after), MOST, run::take);
+      Indexed.Place last = found.walk(filter, trail.place(after), MAX, run::take);
       return new SimulateAnswer(run.effects(), run.accesses, trail.next(last), null,
           trail.gapsInDetails(filter, found));
     });
@@ -101,13 +101,13 @@ public final class Simulation {
   }
 
   /** What was asked for. */
-  private record Asked(String actor, String operation, String path) {}
+  private record VaultRequest(String actor, String operation, String path) {}
 
   private final class Run {
 
     private final Authorizer.PolicyLookup then;
     /** Empty where nothing would change. */
-    private final Map<Asked, Optional<Effect>> seen = new LinkedHashMap<>();
+    private final Map<VaultRequest, Optional<Effect>> seen = new LinkedHashMap<>();
     private long accesses;
 
     Run(Authorizer.PolicyLookup then) {
@@ -121,7 +121,7 @@ public final class Simulation {
         accesses += what.count();
         Instant last = Clocks.instant(what.last());
         // Newest first: so is the time of the first that is seen.
-        seen.merge(new Asked(what.actor(), what.operation(), what.path()), effect(record, wanted.get(), last),
+        seen.merge(new VaultRequest(what.actor(), what.operation(), what.path()), effect(record, wanted.get(), last),
             (known, _) -> known.map(effect -> new Effect(effect.gains(), effect.actor(), effect.operation(),
                 effect.path(), effect.rule(), effect.count() + what.count(), effect.last())));
       }
@@ -130,19 +130,19 @@ public final class Simulation {
 
     private Optional<Effect> effect(Indexed record, Permission wanted, Instant last) {
       var what = record.what();
-      Asked asked = new Asked(what.actor(), what.operation(), what.path());
+      VaultRequest asked = new VaultRequest(what.actor(), what.operation(), what.path());
       if (seen.containsKey(asked)) {
         return Optional.empty();
       }
       var who = authorizer.principal(SpiffeId.parse(what.actor()));
-      String path = Grants.judgedPath(what);
-      Ruling now = authorizer.judge(who, path, wanted, store::allowing);
-      Ruling later = authorizer.judge(who, path, wanted, then);
-      if (now instanceof Ruling.Allowed == later instanceof Ruling.Allowed) {
+      String path = Grants.authorizedPath(what);
+      AuthorizationDecision now = authorizer.authorize(who, path, wanted, store::allowing);
+      AuthorizationDecision later = authorizer.authorize(who, path, wanted, then);
+      if (now instanceof AuthorizationDecision.Allowed == later instanceof AuthorizationDecision.Allowed) {
         return Optional.empty();
       }
-      boolean gains = later instanceof Ruling.Allowed;
-      String rule = (gains ? later : now) instanceof Ruling.Allowed(String by) ? by : "";
+      boolean gains = later instanceof AuthorizationDecision.Allowed;
+      String rule = (gains ? later : now) instanceof AuthorizationDecision.Allowed(String by) ? by : "";
       return Optional.of(new Effect(gains, what.actor(), what.operation(), what.path(), rule, what.count(), last));
     }
 

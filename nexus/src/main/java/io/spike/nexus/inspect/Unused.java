@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Unused {
 
   /** Secrets looked at for one answer. */
-  private static final int MOST_SECRETS = 5_000;
+  private static final int MAX_SECRETS = 5_000;
 
   private final EventStore store;
   private final AuditTrail trail;
@@ -44,7 +44,7 @@ public final class Unused {
       long since = asked.since() == null ? Long.MAX_VALUE : AuditTrail.nanos(asked.since());
       List<UnusedAnswer.Unused> secrets = new ArrayList<>();
       String last = asked.after();
-      for (int looked = 0; looked < MOST_SECRETS; looked++) {
+      for (int looked = 0; looked < MAX_SECRETS; looked++) {
         Optional<String> path = view.firstPath(root, last.isEmpty() ? root : last + "\0");
         if (path.isEmpty()) {
           return new UnusedAnswer(secrets, policies(confined, found, view, since), "", null, trail.gaps(uses, found));

@@ -2,8 +2,8 @@ package io.spike.nexus.journal;
 
 import io.spike.api.Reason;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.duty.Duty;
-import io.spike.nexus.duty.RunningDuty;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.log.Clocks;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -39,16 +39,16 @@ public final class Journal implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
   private static final Duration SYNC_EVERY = Duration.ofMillis(50);
-  private static final long MOST_BYTES = 1L << 30;
+  private static final long MAX_BYTES = 1L << 30;
   private static final int FILE_BYTES = 8 << 20;
   private static final String FILES = "*.journal";
 
   private final Path directory;
   private final InstantSource clock;
-  private final long mostBytes;
+  private final long maxBytes;
   private final IntToLongFunction recorded;
   private final long start;
-  private final RunningDuty syncing;
+  private final RunningTask syncing;
   private final Queue<Arrived> arrived = new ConcurrentLinkedQueue<>();
   private final ReentrantLock lock = new ReentrantLock();
   /** These are guarded by the lock; oldest first, the one that is written last. */
@@ -95,11 +95,11 @@ public final class Journal implements AutoCloseable {
     public static final Backlog NONE = new Backlog(0, Duration.ZERO);
   }
 
-  private Journal(Path directory, InstantSource clock, IntToLongFunction recorded, long mostBytes) throws IOException {
+  private Journal(Path directory, InstantSource clock, IntToLongFunction recorded, long maxBytes) throws IOException {
     this.directory = directory;
     this.clock = clock;
     this.recorded = recorded;
-    this.mostBytes = mostBytes;
+    this.maxBytes = maxBytes;
     Files.createDirectories(directory);
     List<Path> left = new ArrayList<>();
     try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, FILES)) {
@@ -115,7 +115,7 @@ public final class Journal implements AutoCloseable {
       nextFile = Long.parseLong(path.getFileName().toString().replaceFirst("\\..*", "")) + 1;
     }
     this.start = Math.max(Clocks.nanos(clock), newest + 1);
-    this.syncing = Duty.every("journal-sync", SYNC_EVERY, this::sync).asHeavy().start();
+    this.syncing = PeriodicTask.every("journal-sync", SYNC_EVERY, this::sync).asHeavy().start();
   }
 
   /**
@@ -125,12 +125,12 @@ public final class Journal implements AutoCloseable {
    *     tenant, when its first record comes, by a node that is current
    */
   public static Journal open(Path directory, InstantSource clock, IntToLongFunction recorded) throws IOException {
-    return open(directory, clock, recorded, MOST_BYTES);
+    return open(directory, clock, recorded, MAX_BYTES);
   }
 
-  static Journal open(Path directory, InstantSource clock, IntToLongFunction recorded, long mostBytes)
+  static Journal open(Path directory, InstantSource clock, IntToLongFunction recorded, long maxBytes)
       throws IOException {
-    return new Journal(directory, clock, recorded, mostBytes);
+    return new Journal(directory, clock, recorded, maxBytes);
   }
 
   /**
@@ -139,7 +139,7 @@ public final class Journal implements AutoCloseable {
    * @throws Failure not ready, when there is no room; nothing was kept then
    */
   public Waiting append(int tenant, byte[] encrypted) throws Failure {
-    return append(new Arrived(tenant, encrypted, mostBytes));
+    return append(new Arrived(tenant, encrypted, maxBytes));
   }
 
   /** The same for one that says what was lost: there must be room for it, however full the journal is. */

@@ -6,7 +6,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.ReadView;
-import io.spike.nexus.secret.Terms;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.VisibleNames;
 import io.spike.store.EventStore;
 import io.spike.store.policy.ReservedPaths;
@@ -20,27 +20,27 @@ import java.util.Optional;
 /** Names of secrets below a path, deleted ones included, as far as the caller may see them. Thread-safe. */
 public final class KvNames {
 
-  private static final int MOST_LOOKED_AT = 100_000;
+  private static final int MAX_SCANNED = 100_000;
   private static final String TENANTS = "tenants/";
   /** Behind everything that begins with the text before it. */
   private static final String LAST = "\uffff";
 
   private final EventStore store;
   private final Reader reader;
-  private final Terms terms;
-  private final int mostLookedAt;
+  private final MetadataReader terms;
+  private final int maxScanned;
 
   /** Of this store. */
   public KvNames(EventStore store, Reader reader) {
-    this(store, reader, MOST_LOOKED_AT);
+    this(store, reader, MAX_SCANNED);
   }
 
   /** The same with another bound on how many secrets one answer looks at. */
-  public KvNames(EventStore store, Reader reader, int mostLookedAt) {
-    this.mostLookedAt = mostLookedAt;
+  public KvNames(EventStore store, Reader reader, int maxScanned) {
+    this.maxScanned = maxScanned;
     this.store = store;
     this.reader = reader;
-    this.terms = new Terms(store);
+    this.terms = new MetadataReader(store);
   }
 
   /**
@@ -99,7 +99,7 @@ public final class KvNames {
     List<String> names = new ArrayList<>();
     boolean omitted = false;
     String from = root + wanted.after;
-    for (int looked = 0; looked < mostLookedAt; looked++) {
+    for (int looked = 0; looked < maxScanned; looked++) {
       Optional<String> next = view.firstPath(root, from);
       if (next.isEmpty()) {
         return new Listing(omitted ? names : allowed(call, view, root, all, names), omitted);

@@ -1,7 +1,7 @@
 package io.spike.nexus.kv;
 
-import io.spike.nexus.secret.Terms;
-import io.spike.store.note.SecretTerms;
+import io.spike.nexus.secret.MetadataReader;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.secret.Secret;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param all those of all secrets of its tenant
  * @param now when this was asked
  */
-public record KvSecret(@Nullable Secret secret, long note, SecretTerms own, SecretTerms all, long now) {
+public record KvSecret(@Nullable Secret secret, long note, MetadataFields own, MetadataFields all, long now) {
 
   /**
    * One version.
@@ -72,13 +72,13 @@ public record KvSecret(@Nullable Secret secret, long note, SecretTerms own, Secr
   }
 
   private Version of(Secret.Version version) {
-    long ends = version.deleted() != 0 ? version.deleted() : Terms.end(version, own, all);
+    long ends = version.deleted() != 0 ? version.deleted() : MetadataReader.end(version, own, all);
     return new Version(version, ends, version.destroyed() != 0 || ends != 0 && ends <= now);
   }
 
   /** A version that was just written, as its writer is told of it, though it may be gone already. */
   Version written(Secret.Version version) {
-    return new Version(version, Terms.end(version, own, all), false);
+    return new Version(version, MetadataReader.end(version, own, all), false);
   }
 
   /** How many versions it keeps by its terms; {@code usual} where they say nothing. */

@@ -12,17 +12,17 @@ import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.Writer;
 import io.spike.nexus.secret.SecretEdits;
 import io.spike.nexus.secret.SecretValue;
-import io.spike.nexus.secret.Terms;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogPosition;
-import io.spike.store.note.NoteCommand;
-import io.spike.store.note.SecretTerms;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantPath;
@@ -53,10 +53,10 @@ public final class KvSecrets {
   private final Tenants tenants;
   private final Reader reader;
   private final Writer writer;
-  private final Terms terms;
+  private final MetadataReader terms;
   private final InstantSource clock;
   private final int maxVersions;
-  private final Repeats repeats;
+  private final IdempotencyCache repeats;
 
   /** @param maxVersions how many versions a secret keeps whose terms do not say */
   public KvSecrets(EventStore store, Tenants tenants, Reader reader, Writer writer, InstantSource clock,
@@ -65,10 +65,10 @@ public final class KvSecrets {
     this.tenants = tenants;
     this.reader = reader;
     this.writer = writer;
-    this.terms = new Terms(store);
+    this.terms = new MetadataReader(store);
     this.clock = clock;
     this.maxVersions = maxVersions;
-    this.repeats = new Repeats(clock);
+    this.repeats = new IdempotencyCache(clock);
   }
 
   /**
@@ -97,7 +97,7 @@ public final class KvSecrets {
   @FunctionalInterface
   public interface Change {
     /** The new ones; called again where somebody else was faster. */
-    SecretTerms of(SecretTerms old) throws Failure;
+    MetadataFields of(MetadataFields old) throws Failure;
   }
 
   // ---- versions
@@ -109,7 +109,7 @@ public final class KvSecrets {
    * @throws Failure where there is none
    */
   public Result<Found> read(Call call, TenantPath place, long version) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     Result<Found> read = reader.read(call, _ -> {
       KvSecret secret = secret(existing(place), place.path());
       KvSecret.Version found = secret.version(version).orElseThrow(KvSecrets::nothing);
@@ -128,7 +128,7 @@ public final class KvSecrets {
 
   /** The state of a secret; a {@link Failure} where nothing is known of it. */
   public Result<KvSecret> describe(Call call, TenantPath place) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     return reader.read(call, _ -> Optional.of(secret(existing(place), place.path())).filter(KvSecret::exists)
         .orElseThrow(KvSecrets::nothing));
   }
@@ -140,12 +140,12 @@ public final class KvSecrets {
    * @param cas the newest version that the caller saw, 0 for none; empty: any
    */
   public Result<Found> write(Call call, TenantPath place, byte[] json, OptionalLong cas) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     int tenant = tenants.existingOrNew(call, place.tenant());
     return found(place, tenant,
-        once(call, place, tenant, new Repeats.Attempt(call.requestId(), cas), json, cas, attempt -> {
+        once(call, place, tenant, new IdempotencyCache.Attempt(call.requestId(), cas), json, cas, attempt -> {
           while (true) {
-            KvSecret before = judged(call, place, tenant, cas);
+            KvSecret before = authorized(call, place, tenant, cas);
             if (before.casRequired() && cas.isEmpty()) {
               throw Failure.badRequest(REQUIRED);
             }
@@ -162,7 +162,7 @@ public final class KvSecrets {
   }
 
   /** What a write is judged by: where the log does not compare what matters, as of now. */
-  private KvSecret judged(Call call, TenantPath place, int tenant, OptionalLong cas) throws Exception {
+  private KvSecret authorized(Call call, TenantPath place, int tenant, OptionalLong cas) throws Exception {
     KvSecret known = secret(tenant, place.path());
     if (cas.isPresent() ? cas.getAsLong() == 0 || known.isCurrent(cas.getAsLong()) : !known.casRequired()) {
       return known;
@@ -180,8 +180,9 @@ public final class KvSecrets {
   }
 
   /** Has a write take effect once that is sent again because nobody knew its outcome. */
-  private Result<Secret.Version> once(Call call, TenantPath place, int tenant, Repeats.Attempt first, byte[] json,
-      OptionalLong cas, Repeats.Write<Result<Secret.Version>> write) throws Exception {
+  private Result<Secret.Version> once(Call call, TenantPath place, int tenant, IdempotencyCache.Attempt first,
+      byte[] json,
+      OptionalLong cas, IdempotencyCache.Write<Result<Secret.Version>> write) throws Exception {
     // A patch holds to a version also where its caller names none: no other write may go on as one.
     String expects = cas + " " + first.cas().isPresent();
     return repeats.once(first, write, made -> stands(secret(tenant, place.path()), made.value().number(), cas),
@@ -202,7 +203,8 @@ public final class KvSecrets {
   }
 
   /** The version as its entry made it, whatever became of it since. */
-  private Result<Secret.Version> written(Call call, Repeats.Attempt attempt, TenantPath place, int tenant, byte[] json,
+  private Result<Secret.Version> written(Call call, IdempotencyCache.Attempt attempt, TenantPath place, int tenant,
+      byte[] json,
       KvSecret before) throws Exception {
     int kept = before.kept(maxVersions);
     boolean keepsOthers = before.secret() != null && before.kept(0) != 0 && before.secret().maxVersions() != kept;
@@ -218,8 +220,8 @@ public final class KvSecrets {
     }
     Outcome.Accepted made;
     try {
-      made = writer.write(call, attempt.requestId(), List.of(Wish.of(place.path(), write, json)),
-          view -> new Writer.Judged(tenant, call.rights().on(view)));
+      made = writer.write(call, attempt.requestId(), List.of(Mutation.of(place.path(), write, json)),
+          view -> new Writer.Authorized(tenant, call.rights().on(view)));
     } catch (RefusedException e) {
       if (e.refusal() instanceof Refusal.VersionConflict) {
         Await.on(store.await(e.sequence()), call.deadline());
@@ -245,7 +247,7 @@ public final class KvSecrets {
    * @return the new version; where the newest is not there, that one, and nothing is written
    */
   public Result<Found> patch(Call call, TenantPath place, Patch patch, OptionalLong cas) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     reader.confirm(call.deadline());
     int tenant = existing(place);
     while (true) {
@@ -266,8 +268,10 @@ public final class KvSecrets {
           return new Result<>(old, store.state().position());
         }
         byte[] json = patch.on(old.value().json());
-        Repeats.Attempt first = new Repeats.Attempt(call.requestId(), OptionalLong.of(cas.orElse(newest.number())));
-        Repeats.Write<Result<Secret.Version>> write = attempt -> written(call, attempt, place, tenant, json, secret);
+        IdempotencyCache.Attempt first = new IdempotencyCache.Attempt(call.requestId(),
+            OptionalLong.of(cas.orElse(newest.number())));
+        IdempotencyCache.Write<Result<Secret.Version>> write = attempt -> written(call, attempt, place, tenant, json,
+            secret);
         try {
           // A repetition is known by the values that it gives. Who may not read must not learn those by guesses.
           return found(place, tenant, call.rights().allow(Operation.SECRET_GET, place.full(), store.state())
@@ -293,7 +297,7 @@ public final class KvSecrets {
         .filter(version -> !version.gone()).map(KvSecret.Version::number).toList();
     return numbers.isEmpty()
         ? store.state().position()
-        : writer.write(call, existing(place), Wish.of(place.path(), new SecretCommand.DeleteVersions(numbers)))
+        : writer.write(call, existing(place), Mutation.of(place.path(), new SecretCommand.DeleteVersions(numbers)))
             .position();
   }
 
@@ -307,7 +311,7 @@ public final class KvSecrets {
     }).toList();
     return numbers.isEmpty()
         ? store.state().position()
-        : writer.write(call, existing(place), Wish.of(place.path(), new SecretCommand.DestroyVersions(numbers)))
+        : writer.write(call, existing(place), Mutation.of(place.path(), new SecretCommand.DestroyVersions(numbers)))
             .position();
   }
 
@@ -321,28 +325,28 @@ public final class KvSecrets {
         return store.state().position();
       }
       KvSecret secret = there.orElseThrow();
-      List<Wish> wishes = new ArrayList<>();
+      List<Mutation> mutations = new ArrayList<>();
       List<Long> hidden = back.stream().map(KvSecret.Version::state).filter(Secret.Version::hidden)
           .map(Secret.Version::number).toList();
       if (!hidden.isEmpty()) {
-        wishes.add(Wish.of(place.path(), new SecretCommand.UndeleteVersions(hidden)));
+        mutations.add(Mutation.of(place.path(), new SecretCommand.UndeleteVersions(hidden)));
       }
       SortedMap<Long, Long> ends = new TreeMap<>(secret.own().ends());
-      long length = Terms.length(Long.MAX_VALUE, secret.own(), secret.all());
+      long length = MetadataReader.length(Long.MAX_VALUE, secret.own(), secret.all());
       for (KvSecret.Version version : back) {
         if (length != 0) {
           ends.put(version.number(), secret.now() + length);
-        } else if (Terms.end(version.state(), secret.own(), secret.all()) != 0) {
+        } else if (MetadataReader.end(version.state(), secret.own(), secret.all()) != 0) {
           ends.put(version.number(), 0L);
         }
       }
       if (!ends.equals(secret.own().ends())) {
-        wishes.add(note(SecretTerms.name(place.path()), secret.note(), secret.own().withEnds(ends)));
+        mutations.add(note(MetadataFields.name(place.path()), secret.note(), secret.own().withEnds(ends)));
       }
-      if (wishes.isEmpty()) {
+      if (mutations.isEmpty()) {
         return store.state().position();
       }
-      Optional<LogPosition> done = writeUnlessOvertaken(call, existing(place), wishes);
+      Optional<LogPosition> done = writeUnlessOvertaken(call, existing(place), mutations);
       if (done.isPresent()) {
         return done.get();
       }
@@ -351,7 +355,7 @@ public final class KvSecrets {
 
   /** The secret as of now; empty where there is no such tenant, so that nothing is to be done. */
   private Optional<KvSecret> current(Call call, TenantPath place) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     reader.confirm(call.deadline());
     return store.tenant(place.tenant()).map(tenant -> secret(tenant, place.path()));
   }
@@ -364,30 +368,30 @@ public final class KvSecrets {
 
   // ---- terms
 
-  /** What holds for all secrets of a tenant, where nothing was said {@link SecretTerms#NONE}. */
-  public Result<SecretTerms> termsOfAll(Call call, String tenant) throws Exception {
+  /** What holds for all secrets of a tenant, where nothing was said {@link MetadataFields#NONE}. */
+  public Result<MetadataFields> termsOfAll(Call call, String tenant) throws Exception {
     return reader.read(call, _ -> store.tenant(tenant).map(number -> terms.ofAll(number).terms())
-        .orElse(SecretTerms.NONE));
+        .orElse(MetadataFields.NONE));
   }
 
   /** Changes them. */
   public LogPosition changeAll(Call call, String tenant, Change change) throws Exception {
-    return changeTerms(call, tenants.existingOrNew(call, tenant), SecretTerms.ALL, change);
+    return changeTerms(call, tenants.existingOrNew(call, tenant), MetadataFields.ALL, change);
   }
 
   /** Changes the terms of a secret, which need not have any version yet. */
   public LogPosition change(Call call, TenantPath place, Change change) throws Exception {
-    call.rights().requireJudged(place);
-    return changeTerms(call, tenants.existingOrNew(call, place.tenant()), SecretTerms.name(place.path()), change);
+    call.rights().requireAuthorized(place);
+    return changeTerms(call, tenants.existingOrNew(call, place.tenant()), MetadataFields.name(place.path()), change);
   }
 
   private LogPosition changeTerms(Call call, int tenant, String name, Change change)
       throws Exception {
     while (true) {
       reader.confirm(call.deadline());
-      Terms.Known old = name.equals(SecretTerms.ALL)
+      MetadataReader.Known old = name.equals(MetadataFields.ALL)
           ? terms.ofAll(tenant)
-          : terms.ofSecret(tenant, name.substring(SecretTerms.name("").length()));
+          : terms.ofSecret(tenant, name.substring(MetadataFields.name("").length()));
       Optional<LogPosition> done = writeUnlessOvertaken(call, tenant,
           List.of(note(name, old.sequence(), change.of(old.terms()).at(Clocks.nanos(clock)))));
       if (done.isPresent()) {
@@ -397,8 +401,8 @@ public final class KvSecrets {
   }
 
   /** Says something instead of what was said at {@code old}, from which it was made. */
-  private static Wish note(String name, long old, SecretTerms says) {
-    return Wish.of(name, new NoteCommand.WriteNote(old), says.encode());
+  private static Mutation note(String name, long old, MetadataFields says) {
+    return Mutation.of(name, new MetadataCommand.WriteNote(old), says.encode());
   }
 
   /** Removes the values of all versions for good, and forgets all that was known of the secret but which numbers it had. */
@@ -408,15 +412,15 @@ public final class KvSecrets {
       if (there.isEmpty()) {
         return store.state().position();
       }
-      List<Wish> wishes = new ArrayList<>();
+      List<Mutation> mutations = new ArrayList<>();
       Secret secret = there.get().secret();
       if (secret != null && there.get().newest() != 0) {
-        wishes.add(Wish.of(place.path(),
+        mutations.add(Mutation.of(place.path(),
             new SecretCommand.DestroyVersions(SecretEdits.all(secret, there.get().own().removed()))));
       }
-      wishes.add(note(SecretTerms.name(place.path()), there.get().note(),
-          SecretTerms.removed(secret == null ? 0 : secret.highest())));
-      Optional<LogPosition> done = writeUnlessOvertaken(call, existing(place), wishes);
+      mutations.add(note(MetadataFields.name(place.path()), there.get().note(),
+          MetadataFields.removed(secret == null ? 0 : secret.highest())));
+      Optional<LogPosition> done = writeUnlessOvertaken(call, existing(place), mutations);
       if (done.isPresent()) {
         return done.get();
       }
@@ -424,14 +428,14 @@ public final class KvSecrets {
   }
 
   /** Empty where somebody else has changed a note meanwhile, which this node knows then. */
-  private Optional<LogPosition> writeUnlessOvertaken(Call call, int tenant, List<Wish> wishes) throws Exception {
-    if (wishes.stream().anyMatch(wish -> wish.command() instanceof NoteCommand)) {
+  private Optional<LogPosition> writeUnlessOvertaken(Call call, int tenant, List<Mutation> mutations) throws Exception {
+    if (mutations.stream().anyMatch(mutation -> mutation.command() instanceof MetadataCommand)) {
       requireLevel();
     }
     try {
-      Outcome.Accepted accepted = writer.write(call, call.requestId(), wishes,
-          view -> new Writer.Judged(tenant, call.rights().on(view)));
-      long last = accepted.sequence() + wishes.size() - 1;
+      Outcome.Accepted accepted = writer.write(call, call.requestId(), mutations,
+          view -> new Writer.Authorized(tenant, call.rights().on(view)));
+      long last = accepted.sequence() + mutations.size() - 1;
       Await.on(store.await(last), call.deadline());
       return Optional.of(new LogPosition(accepted.clusterEpoch(), last));
     } catch (RefusedException e) {
@@ -458,7 +462,7 @@ public final class KvSecrets {
 
   private KvSecret secret(int tenant, String path) {
     // The terms first: what is made of older ones than the versions is refused.
-    Terms.Known own = terms.ofSecret(tenant, path);
+    MetadataReader.Known own = terms.ofSecret(tenant, path);
     return new KvSecret(store.secret(tenant, path).orElse(null), own.sequence(), own.terms(),
         terms.ofAll(tenant).terms(), Math.max(store.state().logTime(), Clocks.nanos(clock)));
   }

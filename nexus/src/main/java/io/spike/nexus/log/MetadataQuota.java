@@ -5,7 +5,7 @@ import io.spike.store.MetadataLimits;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,22 +34,22 @@ final class MetadataQuota {
   }
 
   /** The outcome of {@code submit}, or a refusal without calling it. */
-  Outcome submit(int tenant, List<Wish> wishes, byte[] proposal, Instant deadline, Callable<Outcome> submit)
+  Outcome submit(int tenant, List<Mutation> mutations, byte[] proposal, Instant deadline, Callable<Outcome> submit)
       throws Exception {
-    if (!store.metadataLimits().mayRefuse(tenant, wishes)) {
+    if (!store.metadataLimits().mayRefuse(tenant, mutations)) {
       return submit.call();
     }
-    if (wishes.stream().noneMatch(MetadataLimits::isMetadata)) {
-      return checked(tenant, wishes, proposal, deadline, submit);
+    if (mutations.stream().noneMatch(MetadataLimits::isMetadata)) {
+      return checked(tenant, mutations, proposal, deadline, submit);
     }
     Lock lock = locks.computeIfAbsent(tenant, _ -> new ReentrantLock(true));
     if (!lock.tryLock(Duration.between(Instant.now(), deadline).toNanos(), TimeUnit.NANOSECONDS)) {
       throw new TimeoutException("the deadline passed behind other metadata writes of the tenant");
     }
     try {
-      Outcome outcome = checked(tenant, wishes, proposal, deadline, submit);
+      Outcome outcome = checked(tenant, mutations, proposal, deadline, submit);
       if (outcome instanceof Outcome.Accepted accepted) {
-        Await.on(store.await(accepted.sequence() + wishes.size() - 1), deadline);
+        Await.on(store.await(accepted.sequence() + mutations.size() - 1), deadline);
       }
       return outcome;
     } finally {
@@ -57,11 +57,12 @@ final class MetadataQuota {
     }
   }
 
-  private Outcome checked(int tenant, List<Wish> wishes, byte[] proposal, Instant deadline, Callable<Outcome> submit)
+  private Outcome checked(int tenant, List<Mutation> mutations, byte[] proposal, Instant deadline,
+      Callable<Outcome> submit)
       throws Exception {
     // This node may not have applied the write before this one yet, which used room or made some.
     catchUp.await(deadline);
-    Optional<Refusal> refusal = store.metadataLimits().refusal(tenant, wishes, proposal);
+    Optional<Refusal> refusal = store.metadataLimits().refusal(tenant, mutations, proposal);
     LogState state = store.state();
     return refusal.isEmpty() ? submit.call() : new Outcome.Refused(refusal.get(), state.sequence(), state.logTime());
   }

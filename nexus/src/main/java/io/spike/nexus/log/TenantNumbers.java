@@ -40,7 +40,7 @@ final class TenantNumbers {
       return outcome;
     } finally {
       if (!(outcome instanceof Outcome.Accepted)) {
-        beginAnew(sent.round);
+        restart(sent.round);
       }
     }
   }
@@ -52,7 +52,7 @@ final class TenantNumbers {
     return sent;
   }
 
-  private synchronized void beginAnew(long failed) {
+  private synchronized void restart(long failed) {
     if (failed == round) {
       round++;
       given = 0;

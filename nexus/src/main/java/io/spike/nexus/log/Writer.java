@@ -12,8 +12,8 @@ import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.tenant.TenantMutation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -52,13 +52,13 @@ public final class Writer {
   }
 
   /** Who wishes, and where to, as judged on one view. */
-  public record Judged(int tenant, Caller caller) {}
+  public record Authorized(int tenant, Caller caller) {}
 
   /** Judges wishes on the view that their proposal will be bound to. */
   @FunctionalInterface
   public interface Judge {
     /** Throws what the caller of {@link Writer#write} shall see when the view does not allow it. */
-    Judged on(LogState view) throws Exception;
+    Authorized on(LogState view) throws Exception;
   }
 
   /**
@@ -85,29 +85,31 @@ public final class Writer {
    * Writes all of {@code wishes}, or none.
    *
    * @param requestId under which this takes effect once
-   * @param judge asked before every attempt
+   * @param authorize asked before every attempt
    * @throws RefusedException when the log refused for good
    * @throws io.spike.raft.UnavailableException when the cluster could not take it, or what became of it is not known
    * @throws TimeoutException when the deadline passed; what became of it is not known
    * @throws io.spike.store.SealedException when this node is sealed
    */
-  public Outcome.Accepted write(String requestId, List<Wish> wishes, Instant deadline, Judge judge) throws Exception {
+  public Outcome.Accepted write(String requestId, List<Mutation> mutations, Instant deadline, Judge authorize)
+      throws Exception {
     long validUntil = validUntil(store.state().logTime(), Clocks.nanos(clock));
-    awaitLevel(wishes, deadline);
+    awaitLevel(mutations, deadline);
     while (true) {
       LogState view = store.state();
-      Judged judged = judge.on(view);
+      Authorized authorized = authorize.on(view);
       long bound = validUntil;
-      Outcome outcome = wishes.getFirst() instanceof TenantWish.CreateTenant
+      Outcome outcome = mutations.getFirst() instanceof TenantMutation.CreateTenant
           ? numbers.next(number -> submission.apply(
-              store.encrypt(judged.tenant, judged.caller, requestId, bound, view, number, wishes), deadline))
-          : submit(judged.tenant, wishes, store.encrypt(judged.tenant, judged.caller, requestId, bound, view, wishes),
+              store.encrypt(authorized.tenant, authorized.caller, requestId, bound, view, number, mutations), deadline))
+          : submit(authorized.tenant, mutations,
+              store.encrypt(authorized.tenant, authorized.caller, requestId, bound, view, mutations),
               deadline);
       switch (outcome) {
         case Outcome.Accepted accepted -> {
           return accepted;
         }
-        case Outcome.Refused refused -> validUntil = prepareNext(judged.tenant, refused, validUntil, deadline);
+        case Outcome.Refused refused -> validUntil = prepareNext(authorized.tenant, refused, validUntil, deadline);
       }
       if (!clock.instant().isBefore(deadline)) {
         throw new TimeoutException("the deadline passed while the write was judged again");
@@ -115,8 +117,8 @@ public final class Writer {
     }
   }
 
-  private Outcome submit(int tenant, List<Wish> wishes, byte[] proposal, Instant deadline) throws Exception {
-    return quota.submit(tenant, wishes, proposal, deadline,
+  private Outcome submit(int tenant, List<Mutation> mutations, byte[] proposal, Instant deadline) throws Exception {
+    return quota.submit(tenant, mutations, proposal, deadline,
         () -> Outcome.decode(Await.on(submission.apply(proposal, deadline))));
   }
 
@@ -125,8 +127,8 @@ public final class Writer {
    *
    * @throws Failure where not all nodes run a version that knows such wishes
    */
-  private void awaitLevel(List<Wish> wishes, Instant deadline) throws Exception {
-    int needed = wishes.stream().mapToInt(wish -> wish.command().since()).max().orElse(FeatureLevel.FIRST);
+  private void awaitLevel(List<Mutation> mutations, Instant deadline) throws Exception {
+    int needed = mutations.stream().mapToInt(mutation -> mutation.command().since()).max().orElse(FeatureLevel.FIRST);
     for (LogState view = store.state(); level(view) < needed; view = store.state()) {
       try {
         // It rises by an entry.
@@ -150,8 +152,8 @@ public final class Writer {
    * @return the version that it wrote, 0 for none, and where the log stood then
    * @throws RefusedException and others, as the other {@link #write}
    */
-  public Result<Long> write(Call call, int tenant, Wish wish) throws Exception {
-    return write(call, call.requestId(), tenant, List.of(wish));
+  public Result<Long> write(Call call, int tenant, Mutation mutation) throws Exception {
+    return write(call, call.requestId(), tenant, List.of(mutation));
   }
 
   /**
@@ -160,15 +162,17 @@ public final class Writer {
    *
    * @return what the first of them wrote, and where the log stood after the last
    */
-  public Result<Long> write(Call call, String requestId, int tenant, List<Wish> wishes) throws Exception {
-    Outcome.Accepted accepted = write(call, requestId, wishes, view -> new Judged(tenant, call.rights().on(view)));
+  public Result<Long> write(Call call, String requestId, int tenant, List<Mutation> mutations) throws Exception {
+    Outcome.Accepted accepted = write(call, requestId, mutations,
+        view -> new Authorized(tenant, call.rights().on(view)));
     return new Result<>(accepted.versions().getFirst(),
-        new LogPosition(accepted.clusterEpoch(), accepted.sequence() + wishes.size() - 1));
+        new LogPosition(accepted.clusterEpoch(), accepted.sequence() + mutations.size() - 1));
   }
 
   /** The same, judged by more than the rights of {@code call}. */
-  public Outcome.Accepted write(Call call, String requestId, List<Wish> wishes, Judge judge) throws Exception {
-    Outcome.Accepted accepted = write(requestId, wishes, call.deadline(), judge);
+  public Outcome.Accepted write(Call call, String requestId, List<Mutation> mutations, Judge authorize)
+      throws Exception {
+    Outcome.Accepted accepted = write(requestId, mutations, call.deadline(), authorize);
     call.isDoneByEntry();
     return accepted;
   }

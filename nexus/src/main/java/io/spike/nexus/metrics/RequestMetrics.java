@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class RequestMetrics {
 
   /** More tenants than this share the label {@link #OTHERS}: a series costs memory here and in Prometheus. */
-  static final int MOST_TENANTS = 200;
+  static final int MAX_TENANTS = 200;
   /** No tenant has this name: a name has no space. */
   static final String OTHERS = "all others";
 
@@ -50,7 +50,7 @@ final class RequestMetrics {
     if (tenants.contains(tenant)) {
       return tenant;
     }
-    return status < 400 && tenants.size() < MOST_TENANTS && tenants.add(tenant) ? tenant : OTHERS;
+    return status < 400 && tenants.size() < MAX_TENANTS && tenants.add(tenant) ? tenant : OTHERS;
   }
 
   private static String outcome(int status) {

@@ -82,7 +82,7 @@ final class TenantMetrics implements MultiCollector {
       return tenants.get().stream()
           .filter(tenant -> tenant.number() != SYSTEM && tenant.state() != Tenant.State.ERASED)
           .flatMap(this::filled).sorted(Comparator.comparingDouble(Filled::share).reversed())
-          .limit(RequestMetrics.MOST_TENANTS).toList();
+          .limit(RequestMetrics.MAX_TENANTS).toList();
     } catch (SealedException | IllegalStateException _) {
       // It knows no names while it is sealed, and nothing while its store is replaced: all other numbers are told all the same.
       return List.of();

@@ -12,7 +12,7 @@ import io.spike.nexus.tenant.PartLimits;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.Past;
-import io.spike.store.StoredNotes;
+import io.spike.store.StoredMetadata;
 import io.spike.store.audit.RetentionHead;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogState;
@@ -23,7 +23,7 @@ import io.spike.store.move.MovedSecret;
 import io.spike.store.move.MovedSecret.State;
 import io.spike.store.move.Origin;
 import io.spike.store.move.TenantPart;
-import io.spike.store.note.SecretTerms;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.projection.OpenedDescriptor;
 import io.spike.store.secret.Secret;
@@ -53,9 +53,9 @@ public final class TenantExport {
   /** A part that has so many is full: one more value, of 1 MiB at most, still fits into a request. */
   private static final int FULL = 384 * 1024;
   /** Each is written by itself where it is taken, within the time of one request. */
-  private static final int MOST_VERSIONS = 100;
+  private static final int MAX_VERSIONS = 100;
   /** Of the log, looked at for a page of the history. */
-  private static final int MOST_ENTRIES = 20_000;
+  private static final int MAX_ENTRIES = 20_000;
 
   private final EventStore store;
   private final Reader reader;
@@ -111,13 +111,13 @@ public final class TenantExport {
     GrowingPart growing = new GrowingPart(origin, number, place);
     Optional<Place> next = growing.fill();
     TenantDescription description = place.number == 0 ? store.describe(record) : TenantDescription.NONE;
-    byte[] terms = place.number == 0 ? terms(number, SecretTerms.ALL) : new byte[0];
+    byte[] terms = place.number == 0 ? terms(number, MetadataFields.ALL) : new byte[0];
     try (TenantPart part = new TenantPart(origin, place.number, next.isEmpty(), description, terms, growing.secrets,
         growing.policies, next.isEmpty() ? carried(record) : TenantSettings.NONE,
         next.isEmpty() ? PartLimits.limited(store.scopes().of(number)) : Collections.emptySortedMap(),
         growing.history, next.isEmpty() ? controls(record) : MovedControls.NONE)) {
       return new Result<>(new Part(store.tenantParts().encrypt(part, taker), next.map(Place::toString).orElse(""),
-          growing.begun, growing.versions, next.isEmpty() ? LeftBehind.of(record, view.logTime()) : List.of()),
+          growing.begun, growing.versions, next.isEmpty() ? ExportOmissions.of(record, view.logTime()) : List.of()),
           view.position());
     }
   }
@@ -128,7 +128,7 @@ public final class TenantExport {
   }
 
   private byte[] terms(int tenant, String name) {
-    return store.notes().find(tenant, name).map(StoredNotes.Note::text).orElse(new byte[0]);
+    return store.notes().find(tenant, name).map(StoredMetadata.Note::text).orElse(new byte[0]);
   }
 
   private MovedControls controls(Tenant tenant) {
@@ -138,7 +138,7 @@ public final class TenantExport {
 
   private static TenantSettings carried(Tenant tenant) {
     Map<TenantSetting, Long> carried = new EnumMap<>(TenantSetting.class);
-    Stream.of(TenantSetting.values()).filter(LeftBehind::isCarried)
+    Stream.of(TenantSetting.values()).filter(ExportOmissions::isCarried)
         .filter(setting -> tenant.settings().get(setting) != 0)
         .forEach(setting -> carried.put(setting, tenant.settings().get(setting)));
     return new TenantSettings(carried);
@@ -211,7 +211,7 @@ public final class TenantExport {
     Optional<Place> fill() {
       if (place.stage == Stage.HISTORY) {
         AuditHistory page = prover.history(tenant, origin.checkpoint(), place.sequence, place.version + 1,
-            MOST_ENTRIES);
+            MAX_ENTRIES);
         history = written.apply(page);
         return page.last() == place.sequence ? Optional.empty() : at(Stage.HISTORY, page.last(), "");
       }
@@ -250,14 +250,14 @@ public final class TenantExport {
     }
 
     private boolean isFull() {
-      return bytes >= FULL || versions >= MOST_VERSIONS;
+      return bytes >= FULL || versions >= MAX_VERSIONS;
     }
 
     /** Adds the versions behind {@code from}, one at least; up to which it came where there are more, else 0. */
     private long secret(String full, long from) {
       String path = TenantPath.parse(full).path();
       Secret secret = past.secret(tenant, path).orElseThrow();
-      byte[] terms = from == 0 ? terms(tenant, SecretTerms.name(path)) : new byte[0];
+      byte[] terms = from == 0 ? terms(tenant, MetadataFields.name(path)) : new byte[0];
       bytes += full.length() + terms.length;
       List<MovedSecret.Version> moved = new ArrayList<>();
       secrets.add(new MovedSecret(path, secret.created(), secret.maxVersions(), terms, moved));

@@ -21,7 +21,7 @@ import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.tenant.OperatorClosure;
 import io.spike.nexus.tenant.PartLimits;
 import io.spike.nexus.tenant.TenantChange;
-import io.spike.nexus.tenant.TenantLife;
+import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.RetentionHead;
@@ -32,12 +32,12 @@ import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.MovedSecret;
 import io.spike.store.move.Origin;
 import io.spike.store.move.TenantPart;
-import io.spike.store.note.NoteCommand;
-import io.spike.store.note.SecretTerms;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
@@ -73,12 +73,12 @@ public final class TenantImport {
   private final Writer writer;
   private final SecretImport versions;
   private final Policies policies;
-  private final TenantLife tenants;
+  private final TenantLifecycle tenants;
   private final Predicate<byte[]> isValues;
 
   /** @param isValues whether bytes are values of a secret in their stored form */
   public TenantImport(EventStore store, Reader reader, Writer writer, SecretImport versions, Policies policies,
-      TenantLife tenants, Predicate<byte[]> isValues) {
+      TenantLifecycle tenants, Predicate<byte[]> isValues) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
@@ -191,7 +191,7 @@ public final class TenantImport {
       if (record != null) {
         TenantClosedException.requireKeys(record.state());
       }
-      terms(known, SecretTerms.ALL, part.terms(), "what holds for all secrets");
+      terms(known, MetadataFields.ALL, part.terms(), "what holds for all secrets");
       for (MovedSecret secret : part.secrets()) {
         secret(known, secret);
       }
@@ -199,7 +199,7 @@ public final class TenantImport {
         policy(known, policy);
       }
       if (part.controls().keyHeld() && (record == null || !record.isHeld())) {
-        losses.add(LeftBehind.HELD_KEY);
+        losses.add(ExportOmissions.HELD_KEY);
       }
       if (record != null) {
         description(record);
@@ -215,7 +215,7 @@ public final class TenantImport {
         losses.add(new Loss("a secret", "its path is none that a secret can have"));
         return;
       }
-      terms(tenant, SecretTerms.name(secret.path()), secret.terms(), "labels and lifetimes of " + full);
+      terms(tenant, MetadataFields.name(secret.path()), secret.terms(), "labels and lifetimes of " + full);
       for (MovedSecret.Version version : secret.versions()) {
         try {
           versionCount.add(version(tenant, secret, full, version));
@@ -270,7 +270,7 @@ public final class TenantImport {
       if (store.notes().sequence(tenant.get(), name) == 0) {
         try {
           reached = writer.write(call, step("terms/" + name), tenant.get(),
-              List.of(Wish.of(name, new NoteCommand.WriteNote(0), terms))).position();
+              List.of(Mutation.of(name, new MetadataCommand.WriteNote(0), terms))).position();
           return;
         } catch (RefusedException e) {
           if (!(e.refusal() instanceof Refusal.VersionConflict)) {
@@ -345,7 +345,7 @@ public final class TenantImport {
             new Loss("audit retention", "it would remove older audit records that the tenant has here; to do that, run"
                 + " 'spike audit retention'"));
       } else if (!dryRun) {
-        reached = writer.write(call, step("retention"), tenant, List.of(Wish.of(part.origin().tenant(),
+        reached = writer.write(call, step("retention"), tenant, List.of(Mutation.of(part.origin().tenant(),
             new AuditEvent.RetentionChanged(wanted.answerDays(), wanted.denialDays())))).position();
       }
     }
@@ -365,7 +365,7 @@ public final class TenantImport {
       Tenant record = store.state().tenants().get(tenant);
       TenantSettings missing = missing(record == null ? part.settings() : record.settings(), part.settings(), "");
       if (!dryRun && !missing.values().isEmpty()) {
-        reached = writer.write(call, step("settings"), SYSTEM, List.of(Wish.of(part.origin().tenant(),
+        reached = writer.write(call, step("settings"), SYSTEM, List.of(Mutation.of(part.origin().tenant(),
             new TenantEvent.TenantChanged(tenant, missing)))).position();
       }
     }
@@ -392,7 +392,7 @@ public final class TenantImport {
         }
         here.put(folder, missing);
         if (tenant.isPresent() && !dryRun) {
-          reached = writer.write(call, step("scope/" + folder), tenant.get(), List.of(Wish.of(folder,
+          reached = writer.write(call, step("scope/" + folder), tenant.get(), List.of(Mutation.of(folder,
               new ScopeEvent.ScopeLimited(ScopeEvent.ScopeLimited.AT_PATH, missing)))).position();
         }
       }
@@ -402,7 +402,7 @@ public final class TenantImport {
     private TenantSettings missing(TenantSettings here, TenantSettings wanted, String owner) {
       Map<TenantSetting, Long> missing = new EnumMap<>(TenantSetting.class);
       wanted.values().forEach((setting, value) -> {
-        if (!LeftBehind.isCarried(setting)) {
+        if (!ExportOmissions.isCarried(setting)) {
           // Anyone can sign a file. A grant from one would have no reason and no limit on its duration.
           losses.add(new Loss("setting " + setting.name().toLowerCase(Locale.ROOT).replace('_', ' ') + owner,
               "an import cannot set it"));

@@ -12,7 +12,7 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.Writer;
-import io.spike.nexus.secret.Terms;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.Past;
@@ -21,7 +21,7 @@ import io.spike.store.entry.Header;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.secret.SecretEvent;
@@ -43,8 +43,8 @@ import java.util.OptionalLong;
 public final class TenantRestore {
 
   /** One page looks at no more, so that none takes long, however few differ. */
-  private static final int MOST_LOOKED_AT = 20_000;
-  private static final int MOST_CHANGES = 500;
+  private static final int MAX_SCANNED = 20_000;
+  private static final int MAX_CHANGES = 500;
   /** Left of a call's time when no further secret is begun. */
   private static final Duration REST = Duration.ofSeconds(4);
 
@@ -52,7 +52,7 @@ public final class TenantRestore {
   private final Reader reader;
   private final Writer writer;
   private final InstantSource clock;
-  private final Terms terms;
+  private final MetadataReader terms;
 
   /** Of this store. */
   public TenantRestore(EventStore store, Reader reader, Writer writer, InstantSource clock) {
@@ -60,7 +60,7 @@ public final class TenantRestore {
     this.reader = reader;
     this.writer = writer;
     this.clock = clock;
-    this.terms = new Terms(store);
+    this.terms = new MetadataReader(store);
   }
 
   /**
@@ -99,7 +99,7 @@ public final class TenantRestore {
     String last = wanted.after;
     int looked = 0;
     // One at least, so that there is always a place to go on from.
-    while (looked == 0 || changes.size() < MOST_CHANGES && looked < MOST_LOOKED_AT
+    while (looked == 0 || changes.size() < MAX_CHANGES && looked < MAX_SCANNED
         && clock.instant().isBefore(call.deadline().minus(REST))) {
       Optional<String> next = next(view, wanted, last);
       if (next.isEmpty()) {
@@ -172,7 +172,7 @@ public final class TenantRestore {
         }
         return isThere(now, value.get())
             ? Optional.empty()
-            : Optional.of(act(full, head, now, was, Wish.because(reason, path,
+            : Optional.of(act(full, head, now, was, Mutation.because(reason, path,
                 new SecretCommand.WriteSecret(OptionalLong.of(head.current()), head.maxVersions()), value.get())));
       } finally {
         value.ifPresent(Crypto::wipe);
@@ -189,9 +189,9 @@ public final class TenantRestore {
     }
 
     /** All live versions, else readers would get the one before the current. */
-    private Wish delete(String path, Secret head) {
+    private Mutation delete(String path, Secret head) {
       List<Long> live = head.versions().stream().filter(Secret.Version::live).map(Secret.Version::number).toList();
-      return Wish.because(reason, path,
+      return Mutation.because(reason, path,
           new SecretCommand.IfCurrent(head.current(), new SecretCommand.DeleteVersions(live)));
     }
 
@@ -204,17 +204,18 @@ public final class TenantRestore {
       }
     }
 
-    private Change act(String full, Secret head, Optional<Secret.Version> now, Optional<Secret.Version> was, Wish wish)
+    private Change act(String full, Secret head, Optional<Secret.Version> now, Optional<Secret.Version> was,
+        Mutation mutation)
         throws Exception {
       Becomes becomes = was.isEmpty() ? Becomes.DELETE : Becomes.WRITE;
-      if (seen.version(tenant, wish.path(), 0).map(Secret.Version::number).orElse(0L) != head.current()) {
+      if (seen.version(tenant, mutation.path(), 0).map(Secret.Version::number).orElse(0L) != head.current()) {
         return conflict(full, now, was);
       }
       if (dryRun) {
         return new Change(full, number(now), number(was), becomes, 0, "");
       }
       try {
-        Result<Long> version = writer.write(call, call.requestId() + "/" + full, tenant, List.of(wish));
+        Result<Long> version = writer.write(call, call.requestId() + "/" + full, tenant, List.of(mutation));
         written = version.position().sequence();
         return new Change(full, number(now), number(was), becomes, version.value(), "");
       } catch (RefusedException e) {

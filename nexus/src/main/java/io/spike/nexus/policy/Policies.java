@@ -20,7 +20,7 @@ import io.spike.store.policy.PolicyText;
 import io.spike.store.projection.OpenedDescriptor;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -62,7 +62,7 @@ public final class Policies {
     PolicyText text = draft.text(tenant);
     OwnPolicies.requireInside(call, text);
     return write(call, tenants.existingOrNew(call, tenant),
-        Wish.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
+        Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
         Failure.of(ErrorCode.ENTITY_EXISTS, "a policy that is not of your scope has this name"));
   }
 
@@ -76,14 +76,15 @@ public final class Policies {
    */
   public LogPosition give(Call call, String tenant, PolicyDraft draft, OptionalLong cas) throws Exception {
     int number = tenants.existing(call, tenant);
-    Outcome.Accepted written = writer.write(call, call.requestId() + "/" + draft.name(), List.of(Wish.of(draft.name(),
-        new PolicyCommand.WritePolicy(cas), draft.text(tenant).encode())),
+    Outcome.Accepted written = writer.write(call, call.requestId() + "/" + draft.name(),
+        List.of(Mutation.of(draft.name(),
+            new PolicyCommand.WritePolicy(cas), draft.text(tenant).encode())),
         view -> {
           Caller caller = call.rights().on(view);
           if (OperatorClosure.isClosed(view, number)) {
             throw Failure.badRequest(OperatorClosure.NO_POLICIES);
           }
-          return new Writer.Judged(number, caller);
+          return new Writer.Authorized(number, caller);
         });
     return new LogPosition(written.clusterEpoch(), written.sequence());
   }
@@ -94,20 +95,20 @@ public final class Policies {
    * @param cas the version that must be current
    */
   public LogPosition delete(Call call, String name, OptionalLong cas) throws Exception {
-    return write(call, tenants.existing(call, tenantOf(call)), Wish.of(name, new PolicyCommand.DeletePolicy(cas)),
+    return write(call, tenants.existing(call, tenantOf(call)), Mutation.of(name, new PolicyCommand.DeletePolicy(cas)),
         unknown());
   }
 
   /** @param foreign what the caller is told where a policy of that name is there and not the caller's */
-  private LogPosition write(Call call, int tenant, Wish wish, Failure foreign) throws Exception {
-    Outcome.Accepted written = writer.write(call, call.requestId(), List.of(wish), view -> {
+  private LogPosition write(Call call, int tenant, Mutation mutation, Failure foreign) throws Exception {
+    Outcome.Accepted written = writer.write(call, call.requestId(), List.of(mutation), view -> {
       Caller caller = call.rights().on(view);
       // The log takes nothing that was judged before the newest change of a policy.
-      Optional<ActivePolicy> there = store.policies(tenant).policy(wish.path());
+      Optional<ActivePolicy> there = store.policies(tenant).policy(mutation.path());
       if (there.isPresent() && !OwnPolicies.has(call, there.get().text())) {
         throw foreign;
       }
-      return new Writer.Judged(tenant, caller);
+      return new Writer.Authorized(tenant, caller);
     });
     return new LogPosition(written.clusterEpoch(), written.sequence());
   }

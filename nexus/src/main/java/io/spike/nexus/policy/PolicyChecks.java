@@ -2,7 +2,7 @@ package io.spike.nexus.policy;
 
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
-import io.spike.nexus.access.Ruling;
+import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -47,10 +47,10 @@ public final class PolicyChecks {
   /**
    * Whether somebody may do something.
    *
-   * @param ruling what a call would be told
+   * @param decision what a call would be told
    * @param explanation of the policies that were asked, as far as the caller may know them
    */
-  public record Explained(Ruling ruling, Explanation explanation) {}
+  public record Explained(AuthorizationDecision decision, Explanation explanation) {}
 
   /** Asks for {@code who}; the caller must have {@code path} in its scope. */
   public Result<Explained> explain(Call call, SpiffeId who, String path, Permission wanted) throws Exception {
@@ -58,7 +58,8 @@ public final class PolicyChecks {
     return reader.read(call, view -> {
       Explanation explanation = within(call, view.explain(who.toString(), path, wanted));
       return new Explained(
-          authorizer.judge(authorizer.principal(who), path, wanted, (_, _, _) -> explanation.allowing()), explanation);
+          authorizer.authorize(authorizer.principal(who), path, wanted, (_, _, _) -> explanation.allowing()),
+          explanation);
     });
   }
 

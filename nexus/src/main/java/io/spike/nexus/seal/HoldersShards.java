@@ -1,7 +1,7 @@
 package io.spike.nexus.seal;
 
-import io.spike.nexus.duty.Duty;
-import io.spike.nexus.duty.RunningDuty;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
@@ -11,11 +11,11 @@ import io.spike.raft.RaftStatus;
 import io.spike.raft.Role;
 import io.spike.store.EventStore;
 import io.spike.store.SealedException;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
@@ -44,7 +44,7 @@ public final class HoldersShards implements AutoCloseable {
   private static final Duration ASK = Duration.ofSeconds(1);
   private static final Duration WRITE = Duration.ofSeconds(5);
   /** So long a member that does not answer may be one that has the key and was cut off. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int SYSTEM = 0;
 
   private final EventStore store;
@@ -52,7 +52,7 @@ public final class HoldersShards implements AutoCloseable {
   private final Reader reader;
   private final Writer writer;
   private final Caller self;
-  private final RunningDuty running;
+  private final RunningTask running;
   /** By tenant; of this term of this leader. */
   private final Map<Integer, Collected> collections = new HashMap<>();
   /** Since when this node lacks the key of a tenant's holders, as {@link System#nanoTime} counts; the duty's alone. */
@@ -72,7 +72,7 @@ public final class HoldersShards implements AutoCloseable {
     this.reader = reader;
     this.writer = writer;
     this.self = new Caller(self, "keys of tenants' holders", "");
-    this.running = Duty.every("holders' keys", TICK, this::look).start();
+    this.running = PeriodicTask.every("holders' keys", TICK, this::look).start();
   }
 
   /** For another node; no bytes where this one lacks it. The caller wipes them. */
@@ -98,19 +98,19 @@ public final class HoldersShards implements AutoCloseable {
       return ShardReceipt.of(ShardReceipt.Status.NOT_READY, "the leader is sealed: the cluster's own key comes first");
     }
     Tenant tenant = store.state().tenants().get(number);
-    Optional<DealCommitments> deal = tenant == null ? Optional.empty() : store.tenantHolders().deal(tenant);
-    if (tenant == null || deal.isEmpty()) {
+    Optional<ShareCommitments> shareSet = tenant == null ? Optional.empty() : store.tenantHolders().shareSet(tenant);
+    if (tenant == null || shareSet.isEmpty()) {
       return ShardReceipt.of(ShardReceipt.Status.REFUSED, "the holders of this tenant have no key: it takes no shards");
     }
-    String fault = fault(deal.get(), index, shard);
+    String fault = fault(shareSet.get(), index, shard);
     if (fault != null) {
       LOG.warn("{} gave a shard of tenant {} that is refused: {}", caller.spiffeId(), number, fault);
       return ShardReceipt.of(ShardReceipt.Status.REFUSED, fault);
     }
     if (tenant.state() != Tenant.State.SEALED && store.tenantHolders().isHere(number)) {
-      return new ShardReceipt(ShardReceipt.Status.TAKEN, deal.get().threshold(), 0, true, "");
+      return new ShardReceipt(ShardReceipt.Status.TAKEN, shareSet.get().threshold(), 0, true, "");
     }
-    ShardCollection current = collection(tenant, deal.get(), status.term());
+    ShardCollection current = collection(tenant, shareSet.get(), status.term());
     boolean added = current.add(index, shard, caller.spiffeId());
     LOG.info("{} gave shard {} of tenant {}: {} more needed", caller.spiffeId(), index, number, current.remaining());
     if (current.remaining() > 0) {
@@ -119,22 +119,22 @@ public final class HoldersShards implements AutoCloseable {
     }
     open(tenant, current, caller, deadline);
     forget(number);
-    return new ShardReceipt(ShardReceipt.Status.TAKEN, deal.get().threshold(), 0, true, "");
+    return new ShardReceipt(ShardReceipt.Status.TAKEN, shareSet.get().threshold(), 0, true, "");
   }
 
-  private static @Nullable String fault(DealCommitments deal, int index, SecretBytes shard) {
-    OptionalInt match = deal.indexOf(shard);
+  private static @Nullable String fault(ShareCommitments shareSet, int index, SecretBytes shard) {
+    OptionalInt match = shareSet.indexOf(shard);
     if (match.isEmpty()) {
       return "shard " + index + " is not one of this tenant's: it is mistyped, of an older key or of another tenant";
     }
     return match.getAsInt() == index ? null : "shard " + match.getAsInt() + " is given as shard " + index;
   }
 
-  private ShardCollection collection(Tenant tenant, DealCommitments deal, long term) {
+  private ShardCollection collection(Tenant tenant, ShareCommitments shareSet, long term) {
     Collected known = collections.get(tenant.number());
     if (known == null || known.term != term || known.last != tenant.last()) {
       forget(tenant.number());
-      known = new Collected(term, tenant.last(), new ShardCollection(deal));
+      known = new Collected(term, tenant.last(), new ShardCollection(shareSet));
       collections.put(tenant.number(), known);
     }
     return known.shards;
@@ -162,10 +162,10 @@ public final class HoldersShards implements AutoCloseable {
   }
 
   private void set(Tenant tenant, boolean sealed, String reason, Caller caller, Instant deadline) throws Exception {
-    Wish wish = Wish.because(reason, store.tenantName(tenant.number()).orElseThrow(),
+    Mutation mutation = Mutation.because(reason, store.tenantName(tenant.number()).orElseThrow(),
         new TenantEvent.TenantChanged(tenant.number(), TenantSettings.of(TenantSetting.SEALED, sealed ? 1 : 0)));
-    Outcome.Accepted accepted = writer.write(UUID.randomUUID().toString(), List.of(wish), deadline,
-        _ -> new Writer.Judged(SYSTEM, caller));
+    Outcome.Accepted accepted = writer.write(UUID.randomUUID().toString(), List.of(mutation), deadline,
+        _ -> new Writer.Authorized(SYSTEM, caller));
     Await.on(store.await(accepted.sequence()), deadline);
   }
 
@@ -177,7 +177,7 @@ public final class HoldersShards implements AutoCloseable {
           .filter(peer -> !peer.id().equals(raft.status().self())).toList();
       for (Tenant tenant : now) {
         long since = lacking.computeIfAbsent(tenant.number(), _ -> System.nanoTime());
-        if (!find(tenant.number(), others) || System.nanoTime() - since > PATIENCE.toNanos()) {
+        if (!find(tenant.number(), others) || System.nanoTime() - since > TIMEOUT.toNanos()) {
           sealWhatNobodyHas(tenant.number());
         }
       }

@@ -1,7 +1,7 @@
 package io.spike.nexus.seal;
 
 import io.spike.api.Reason;
-import io.spike.keeper.Deal;
+import io.spike.keeper.ShareSet;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
 import io.spike.keeper.ShardCollector;
@@ -12,7 +12,7 @@ import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.proposal.Caller;
@@ -93,12 +93,12 @@ final class Initialization {
   private byte[] proposal(SecretBytes key, Caller caller) {
     byte[] clusterId = Crypto.random(CLUSTER_ID_BYTES);
     try (RootKey root = new RootKey(key.duplicate(), clusterId, FIRST_EPOCH);
-        Deal deal = Shamir.deal(key, threshold, shares, random)) {
-      List<Shard> shards = deal.shards(key);
+        ShareSet shareSet = Shamir.shareSet(key, threshold, shares, random)) {
+      List<Shard> shards = shareSet.shards(key);
       try {
-        List<byte[]> commitments = DealCommitments
+        List<byte[]> commitments = ShareCommitments
             .of(clusterId, FIRST_EPOCH, threshold, shards.stream().map(Shard::value).toList()).stored();
-        return deal.coefficients()
+        return shareSet.coefficients()
             .use(coefficients -> ClusterProposals.initialize(root, threshold, commitments, coefficients, caller));
       } finally {
         shards.forEach(Shard::close);

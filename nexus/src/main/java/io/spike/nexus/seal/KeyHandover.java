@@ -1,6 +1,6 @@
 package io.spike.nexus.seal;
 
-import io.spike.nexus.cluster.Facts;
+import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.log.Await;
 import io.spike.raft.PeerReport;
 import io.spike.raft.RaftNode;
@@ -41,7 +41,7 @@ final class KeyHandover {
       boolean all = true;
       for (PeerReport peer : peers) {
         boolean holds = peer.id().equals(raft.status().self())
-            || peer.reachable() && Facts.decode(peer.facts()).holdsKey();
+            || peer.reachable() && NodeStatus.decode(peer.facts()).holdsKey();
         all &= holds || peer.reachable() && give(peer.id());
       }
       return all;

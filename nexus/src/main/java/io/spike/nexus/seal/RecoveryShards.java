@@ -77,7 +77,7 @@ public final class RecoveryShards {
     RootEpoch recorded = recorded(accepted.sequence());
     LOG.warn("all recovery shards of root epoch {} are given to {}", Integer.toUnsignedString(recorded.number()),
         caller.spiffeId());
-    List<Shard> shards = Deals.shards(store, recorded);
+    List<Shard> shards = ShareSets.shards(store, recorded);
     if (shards.isEmpty()) {
       throw new SealedException("the store was sealed meanwhile");
     }

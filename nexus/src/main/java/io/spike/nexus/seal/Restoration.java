@@ -2,8 +2,8 @@ package io.spike.nexus.seal;
 
 import io.spike.api.Reason;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.duty.Duty;
-import io.spike.nexus.duty.RunningDuty;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
@@ -13,7 +13,7 @@ import io.spike.raft.Role;
 import io.spike.raft.UnavailableException;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.KeySource;
 import io.spike.store.proposal.Caller;
@@ -50,9 +50,9 @@ public final class Restoration implements AutoCloseable {
   private final Reader reader;
   private final Writer writer;
   private final KeyHandover handover;
-  private final RestoreNews news;
+  private final RestoreShardCount news;
   private final HoldersShards holders;
-  private final RunningDuty running;
+  private final RunningTask running;
   /** By root epoch: during a rotation of the root key shards of two deals may come. */
   private final Map<Integer, ShardCollection> collections = new HashMap<>();
   private volatile String progress = "";
@@ -61,7 +61,7 @@ public final class Restoration implements AutoCloseable {
   private long since;
   private boolean restored;
   /** As {@link System#nanoTime} counts. */
-  private long handOverUntil = System.nanoTime();
+  private long transferUntil = System.nanoTime();
 
   /** Starts at once; {@code holders} stays with the caller. */
   public Restoration(EventStore store, RaftNode raft, Reader reader, Writer writer, HoldersShards holders) {
@@ -71,8 +71,8 @@ public final class Restoration implements AutoCloseable {
     this.writer = writer;
     this.handover = new KeyHandover(store, raft);
     this.holders = holders;
-    this.news = new RestoreNews(raft);
-    this.running = Duty.every("restore", TICK, this::goOn).start();
+    this.news = new RestoreShardCount(raft);
+    this.running = PeriodicTask.every("restore", TICK, this::goOn).start();
     raft.doTasks(this::doTask);
   }
 
@@ -167,20 +167,20 @@ public final class Restoration implements AutoCloseable {
     if (cluster == null || !cluster.distributed()) {
       return ShardReceipt.of(ShardReceipt.Status.NOT_READY, "the cluster is not initialized");
     }
-    List<DealCommitments> open = Deals.open(cluster);
-    DealCommitments deal = open.stream().filter(each -> each.indexOf(shard).isPresent()).findFirst()
+    List<ShareCommitments> open = ShareSets.open(cluster);
+    ShareCommitments shareSet = open.stream().filter(each -> each.indexOf(shard).isPresent()).findFirst()
         .orElse(open.getFirst());
-    String fault = fault(cluster, deal, index, shard);
+    String fault = fault(cluster, shareSet, index, shard);
     if (fault != null) {
       LOG.warn("{} gave a recovery shard that is refused: {}", caller.spiffeId(), fault);
       return ShardReceipt.of(ShardReceipt.Status.REFUSED, fault);
     }
     if (store.isUnsealed() && !cluster.sealed()) {
       return restored
-          ? new ShardReceipt(ShardReceipt.Status.TAKEN, deal.threshold(), 0, true, "")
+          ? new ShardReceipt(ShardReceipt.Status.TAKEN, shareSet.threshold(), 0, true, "")
           : ShardReceipt.of(ShardReceipt.Status.REFUSED, "the cluster holds its root key: there is nothing to restore");
     }
-    ShardCollection current = collection(deal, status.term(), cluster);
+    ShardCollection current = collection(shareSet, status.term(), cluster);
     boolean begins = progress.isEmpty();
     boolean added = current.add(index, shard, caller.spiffeId());
     LOG.info("{} gave recovery shard {}: {} more needed", caller.spiffeId(), index, current.remaining());
@@ -197,17 +197,17 @@ public final class Restoration implements AutoCloseable {
     }
     restore(current, caller, deadline);
     forget();
-    return new ShardReceipt(ShardReceipt.Status.TAKEN, deal.threshold(), 0, true, "");
+    return new ShardReceipt(ShardReceipt.Status.TAKEN, shareSet.threshold(), 0, true, "");
   }
 
   /** A shard of an epoch that is closed is told apart from one that never was of this cluster. */
-  private @Nullable String fault(Cluster cluster, DealCommitments deal, int index, SecretBytes shard) {
-    String fault = ShardCollection.fault(deal, index, shard);
-    if (fault == null || deal.indexOf(shard).isPresent()) {
+  private @Nullable String fault(Cluster cluster, ShareCommitments shareSet, int index, SecretBytes shard) {
+    String fault = ShardCollection.fault(shareSet, index, shard);
+    if (fault == null || shareSet.indexOf(shard).isPresent()) {
       return fault;
     }
     return store.rootRotation().epochs().stream()
-        .filter(epoch -> Deals.commitments(cluster, epoch).indexOf(shard).isPresent()).findFirst()
+        .filter(epoch -> ShareSets.commitments(cluster, epoch).indexOf(shard).isPresent()).findFirst()
         .map(epoch -> "shard " + index + " is of root epoch " + Integer.toUnsignedString(epoch.number())
             + ", which is closed: the shards of root epoch " + Integer.toUnsignedString(cluster.rootEpoch())
             + " are needed")
@@ -230,17 +230,17 @@ public final class Restoration implements AutoCloseable {
     }
     LOG.warn("the root key was restored from {}", complete.givers());
     restored = true;
-    handOverUntil = System.nanoTime() + HAND_OVER.toNanos();
+    transferUntil = System.nanoTime() + HAND_OVER.toNanos();
   }
 
   /** An unseal that is in the log already, but whose answer was lost, costs no shard; another seal does. */
-  private ShardCollection collection(DealCommitments deal, long now, Cluster cluster) {
+  private ShardCollection collection(ShareCommitments shareSet, long now, Cluster cluster) {
     if (term != now || since != cluster.last() && cluster.sealed()) {
       forget();
       term = now;
       since = cluster.last();
     }
-    return collections.computeIfAbsent(deal.rootEpoch(), _ -> new ShardCollection(deal));
+    return collections.computeIfAbsent(shareSet.rootEpoch(), _ -> new ShardCollection(shareSet));
   }
 
   private void forget() {
@@ -269,11 +269,11 @@ public final class Restoration implements AutoCloseable {
   }
 
   private synchronized boolean handsOver() {
-    return System.nanoTime() - handOverUntil < 0;
+    return System.nanoTime() - transferUntil < 0;
   }
 
   private synchronized void handedOver() {
-    handOverUntil = System.nanoTime();
+    transferUntil = System.nanoTime();
   }
 
   /** Zeroes what was collected. */

@@ -1,8 +1,8 @@
 package io.spike.nexus.seal;
 
 import io.spike.api.ErrorCode;
-import io.spike.keeper.Deal;
-import io.spike.keeper.KeeperCare;
+import io.spike.keeper.ShareSet;
+import io.spike.keeper.ShardReconciler;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
@@ -12,7 +12,7 @@ import io.spike.nexus.log.Writer;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.Rotation;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
@@ -80,7 +80,7 @@ public final class RootRotations {
     if (cluster.rotation() != null) {
       throw underWay(cluster);
     }
-    Optional<String> fault = KeeperCare.faultOfTwoDeals(keepers, cluster.threshold());
+    Optional<String> fault = ShardReconciler.faultOfTwoDeals(keepers, cluster.threshold());
     if (fault.isPresent()) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS, fault.get());
     }
@@ -113,13 +113,13 @@ public final class RootRotations {
     int next = cluster.rootEpoch() + 1;
     Outcome outcome;
     try (SecretBytes key = Shamir.newKey(random);
-        Deal deal = Shamir.deal(key, threshold, shares, random)) {
-      List<Shard> shards = deal.shards(key);
+        ShareSet shareSet = Shamir.shareSet(key, threshold, shares, random)) {
+      List<Shard> shards = shareSet.shards(key);
       try {
-        List<byte[]> commitments = DealCommitments.of(cluster.clusterId(), next, threshold,
+        List<byte[]> commitments = ShareCommitments.of(cluster.clusterId(), next, threshold,
             shards.stream().map(Shard::value).toList()).stored();
         outcome = writer.control(() -> store.rootRotation().proposeStart(next, key, threshold, commitments,
-            deal.coefficients(), caller, dropsOldRecovery, requestId), deadline);
+            shareSet.coefficients(), caller, dropsOldRecovery, requestId), deadline);
       } finally {
         shards.forEach(Shard::close);
       }

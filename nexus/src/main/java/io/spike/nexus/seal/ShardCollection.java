@@ -2,7 +2,7 @@ package io.spike.nexus.seal;
 
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 /** Right shards of one deal on their way to its root key. One thread at a time; closing zeroes them. */
 final class ShardCollection implements AutoCloseable {
 
-  private final DealCommitments deal;
+  private final ShareCommitments shareSet;
   private final Map<Integer, Held> held = new TreeMap<>();
 
   private record Held(SecretBytes value, String giver) {}
 
-  ShardCollection(DealCommitments deal) {
-    this.deal = deal;
+  ShardCollection(ShareCommitments shareSet) {
+    this.shareSet = shareSet;
   }
 
   /** What is wrong with a shard, one sentence that names it; null when it is the one it is said to be. */
-  static @Nullable String fault(DealCommitments deal, int index, SecretBytes shard) {
-    OptionalInt match = deal.indexOf(shard);
+  static @Nullable String fault(ShareCommitments shareSet, int index, SecretBytes shard) {
+    OptionalInt match = shareSet.indexOf(shard);
     if (match.isEmpty()) {
-      return "shard " + index + " is not of the deal of root epoch " + Integer.toUnsignedString(deal.rootEpoch())
+      return "shard " + index + " is not of the deal of root epoch " + Integer.toUnsignedString(shareSet.rootEpoch())
           + ": it is mistyped, of an older deal or of another cluster";
     }
     return match.getAsInt() == index ? null : "shard " + match.getAsInt() + " is given as shard " + index;
@@ -52,7 +52,7 @@ final class ShardCollection implements AutoCloseable {
   }
 
   int remaining() {
-    return Math.max(0, deal.threshold() - held.size());
+    return Math.max(0, shareSet.threshold() - held.size());
   }
 
   /** Who gave which shard, for the record. */
@@ -65,7 +65,7 @@ final class ShardCollection implements AutoCloseable {
   SecretBytes key() {
     List<Shard> shards = new ArrayList<>();
     held.forEach((index, each) -> shards.add(new Shard(index, each.value)));
-    return Shamir.combine(shards.subList(0, deal.threshold()));
+    return Shamir.combine(shards.subList(0, shareSet.threshold()));
   }
 
   @Override
@@ -77,6 +77,6 @@ final class ShardCollection implements AutoCloseable {
   /** Numbers only. */
   @Override
   public String toString() {
-    return "ShardCollection[" + held.size() + " of " + deal.threshold() + "]";
+    return "ShardCollection[" + held.size() + " of " + shareSet.threshold() + "]";
   }
 }

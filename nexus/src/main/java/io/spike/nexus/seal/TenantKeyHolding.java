@@ -13,12 +13,12 @@ import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.Writer;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
-import io.spike.store.crypto.DealCommitments;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.HoldersKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.Tenant;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ public final class TenantKeyHolding {
   /** Makes the wish anew on what there is. */
   @FunctionalInterface
   private interface Move {
-    Wish now(int tenant);
+    Mutation now(int tenant);
   }
 
   /**
@@ -71,11 +71,12 @@ public final class TenantKeyHolding {
     try {
       sent.forEach(shard -> shards.add(SecretBytes.copyOf(shard)));
       try (SecretBytes key = key(shards, threshold)) {
-        DealCommitments deal = DealCommitments.of(store.state().initialized().clusterId(), HoldersKey.EPOCH, threshold,
+        ShareCommitments shareSet = ShareCommitments.of(store.state().initialized().clusterId(), HoldersKey.EPOCH,
+            threshold,
             shards);
         store.tenantHolders().expect(number, key);
         write(call, number, () -> isDone(number, shards),
-            tenant -> store.tenantHolders().hold(tenant, name, deal, key));
+            tenant -> store.tenantHolders().hold(tenant, name, shareSet, key));
         store.tenantHolders().take(number, key);
       }
     } finally {
@@ -89,7 +90,7 @@ public final class TenantKeyHolding {
 
   /** A request may come again after its answer was lost. */
   private boolean isDone(int number, List<SecretBytes> shards) throws Failure {
-    Optional<DealCommitments> now = store.tenantHolders().deal(record(number));
+    Optional<ShareCommitments> now = store.tenantHolders().shareSet(record(number));
     return now.isPresent() && now.get().indexOf(shards.getFirst()).isPresent();
   }
 
@@ -181,10 +182,10 @@ public final class TenantKeyHolding {
       if (record(number).state() == Tenant.State.SEALED) {
         throw Failure.of(ErrorCode.TENANT_SEALED, "the tenant is sealed");
       }
-      Wish wish = move.now(number);
+      Mutation mutation = move.now(number);
       try {
-        Outcome.Accepted accepted = writer.write(call.requestId(), List.of(wish), call.deadline(),
-            view -> new Writer.Judged(SYSTEM, call.rights().on(view)));
+        Outcome.Accepted accepted = writer.write(call.requestId(), List.of(mutation), call.deadline(),
+            view -> new Writer.Authorized(SYSTEM, call.rights().on(view)));
         call.isDoneByEntry();
         Await.on(store.await(accepted.sequence()), call.deadline());
         return;

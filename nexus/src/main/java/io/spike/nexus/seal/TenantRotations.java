@@ -10,10 +10,10 @@ import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -38,7 +38,7 @@ public final class TenantRotations {
    * By so many entries the log may grow under one key of a tenant. Each entry encrypts two payloads at most, so that no key comes
    * near the 2^32 that AES-GCM with random nonces allows.
    */
-  public static final long MOST_ENTRIES = 1L << 28;
+  public static final long MAX_ENTRIES = 1L << 28;
 
   private static final Logger LOG = LoggerFactory.getLogger(TenantRotations.class);
   private static final int SYSTEM = 0;
@@ -92,7 +92,7 @@ public final class TenantRotations {
     Tenant tenant = tenant(name);
     int epoch = tenant.cipherEpoch() + 1;
     try {
-      return rotate(new TenantWish.RotateCipherKey(tenant.number(), name, epoch), call.requestId(), call.deadline(),
+      return rotate(new TenantMutation.RotateCipherKey(tenant.number(), name, epoch), call.requestId(), call.deadline(),
           call.rights()::on);
     } catch (RefusedException e) {
       throw e.refusal() instanceof Refusal.NothingNew ? overtaken(epoch) : e;
@@ -104,7 +104,7 @@ public final class TenantRotations {
    * {@link #step} does it again, together with the tenant's other key.
    */
   void renewCipher(Call call, String name) throws InterruptedException {
-    attempt("another cipher key", () -> rotate(new TenantWish.RotateCipherKey(tenant(name).number(), name,
+    attempt("another cipher key", () -> rotate(new TenantMutation.RotateCipherKey(tenant(name).number(), name,
         tenant(name).cipherEpoch() + 1), UUID.randomUUID().toString(), call.deadline(), call.rights()::on));
   }
 
@@ -113,11 +113,11 @@ public final class TenantRotations {
         "another request rotated this cipher key at the same time, to epoch " + Integer.toUnsignedString(epoch));
   }
 
-  private long start(String name, String requestId, Instant deadline, Rights rights) throws Exception {
+  private long start(String name, String requestId, Instant deadline, Permissions rights) throws Exception {
     Tenant tenant = tenant(name);
     int epoch = tenant.keyEpoch() + 1;
     try {
-      return rotate(new TenantWish.RotateTenantKey(tenant.number(), name, epoch), requestId, deadline, rights);
+      return rotate(new TenantMutation.RotateTenantKey(tenant.number(), name, epoch), requestId, deadline, rights);
     } catch (RefusedException e) {
       throw e.refusal() instanceof Refusal.NothingNew ? underWay(tenant) : e;
     }
@@ -130,9 +130,9 @@ public final class TenantRotations {
   }
 
   /** The epoch that is current by this wish, in this node's view; a request that is repeated gets that of the first time. */
-  private long rotate(Wish wish, String requestId, Instant deadline, Rights rights) throws Exception {
-    long sequence = writer.write(requestId, List.of(wish), deadline,
-        view -> new Writer.Judged(SYSTEM, rights.on(view))).sequence();
+  private long rotate(Mutation mutation, String requestId, Instant deadline, Permissions rights) throws Exception {
+    long sequence = writer.write(requestId, List.of(mutation), deadline,
+        view -> new Writer.Authorized(SYSTEM, rights.on(view))).sequence();
     store.await(sequence).get();
     return Integer.toUnsignedLong(switch (store.log().requireEntry(sequence).event()) {
       case TenantEvent.TenantKeyRotated e -> e.epoch();
@@ -152,10 +152,10 @@ public final class TenantRotations {
    */
   public void step() throws InterruptedException {
     boolean advanced = false;
-    for (Tenant tenant : store.tenantRotation().encryptingAnew()) {
+    for (Tenant tenant : store.tenantRotation().reencrypting()) {
       advanced |= attempt("encrypting anew what tenant " + tenant.number() + " wrote",
           () -> writer.control(
-              () -> store.tenantRotation().proposeEncryptAnew(tenant.number(), self, BYTES).orElseThrow(),
+              () -> store.tenantRotation().proposeReencrypt(tenant.number(), self, BYTES).orElseThrow(),
               Instant.now().plus(STEP)));
     }
     for (Tenant tenant : store.tenantRotation().retirable()) {
@@ -171,7 +171,7 @@ public final class TenantRotations {
   private @Nullable Object startWhenDue() throws Exception {
     Tenant tenant = store.tenantRotation().after(looked);
     looked = tenant.number();
-    if (tenant.isEncryptingAnew() || tenant.isWithoutKeys()
+    if (tenant.isReencrypting() || tenant.isWithoutKeys()
         || tenant.isHeld() && !store.tenantHolders().isHere(tenant.number())) {
       return null;
     }
@@ -180,7 +180,7 @@ public final class TenantRotations {
     if (name.isPresent() && why.isPresent()) {
       if (isOlderThanHolders(tenant)) {
         // Who had its keys moved may have gone before its cipher had another one, and one more does no harm.
-        rotate(new TenantWish.RotateCipherKey(tenant.number(), name.get(), tenant.cipherEpoch() + 1),
+        rotate(new TenantMutation.RotateCipherKey(tenant.number(), name.get(), tenant.cipherEpoch() + 1),
             UUID.randomUUID().toString(), Instant.now().plus(STEP), _ -> self);
       }
       start(name.get(), UUID.randomUUID().toString(), Instant.now().plus(STEP), _ -> self);
@@ -220,7 +220,7 @@ public final class TenantRotations {
 
   /** Judges anew on each view. */
   @FunctionalInterface
-  private interface Rights {
+  private interface Permissions {
     Caller on(LogState view) throws Exception;
   }
 }

@@ -3,8 +3,8 @@ package io.spike.nexus.seal;
 import io.spike.api.KeeperState;
 import io.spike.keeper.KeeperReport;
 import io.spike.keeper.ShardCollector;
-import io.spike.nexus.duty.Duty;
-import io.spike.nexus.duty.RunningDuty;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.log.Reader;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
@@ -38,7 +38,7 @@ public final class UnsealLoop implements AutoCloseable {
   private final EventStore store;
   private final Reader reader;
   private final ShardCollector collector;
-  private final RunningDuty running;
+  private final RunningTask running;
   private volatile String obstacle = "";
   private volatile boolean hurried;
   /** The next one while it does not work. */
@@ -49,7 +49,7 @@ public final class UnsealLoop implements AutoCloseable {
     this.store = store;
     this.reader = reader;
     this.collector = collector;
-    this.running = Duty.of("unseal", LOOK_AGAIN, this::look).start();
+    this.running = PeriodicTask.of("unseal", LOOK_AGAIN, this::look).start();
   }
 
   /** Why the node is still sealed, one clause; empty when it is not, or nothing was tried yet. */

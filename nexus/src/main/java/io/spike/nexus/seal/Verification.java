@@ -60,7 +60,7 @@ public final class Verification {
    * @param threshold k while the cluster has no deal
    */
   public static ShardCollector collector(EventStore store, KeeperClient keepers, int threshold) {
-    return new ShardCollector(keepers, threshold, () -> Deals.distributed(store));
+    return new ShardCollector(keepers, threshold, () -> ShareSets.distributed(store));
   }
 
   /**

@@ -2,7 +2,7 @@ package io.spike.nexus.secret;
 
 import io.spike.nexus.log.Clocks;
 import io.spike.store.move.MovedSecret;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
@@ -25,14 +25,16 @@ public record ImportedVersion(TenantPath place, long number, byte[] json, Instan
     int maxVersions, MovedSecret.State state, String origin) {
 
   /** The version, and with it what takes it from readers where they do not get it there: none sees it in between. */
-  List<Wish> wishes(int maxVersionsOfNew) {
-    Wish taken = Wish.because(origin, place.path(), new SecretCommand.ImportSecret(number, Clocks.nanos(created),
-        Clocks.nanos(secretCreated), maxVersions == 0 ? maxVersionsOfNew : maxVersions), json);
+  List<Mutation> mutations(int maxVersionsOfNew) {
+    Mutation taken = Mutation.because(origin, place.path(),
+        new SecretCommand.ImportSecret(number, Clocks.nanos(created),
+            Clocks.nanos(secretCreated), maxVersions == 0 ? maxVersionsOfNew : maxVersions),
+        json);
     return switch (state) {
       case LIVE -> List.of(taken);
-      case HIDDEN -> List.of(taken, Wish.because(origin, place.path(),
+      case HIDDEN -> List.of(taken, Mutation.because(origin, place.path(),
           new SecretCommand.DeleteVersions(List.of(number))));
-      case GONE -> List.of(taken, Wish.because(origin, place.path(),
+      case GONE -> List.of(taken, Mutation.because(origin, place.path(),
           new SecretCommand.DestroyVersions(List.of(number))));
     };
   }

@@ -13,7 +13,7 @@ import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantPath;
@@ -35,7 +35,7 @@ public final class SecretEdits {
   private final Reader reader;
   private final Writer writer;
   private final SecretNames names;
-  private final Terms terms;
+  private final MetadataReader terms;
   private final int maxVersions;
 
   /** @param maxVersions how many versions a new secret keeps */
@@ -46,7 +46,7 @@ public final class SecretEdits {
     this.reader = reader;
     this.writer = writer;
     this.names = names;
-    this.terms = new Terms(store);
+    this.terms = new MetadataReader(store);
     this.maxVersions = maxVersions;
   }
 
@@ -85,13 +85,13 @@ public final class SecretEdits {
    * @param cas the version that must be current, 0 for none; empty: any
    */
   public Result<Written> write(Call call, TenantPath place, byte[] json, OptionalLong cas) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     int tenant = tenants.existingOrNew(call, place.tenant());
     return written(call, place, tenant, write(call, place, tenant, json, cas));
   }
 
   private Result<Long> write(Call call, TenantPath place, int tenant, byte[] json, OptionalLong cas) throws Exception {
-    return writer.write(call, tenant, Wish.of(place.path(), new SecretCommand.WriteSecret(cas, maxVersions), json));
+    return writer.write(call, tenant, Mutation.of(place.path(), new SecretCommand.WriteSecret(cas, maxVersions), json));
   }
 
   /**
@@ -101,7 +101,7 @@ public final class SecretEdits {
    * @param cas the version that must be current; empty: whichever is
    */
   public Result<Written> patch(Call call, TenantPath place, Patch patch, OptionalLong cas) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     reader.confirm(call.deadline());
     int tenant = tenants.existing(call, place.tenant());
     while (true) {
@@ -153,7 +153,7 @@ public final class SecretEdits {
    */
   public Result<Long> change(Call call, TenantPath place, Change change, Optional<List<Long>> versions,
       OptionalLong cas) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     // Entries are named here, and a version that this node has not heard of may be out of its secret when this lands.
     reader.confirm(call.deadline());
     int tenant = tenants.existing(call, place.tenant());
@@ -165,7 +165,7 @@ public final class SecretEdits {
       case DESTROY -> new SecretCommand.DestroyVersions(numbers);
     };
     Result<Long> changed = writer.write(call, tenant,
-        Wish.of(place.path(), cas.isPresent() ? new SecretCommand.IfCurrent(cas.getAsLong(), wished) : wished));
+        Mutation.of(place.path(), cas.isPresent() ? new SecretCommand.IfCurrent(cas.getAsLong(), wished) : wished));
     Await.on(store.await(changed.position().sequence()), call.deadline());
     return new Result<>(terms.current(tenant, place.path()).map(Secret.Version::number).orElse(0L), changed.position());
   }

@@ -45,7 +45,7 @@ public final class SecretImport {
 
   /** Whether {@link #take} would write anything; throws what that would. */
   public Result<Boolean> rehearse(Call call, ImportedVersion version) throws Exception {
-    call.rights().requireJudged(version.place());
+    call.rights().requireAuthorized(version.place());
     reader.confirm(call.deadline());
     LogPosition now = store.state().position();
     Optional<Integer> tenant = tenants.possible(version.place().tenant());
@@ -54,7 +54,7 @@ public final class SecretImport {
 
   /** Has the version be there; whether it was not before. */
   public Result<Boolean> take(Call call, ImportedVersion version) throws Exception {
-    call.rights().requireJudged(version.place());
+    call.rights().requireAuthorized(version.place());
     reader.confirm(call.deadline());
     return take(call, call.requestId(), tenants.existingOrNew(call, version.place().tenant()), version);
   }
@@ -71,7 +71,7 @@ public final class SecretImport {
       return new Result<>(false, before);
     }
     try {
-      return new Result<>(true, writer.write(call, requestId, tenant, version.wishes(maxVersions)).position());
+      return new Result<>(true, writer.write(call, requestId, tenant, version.mutations(maxVersions)).position());
     } catch (RefusedException e) {
       if (!(e.refusal() instanceof Refusal.VersionConflict)) {
         throw e;

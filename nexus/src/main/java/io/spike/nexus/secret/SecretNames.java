@@ -11,7 +11,7 @@ import io.spike.nexus.log.ReadView;
 import io.spike.nexus.log.Reader;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
-import io.spike.store.note.SecretTerms;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
@@ -33,10 +33,10 @@ import java.util.stream.Stream;
 public final class SecretNames {
 
   /** One page looks at no more, so that none takes long, however many are not shown. */
-  private static final int MOST_LOOKED_AT = 20_000;
+  private static final int MAX_SCANNED = 20_000;
   /** Of slashes that follow each other. */
-  private static final int MOST_SLASHES = 3;
-  private static final int MOST_NEIGHBOURS = 5;
+  private static final int MAX_SLASHES = 3;
+  private static final int MAX_NEIGHBOURS = 5;
   private static final String SLASH = "/";
   /** No path begins so. */
   private static final String CLOSED = "\u0001";
@@ -45,20 +45,20 @@ public final class SecretNames {
 
   private final EventStore store;
   private final Reader reader;
-  private final Terms terms;
-  private final int mostLookedAt;
+  private final MetadataReader terms;
+  private final int maxScanned;
 
   /** Of this store. */
   public SecretNames(EventStore store, Reader reader) {
-    this(store, reader, MOST_LOOKED_AT);
+    this(store, reader, MAX_SCANNED);
   }
 
   /** The same with another bound on what one page looks at. */
-  public SecretNames(EventStore store, Reader reader, int mostLookedAt) {
+  public SecretNames(EventStore store, Reader reader, int maxScanned) {
     this.store = store;
     this.reader = reader;
-    this.terms = new Terms(store);
-    this.mostLookedAt = mostLookedAt;
+    this.terms = new MetadataReader(store);
+    this.maxScanned = maxScanned;
   }
 
   /**
@@ -98,10 +98,10 @@ public final class SecretNames {
     boolean all = call.rights().allow(Operation.SECRET_LIST, ReservedPaths.SECRETS, view.state());
     String text = wanted.contains.toLowerCase(Locale.ROOT);
     List<Name> names = new ArrayList<>();
-    Map<Integer, SecretTerms> ofAll = new HashMap<>();
+    Map<Integer, MetadataFields> ofAll = new HashMap<>();
     String last = opened(wanted.after);
     boolean isShown = true;
-    for (int looked = 0; looked < mostLookedAt; looked++) {
+    for (int looked = 0; looked < maxScanned; looked++) {
       Optional<String> next = view.firstPath(prefix, last.isEmpty() ? prefix : last + "\0");
       if (next.isEmpty()) {
         return new Page(names, "");
@@ -152,7 +152,7 @@ public final class SecretNames {
     }
   }
 
-  private Optional<Secret> secret(ReadView view, String path, Map<Integer, SecretTerms> ofAll) {
+  private Optional<Secret> secret(ReadView view, String path, Map<Integer, MetadataFields> ofAll) {
     TenantPath place = TenantPath.parse(path);
     return view.tenant(place.tenant()).flatMap(tenant -> terms.secret(view, tenant, place.path(), ofAll));
   }
@@ -171,7 +171,7 @@ public final class SecretNames {
         ? List.of()
         : spellings(state, root, segments, true)
             .filter(path -> !path.equals(place.full()) && VisibleNames.isVisible(call, path, state) && isLive(path))
-            .limit(MOST_NEIGHBOURS).toList();
+            .limit(MAX_NEIGHBOURS).toList();
   }
 
   /**
@@ -188,7 +188,7 @@ public final class SecretNames {
   }
 
   private static Stream<String> slashes(int least) {
-    return IntStream.rangeClosed(least, MOST_SLASHES).mapToObj(SLASH::repeat);
+    return IntStream.rangeClosed(least, MAX_SLASHES).mapToObj(SLASH::repeat);
   }
 
   private boolean isLive(String path) {

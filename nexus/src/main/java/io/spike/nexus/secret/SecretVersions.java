@@ -22,7 +22,7 @@ public final class SecretVersions {
   private final EventStore store;
   private final Reader reader;
   private final SecretNames names;
-  private final Terms terms;
+  private final MetadataReader terms;
   private final Function<String, Optional<Instant>> lastRead;
 
   /**
@@ -35,7 +35,7 @@ public final class SecretVersions {
     this.store = store;
     this.reader = reader;
     this.names = names;
-    this.terms = new Terms(store);
+    this.terms = new MetadataReader(store);
     this.lastRead = lastRead;
   }
 
@@ -80,7 +80,7 @@ public final class SecretVersions {
    * @param most how many versions at most
    */
   public Result<Described> describe(Call call, TenantPath place, int most) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     return reader.read(call, view -> {
       int tenant = view.tenant(place.tenant()).orElseThrow(() -> names.noSecret(call, place));
       Secret secret = terms.secret(view, tenant, place.path()).orElseThrow(() -> names.noSecret(call, place));

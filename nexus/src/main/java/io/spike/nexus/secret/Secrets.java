@@ -11,7 +11,7 @@ import io.spike.nexus.log.Writer;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogPosition;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantPath;
@@ -29,7 +29,7 @@ public final class Secrets {
   private final Reader reader;
   private final Writer writer;
   private final SecretNames names;
-  private final Terms terms;
+  private final MetadataReader terms;
   private final int maxVersions;
 
   /** @param maxVersions how many versions a new secret keeps */
@@ -39,7 +39,7 @@ public final class Secrets {
     this.reader = reader;
     this.writer = writer;
     this.names = names;
-    this.terms = new Terms(store);
+    this.terms = new MetadataReader(store);
     this.maxVersions = maxVersions;
   }
 
@@ -49,10 +49,10 @@ public final class Secrets {
    * @param json the values in their stored form, the JSON text of an object or null; stays with the caller
    */
   public Result<Long> put(Call call, TenantPath place, byte[] json) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     int tenant = tenants.existingOrNew(call, place.tenant());
     return writer.write(call, tenant,
-        Wish.of(place.path(), new SecretCommand.WriteSecret(OptionalLong.empty(), maxVersions), json));
+        Mutation.of(place.path(), new SecretCommand.WriteSecret(OptionalLong.empty(), maxVersions), json));
   }
 
   /**
@@ -61,25 +61,25 @@ public final class Secrets {
    * @param versions their numbers; none, or 0, means the current one
    */
   public LogPosition delete(Call call, TenantPath place, List<Long> versions) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     return writer.write(call, tenants.existing(call, place.tenant()),
-        Wish.of(place.path(), new SecretCommand.DeleteVersions(versions))).position();
+        Mutation.of(place.path(), new SecretCommand.DeleteVersions(versions))).position();
   }
 
   /** Brings hidden versions back. */
   public LogPosition undelete(Call call, TenantPath place, List<Long> versions) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     return writer.write(call, tenants.existing(call, place.tenant()),
-        Wish.of(place.path(), new SecretCommand.UndeleteVersions(versions))).position();
+        Mutation.of(place.path(), new SecretCommand.UndeleteVersions(versions))).position();
   }
 
   /** Removes the values of versions for good. */
   public LogPosition destroy(Call call, TenantPath place, List<Long> versions) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     // Entries are named here, and a version that this node has not heard of may be out of its secret when this lands.
     reader.confirm(call.deadline());
     return writer.write(call, tenants.existing(call, place.tenant()),
-        Wish.of(place.path(), new SecretCommand.DestroyVersions(versions))).position();
+        Mutation.of(place.path(), new SecretCommand.DestroyVersions(versions))).position();
   }
 
   /**
@@ -89,7 +89,7 @@ public final class Secrets {
    * @throws Failure where there is none, or readers do not get it, or its values were erased since the moment that was asked for
    */
   public Result<SecretValue> get(Call call, TenantPath place, long version) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     Result<SecretValue> value = reader.read(call, view -> {
       int tenant = tenant(view, place);
       Secret.Version found = view.version(tenant, place.path(), version)
@@ -118,7 +118,7 @@ public final class Secrets {
 
   /** The state of a secret with all its versions, live or not, and no values. */
   public Result<Secret> metadata(Call call, TenantPath place) throws Exception {
-    call.rights().requireJudged(place);
+    call.rights().requireAuthorized(place);
     return reader.read(call,
         view -> terms.secret(view, tenant(view, place), place.path()).orElseThrow(() -> names.noSecret(call, place)));
   }

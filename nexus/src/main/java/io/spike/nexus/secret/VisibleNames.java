@@ -1,7 +1,7 @@
 package io.spike.nexus.secret;
 
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.access.Rights;
+import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
@@ -53,7 +53,7 @@ public final class VisibleNames {
   }
 
   private boolean wouldSee(String path) {
-    Rights rights = call.rights();
+    Permissions rights = call.rights();
     return rights.wouldAllow(Operation.SECRET_LIST, path, state)
         || rights.wouldAllow(Operation.SECRET_METADATA, path, state);
   }
@@ -73,7 +73,7 @@ public final class VisibleNames {
   /** The caller is told of the secret at {@code path}: the record of the answer names what lets him know of the first one. */
   public void tells(String path) {
     if (call.givenBy().isEmpty()) {
-      Rights rights = call.rights();
+      Permissions rights = call.rights();
       rights.allowing(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
           .ifPresentOrElse(rule -> call.isGivenBy(rule, ""),
               () -> rights.allowing(Operation.SECRET_LIST, path, state)

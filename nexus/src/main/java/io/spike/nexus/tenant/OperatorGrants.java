@@ -14,7 +14,7 @@ import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogState;
 import io.spike.store.projection.OpenedDescriptor;
 import io.spike.store.proposal.Outcome;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantPath;
@@ -37,7 +37,7 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
   public static final Duration LONGEST = Duration.ofHours(24);
 
   private static final int SYSTEM = 0;
-  private static final int MOST_SHOWN = 100;
+  private static final int MAX_SHOWN = 100;
 
   private final EventStore store;
   private final Reader reader;
@@ -89,10 +89,10 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
     reader.confirm(call.deadline());
     int number = store.tenant(name).orElseThrow(Tenants::unknown);
     long until = time.isZero() ? 0 : Math.max(store.state().logTime(), Clocks.nanos(clock)) + time.toNanos();
-    Wish wish = Wish.because(reason, name,
+    Mutation mutation = Mutation.because(reason, name,
         new TenantEvent.TenantChanged(number, TenantSettings.of(TenantSetting.GRANTED_UNTIL, until)));
-    Outcome.Accepted accepted = writer.write(call.requestId(), List.of(wish), call.deadline(),
-        view -> new Writer.Judged(SYSTEM, call.rights().on(view)));
+    Outcome.Accepted accepted = writer.write(call.requestId(), List.of(mutation), call.deadline(),
+        view -> new Writer.Authorized(SYSTEM, call.rights().on(view)));
     call.isDoneByEntry();
     Await.on(store.await(accepted.sequence()), call.deadline());
     return new Result<>(grant(store.log().requireEntry(accepted.sequence())).stream().toList(),
@@ -109,7 +109,7 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
         throw Tenants.unknown();
       }
       List<Grant> grants = new ArrayList<>();
-      for (long sequence = tenant.last(); sequence != 0 && grants.size() < MOST_SHOWN;) {
+      for (long sequence = tenant.last(); sequence != 0 && grants.size() < MAX_SHOWN;) {
         Entry entry = store.log().requireEntry(sequence);
         grant(entry).ifPresent(grants::add);
         sequence = entry.header().previous();

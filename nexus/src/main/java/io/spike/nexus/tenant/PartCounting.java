@@ -1,8 +1,8 @@
 package io.spike.nexus.tenant;
 
-import io.spike.nexus.duty.Duty;
-import io.spike.nexus.duty.RunningDuty;
-import io.spike.nexus.duty.Turn;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.Writer;
@@ -11,7 +11,7 @@ import io.spike.store.EventStore;
 import io.spike.store.projection.TenantScopes;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.Tenant;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,7 @@ public final class PartCounting implements AutoCloseable {
   private final EventStore store;
   private final Writer writer;
   private final Caller self;
-  private final RunningDuty running;
+  private final RunningTask running;
   private final RunningCounts counts;
 
   /**
@@ -46,8 +46,8 @@ public final class PartCounting implements AutoCloseable {
     this.writer = writer;
     this.counts = new RunningCounts(store.scopes()::count);
     this.self = new Caller(self, "a part of the tenant has limits", "");
-    this.running = Duty.every("part-counting", LOOK, this::countAll)
-        .when(Turn.ofLeaderWithKeys(store, raft)).asHeavy().start();
+    this.running = PeriodicTask.every("part-counting", LOOK, this::countAll)
+        .when(RunCondition.ofLeaderWithKeys(store, raft)).asHeavy().start();
   }
 
   /**
@@ -81,19 +81,19 @@ public final class PartCounting implements AutoCloseable {
     }
   }
 
-  private void write(TenantScopes.Place place, Optional<Wish> wish) throws Exception {
-    if (wish.isPresent()) {
+  private void write(TenantScopes.Place place, Optional<Mutation> mutation) throws Exception {
+    if (mutation.isPresent()) {
       // Counting many secrets may take longer than a write.
       Instant deadline = Instant.now().plus(WRITE);
-      Await.on(store.await(write(place, wish.get(), deadline)), deadline);
+      Await.on(store.await(write(place, mutation.get(), deadline)), deadline);
     }
   }
 
   /** A sequence at which it is counted. */
-  private long write(TenantScopes.Place place, Wish wish, Instant deadline) throws Exception {
+  private long write(TenantScopes.Place place, Mutation mutation, Instant deadline) throws Exception {
     try {
-      return writer.write(UUID.randomUUID().toString(), List.of(wish), deadline,
-          _ -> new Writer.Judged(place.tenant(), self)).sequence();
+      return writer.write(UUID.randomUUID().toString(), List.of(mutation), deadline,
+          _ -> new Writer.Authorized(place.tenant(), self)).sequence();
     } catch (RefusedException e) {
       if (e.refusal() instanceof Refusal.NothingNew) {
         // Another node was quicker.

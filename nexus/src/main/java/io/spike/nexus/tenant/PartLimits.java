@@ -11,7 +11,7 @@ import io.spike.nexus.log.Writer;
 import io.spike.store.EventStore;
 import io.spike.store.StoredScopes;
 import io.spike.store.log.LogState;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.scope.ScopeEvent.ScopeLimited;
 import io.spike.store.tenant.TenantSettings;
 import java.util.List;
@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class PartLimits {
 
   /** Of one tenant, with limits: all of them are in one answer. */
-  static final int MOST = 10_000;
+  static final int MAX = 10_000;
   /** That the pilot of a part gives limits, so that it leaves the rest of the tenant some. */
-  static final int MOST_IN_PART = 1000;
+  static final int MAX_IN_PART = 1000;
 
   private final EventStore store;
   private final Tenants tenants;
@@ -63,7 +63,7 @@ public final class PartLimits {
       throw Failure.badRequest(full);
     }
     Result<Long> written = writer.write(call, number,
-        Wish.of(folder, new ScopeLimited(ScopeLimited.AT_PATH, limits)));
+        Mutation.of(folder, new ScopeLimited(ScopeLimited.AT_PATH, limits)));
     Await.on(store.await(written.position().sequence()), call.deadline());
     counting.count(number, folder, call.deadline());
     return new Result<>(store.scopes().find(number, folder).orElseThrow(), store.state().position());
@@ -84,11 +84,11 @@ public final class PartLimits {
    * @param own what the folders begin with that are the caller's; empty for the whole tenant
    */
   public static @Nullable String full(Set<String> limited, String own) {
-    if (limited.size() >= MOST) {
-      return "a tenant has at most " + MOST + " parts with limits";
+    if (limited.size() >= MAX) {
+      return "a tenant has at most " + MAX + " parts with limits";
     }
-    return !own.isEmpty() && limited.stream().filter(folder -> folder.startsWith(own)).count() >= MOST_IN_PART
-        ? "the pilot of a part gives limits to at most " + MOST_IN_PART + " parts in it"
+    return !own.isEmpty() && limited.stream().filter(folder -> folder.startsWith(own)).count() >= MAX_IN_PART
+        ? "the pilot of a part gives limits to at most " + MAX_IN_PART + " parts in it"
         : null;
   }
 

@@ -8,7 +8,7 @@ import io.spike.nexus.log.Writer;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.RetentionHead;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 
 /** How long the log tells of a tenant's answers and denials. Thread-safe. */
 public final class RecordRetention {
@@ -41,7 +41,7 @@ public final class RecordRetention {
   public Result<RetentionHead> change(Call call, String tenant, int answers, int denials) throws Exception {
     int number = tenants.existing(call, tenant);
     Result<Long> written = writer.write(call, number,
-        Wish.of(tenant, new AuditEvent.RetentionChanged(answers, denials)));
+        Mutation.of(tenant, new AuditEvent.RetentionChanged(answers, denials)));
     Await.on(store.await(written.position().sequence()), call.deadline());
     return new Result<>(store.log().retention(number), written.position());
   }

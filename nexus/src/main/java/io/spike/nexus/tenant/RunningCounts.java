@@ -1,7 +1,7 @@
 package io.spike.nexus.tenant;
 
 import io.spike.store.projection.TenantScopes;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,19 +16,19 @@ import java.util.function.Function;
  */
 final class RunningCounts implements AutoCloseable {
 
-  private final Function<TenantScopes.Place, Optional<Wish>> count;
-  private final Map<TenantScopes.Place, CompletableFuture<Optional<Wish>>> running = new ConcurrentHashMap<>();
+  private final Function<TenantScopes.Place, Optional<Mutation>> count;
+  private final Map<TenantScopes.Place, CompletableFuture<Optional<Mutation>>> running = new ConcurrentHashMap<>();
   /** Counting keeps a processor busy, and requests are to keep theirs. */
   private final ExecutorService counters = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors(),
       Thread.ofPlatform().daemon().name("part-counter").factory());
 
-  RunningCounts(Function<TenantScopes.Place, Optional<Wish>> count) {
+  RunningCounts(Function<TenantScopes.Place, Optional<Mutation>> count) {
     this.count = count;
   }
 
   /** What the count gives that runs for this part, or else a new one. */
-  CompletableFuture<Optional<Wish>> of(TenantScopes.Place place) {
-    CompletableFuture<Optional<Wish>> found = running.computeIfAbsent(place,
+  CompletableFuture<Optional<Mutation>> of(TenantScopes.Place place) {
+    CompletableFuture<Optional<Mutation>> found = running.computeIfAbsent(place,
         _ -> CompletableFuture.supplyAsync(() -> count.apply(place), counters));
     return found.whenComplete((_, _) -> running.remove(place, found));
   }

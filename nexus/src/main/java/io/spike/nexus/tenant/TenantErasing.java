@@ -1,8 +1,8 @@
 package io.spike.nexus.tenant;
 
-import io.spike.nexus.duty.Duty;
-import io.spike.nexus.duty.RunningDuty;
-import io.spike.nexus.duty.Turn;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.log.Writer;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
@@ -30,7 +30,7 @@ public final class TenantErasing implements AutoCloseable {
   private final Writer writer;
   private final Supplier<Collection<String>> members;
   private final Caller self;
-  private final RunningDuty running;
+  private final RunningTask running;
 
   /**
    * Starts at once.
@@ -44,7 +44,8 @@ public final class TenantErasing implements AutoCloseable {
     this.writer = writer;
     this.members = members;
     this.self = new Caller(self, "the tenant was erased", "");
-    this.running = Duty.every("tenant-erasure", LOOK, this::look).when(Turn.ofLeaderWithKeys(store, raft)).start();
+    this.running = PeriodicTask.every("tenant-erasure", LOOK, this::look)
+        .when(RunCondition.ofLeaderWithKeys(store, raft)).start();
   }
 
   private void look() throws Exception {

@@ -10,7 +10,7 @@ import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -82,8 +82,9 @@ public final class Tenants {
   private long create(Call call, String name) throws Exception {
     String requestId = HexFormat.of().formatHex(Crypto.random(REQUEST_ID_BYTES));
     try {
-      Outcome.Accepted created = writer.write(requestId, List.of(new TenantWish.CreateTenant(name)), call.deadline(),
-          view -> new Writer.Judged(0, call.rights().on(view)));
+      Outcome.Accepted created = writer.write(requestId, List.of(new TenantMutation.CreateTenant(name)),
+          call.deadline(),
+          view -> new Writer.Authorized(0, call.rights().on(view)));
       LOG.info("a tenant was created, position {}.{}", created.clusterEpoch(), created.sequence());
       return created.sequence();
     } catch (RefusedException e) {

@@ -11,13 +11,13 @@ import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.Writer;
 import io.spike.store.EventStore;
-import io.spike.store.StoredNotes;
+import io.spike.store.StoredMetadata;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.UnopenableException;
-import io.spike.store.note.NoteCommand;
-import io.spike.store.note.TokenTerm;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.TokenExpiry;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -165,12 +165,12 @@ public final class Tokens {
   }
 
   private Optional<Long> until(String hash) {
-    return store.notes().find(SYSTEM, TokenTerm.name(hash)).map(Tokens::until);
+    return store.notes().find(SYSTEM, TokenExpiry.name(hash)).map(Tokens::until);
   }
 
-  private static long until(StoredNotes.Note note) {
+  private static long until(StoredMetadata.Note note) {
     try {
-      return TokenTerm.decode(note.text()).until();
+      return TokenExpiry.decode(note.text()).until();
     } catch (UnopenableException e) {
       throw new IllegalStateException("note of entry " + note.sequence() + ": " + e.getMessage(), e);
     }
@@ -211,15 +211,16 @@ public final class Tokens {
 
   /** False where it was revoked meanwhile, which nothing takes back. */
   private boolean write(Call call, String text, long until) throws Exception {
-    String name = TokenTerm.name(hash(text));
+    String name = TokenExpiry.name(hash(text));
     while (true) {
-      StoredNotes.@Nullable Note old = store.notes().find(SYSTEM, name).orElse(null);
+      StoredMetadata.@Nullable Note old = store.notes().find(SYSTEM, name).orElse(null);
       if (old != null && until(old) == 0) {
         return until == 0;
       }
       try {
-        Await.on(store.await(writer.write(call, SYSTEM, Wish.of(name,
-            new NoteCommand.WriteNote(old == null ? 0 : old.sequence()), new TokenTerm(until).encode())).position()
+        Await.on(store.await(writer.write(call, SYSTEM, Mutation.of(name,
+            new MetadataCommand.WriteNote(old == null ? 0 : old.sequence()), new TokenExpiry(until).encode()))
+            .position()
             .sequence()), call.deadline());
         return true;
       } catch (RefusedException e) {

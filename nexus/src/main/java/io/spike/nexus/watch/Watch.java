@@ -34,7 +34,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class Watch implements AutoCloseable {
 
   /** Told at once. */
-  private static final int MOST = 500;
+  private static final int MAX = 500;
   /** Entries between two looks at the clock. */
   private static final int STRIDE = 1000;
   /** Between two looks whether missing keys of a tenant have come, which no entry tells; nanoseconds. */
@@ -89,7 +89,7 @@ public final class Watch implements AutoCloseable {
           return found;
         }
         if (revoked) {
-          judge();
+          authorize();
           if (denied) {
             return List.of(new WatchEnd(position(), ErrorCode.ACCESS_UNAUTHORIZED));
           }
@@ -128,7 +128,7 @@ public final class Watch implements AutoCloseable {
   }
 
   /** Denies the rest to a caller who may read nothing any more, as far as any node knows. Returns once that is on record. */
-  private void judge() throws Exception {
+  private void authorize() throws Exception {
     all.confirm();
     if (!mayReadAny()) {
       try {
@@ -146,7 +146,7 @@ public final class Watch implements AutoCloseable {
   }
 
   private boolean gaveSomething(PolicySet ended) {
-    return call.principal().isJudgedByPolicies()
+    return call.principal().isAuthorizedByPolicies()
         && ended.allowsWithin(call.principal().toString(), path, Permission.READ);
   }
 
@@ -165,7 +165,7 @@ public final class Watch implements AutoCloseable {
 
   private void walk(List<WatchLine> found) {
     LogState state = store.state();
-    for (int looked = 0; !revoked && at < state.sequence() && found.size() < MOST && looked < STRIDE; looked++) {
+    for (int looked = 0; !revoked && at < state.sequence() && found.size() < MAX && looked < STRIDE; looked++) {
       OpenedChanges.Opened entry = changes.at(at + 1);
       Optional<Change> wanted = entry.change().filter(this::isWanted);
       Optional<Change> told = wanted.filter(change -> mayKnow(change, store.state()));
@@ -197,7 +197,8 @@ public final class Watch implements AutoCloseable {
     String root = "tenants/" + store.tenantName(number).orElse("") + "/";
     boolean inside = place.startsWith(root);
     return store.isOpen(number)
-        ? inside && tenant.state() != Tenant.State.ACTIVE && (!call.principal().isJudgedByPolicies() || mayReadAny())
+        ? inside && tenant.state() != Tenant.State.ACTIVE
+            && (!call.principal().isAuthorizedByPolicies() || mayReadAny())
         : inside || root.startsWith(place) && !tenant.isWithoutKeys();
   }
 

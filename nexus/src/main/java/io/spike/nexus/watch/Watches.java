@@ -3,8 +3,8 @@ package io.spike.nexus.watch;
 import io.spike.api.Position;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.duty.Duty;
-import io.spike.nexus.duty.RunningDuty;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Reader;
 import io.spike.store.EventStore;
@@ -22,8 +22,8 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class Watches implements AutoCloseable {
 
   /** On one node, at a time; and of one identity, so that it does not take all. */
-  private static final int MOST = 1000;
-  private static final int MOST_OF_ONE = 500;
+  private static final int MAX = 1000;
+  private static final int MAX_PER_CALLER = 500;
 
   /** Entries come by the thousand; nobody is woken for each. */
   private static final Duration GATHERED = Duration.ofMillis(5);
@@ -31,10 +31,10 @@ public final class Watches implements AutoCloseable {
   private final EventStore store;
   private final Reader reader;
   private final OpenedChanges changes;
-  private final RunningDuty telling;
+  private final RunningTask telling;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition grown = lock.newCondition();
-  private final Places places = new Places("watches", MOST, MOST_OF_ONE);
+  private final ConcurrencyLimiter places = new ConcurrencyLimiter("watches", MAX, MAX_PER_CALLER);
   /** The sequence up to which watches were woken; the telling thread's own. */
   private long told;
   private boolean closed;
@@ -44,7 +44,7 @@ public final class Watches implements AutoCloseable {
     this.store = store;
     this.reader = reader;
     this.changes = new OpenedChanges(store);
-    this.telling = Duty.of("watches", GATHERED, this::tell).start();
+    this.telling = PeriodicTask.of("watches", GATHERED, this::tell).start();
   }
 
   /**

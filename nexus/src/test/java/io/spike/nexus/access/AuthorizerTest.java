@@ -9,7 +9,7 @@ import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
-import io.spike.store.policy.PoliciesInForce;
+import io.spike.store.policy.ActivePolicies;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.policy.ReservedPaths;
@@ -187,12 +187,12 @@ class AuthorizerTest {
         for (Operation operation : Operation.values()) {
           for (String tenant : TENANTS.keySet()) {
             Access access = new Access(principal(who.id()), operation, resource(operation, tenant));
-            Ruling ruling = authorizer.judge(access, LogState.EMPTY);
-            assertThat(ruling instanceof Ruling.Allowed)
+            AuthorizationDecision decision = authorizer.authorize(access, LogState.EMPTY);
+            assertThat(decision instanceof AuthorizationDecision.Allowed)
                 .as("%s, %s of '%s' under %s", who, operation, tenant, policy)
                 .isEqualTo(expected(who, operation, tenant, policy));
             cells++;
-            allowed += ruling instanceof Ruling.Allowed ? 1 : 0;
+            allowed += decision instanceof AuthorizationDecision.Allowed ? 1 : 0;
           }
         }
       }
@@ -204,7 +204,7 @@ class AuthorizerTest {
   }
 
   private static Authorizer.PolicyLookup inForce(Policy policy) {
-    PoliciesInForce policies = new PoliciesInForce();
+    ActivePolicies policies = new ActivePolicies();
     if (policy.permission != null) {
       ActivePolicy active = new ActivePolicy("p", 1, 1, 1, 1, new PolicyText("^spiffe://spike\\.ist/.*$", "^.*$",
           List.of(policy.permission), policy.tenant.isEmpty() ? PatternForm.FULL : PatternForm.INNER));
@@ -227,13 +227,15 @@ class AuthorizerTest {
           ReservedPaths.ACL, ReservedPaths.SECRETS, ReservedPaths.CIPHER, "tenants/pepsi/db")) {
         Access access = new Access(authorizer.principal(peer), Operation.SECRET_GET, path);
         boolean own = !auditor && path.equals("tenants/pepsi/db");
-        assertThat(authorizer.judge(access, LogState.EMPTY)).as("%s of %s", path, peer)
+        assertThat(authorizer.authorize(access, LogState.EMPTY)).as("%s of %s", path, peer)
             .isEqualTo(own
-                ? new Ruling.Allowed("scope tenants/pepsi")
-                : new Ruling.Denied("outside scope tenants/pepsi" + (auditor ? "/role/auditor" : ""), true));
-        assertThat(authorizer.judgeSuper(access) instanceof Ruling.Allowed).isEqualTo(own);
+                ? new AuthorizationDecision.Allowed("scope tenants/pepsi")
+                : new AuthorizationDecision.Denied("outside scope tenants/pepsi" + (auditor ? "/role/auditor" : ""),
+                    true));
+        assertThat(authorizer.authorizeSuper(access) instanceof AuthorizationDecision.Allowed).isEqualTo(own);
         Access listed = new Access(authorizer.principal(peer), Operation.SECRET_LIST, path);
-        assertThat(authorizer.judge(listed, LogState.EMPTY) instanceof Ruling.Allowed).as("the name %s", path)
+        assertThat(authorizer.authorize(listed, LogState.EMPTY) instanceof AuthorizationDecision.Allowed)
+            .as("the name %s", path)
             .isEqualTo(own || !auditor && path.equals(ReservedPaths.SECRETS));
       }
     }
@@ -252,10 +254,10 @@ class AuthorizerTest {
           for (String resource : List.of("tenants/pepsi/db/creds", "tenants/pepsi/dbs/creds", "tenants/coke/db/creds",
               "db/creds",
               ReservedPaths.ACL, ReservedPaths.SECRETS, ReservedPaths.CIPHER)) {
-            boolean allowed = authorizer.judge(new Access(part, operation, resource),
-                LogState.EMPTY) instanceof Ruling.Allowed;
-            boolean ofWhole = authorizer.judge(new Access(whole, operation, resource),
-                LogState.EMPTY) instanceof Ruling.Allowed;
+            boolean allowed = authorizer.authorize(new Access(part, operation, resource),
+                LogState.EMPTY) instanceof AuthorizationDecision.Allowed;
+            boolean ofWhole = authorizer.authorize(new Access(whole, operation, resource),
+                LogState.EMPTY) instanceof AuthorizationDecision.Allowed;
             assertThat(allowed && !ofWhole).as("%s of %s", operation, resource).isFalse();
             if (operation.isOfOneSecret()) {
               assertThat(allowed).isEqualTo(ofWhole && resource.equals("tenants/pepsi/db/creds"));
@@ -277,10 +279,11 @@ class AuthorizerTest {
       for (Operation operation : Operation.values()) {
         boolean open = isForAnybody(operation);
         for (String tenant : TENANTS.keySet()) {
-          assertThat(authorizer.judge(new Access(authorizer.principal(peer), operation, resource(operation, tenant)),
-              LogState.EMPTY))
+          assertThat(
+              authorizer.authorize(new Access(authorizer.principal(peer), operation, resource(operation, tenant)),
+                  LogState.EMPTY))
               .as("%s, %s of '%s'", path, operation, tenant)
-              .isInstanceOf(open ? Ruling.Allowed.class : Ruling.Denied.class);
+              .isInstanceOf(open ? AuthorizationDecision.Allowed.class : AuthorizationDecision.Denied.class);
         }
       }
     }
@@ -291,12 +294,14 @@ class AuthorizerTest {
     Roles roles = Roles.from(Map.of());
     Access of = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
     for (Permission permission : Permission.values()) {
-      assertThat(new Authorizer(roles, inForce(new Policy("", permission)), _ -> Optional.empty()).judgeSuper(of))
-          .isInstanceOf(permission == Permission.SUPER ? Ruling.Allowed.class : Ruling.Denied.class);
+      assertThat(new Authorizer(roles, inForce(new Policy("", permission)), _ -> Optional.empty()).authorizeSuper(of))
+          .isInstanceOf(permission == Permission.SUPER
+              ? AuthorizationDecision.Allowed.class
+              : AuthorizationDecision.Denied.class);
     }
     Access pilot = new Access(principal("spiffe://spike.ist" + Role.SUPERUSER.path()), Operation.SECRET_GET, "db");
-    assertThat(new Authorizer(roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty()).judgeSuper(pilot))
-        .isInstanceOf(Ruling.Allowed.class);
+    assertThat(new Authorizer(roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty()).authorizeSuper(pilot))
+        .isInstanceOf(AuthorizationDecision.Allowed.class);
   }
 
   /** What explain tells is what a call would be told. */
@@ -307,10 +312,10 @@ class AuthorizerTest {
     for (Permission wanted : Permission.values()) {
       for (String path : List.of(ReservedPaths.CIPHER, ReservedPaths.CIPHER + "/", "db")) {
         assertThat(
-            authorizer.judge(authorizer.principal(lite), path, wanted, inForce(new Policy("", Permission.SUPER))))
+            authorizer.authorize(authorizer.principal(lite), path, wanted, inForce(new Policy("", Permission.SUPER))))
             .isInstanceOf(wanted == Permission.EXECUTE && path.equals(ReservedPaths.CIPHER)
-                ? Ruling.Allowed.class
-                : Ruling.Denied.class);
+                ? AuthorizationDecision.Allowed.class
+                : AuthorizationDecision.Denied.class);
       }
     }
   }
@@ -319,11 +324,11 @@ class AuthorizerTest {
   void theVerdictNamesThePolicyAndItsVersionAndADenialWhatWasMissing() {
     Access of = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
     Roles roles = Roles.from(Map.of());
-    assertThat(new Authorizer(roles, inForce(new Policy("", Permission.READ)), _ -> Optional.empty()).judge(of,
+    assertThat(new Authorizer(roles, inForce(new Policy("", Permission.READ)), _ -> Optional.empty()).authorize(of,
         LogState.EMPTY))
-        .isEqualTo(new Ruling.Allowed("policy p version 1"));
-    assertThat(new Authorizer(roles, inForce(new Policy("", Permission.WRITE)), _ -> Optional.empty()).judge(of,
+        .isEqualTo(new AuthorizationDecision.Allowed("policy p version 1"));
+    assertThat(new Authorizer(roles, inForce(new Policy("", Permission.WRITE)), _ -> Optional.empty()).authorize(of,
         LogState.EMPTY))
-        .isEqualTo(new Ruling.Denied("no policy allows read", false));
+        .isEqualTo(new AuthorizationDecision.Denied("no policy allows read", false));
   }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.entry.EntryKind;
 import io.spike.store.index.OperationWords;
-import io.spike.store.note.NoteEvent;
-import io.spike.store.note.SecretTerms;
-import io.spike.store.note.TokenTerm;
+import io.spike.store.metadata.MetadataEvent;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.TokenExpiry;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -50,9 +50,9 @@ class OperationWordsTest {
         .containsExactly(Operation.TENANT_SUSPEND.word(), Operation.TENANT_RESUME.word(), Operation.TENANT_SEAL.word(),
             Operation.TENANT_UNSEAL.word(), Operation.TENANT_CLOSE.word(), Operation.TENANT_OPEN.word(),
             Operation.TENANT_BREAK_GLASS.word(), Operation.TENANT_UPDATE.word());
-    NoteEvent note = new NoteEvent.NoteWritten();
-    assertThat(List.of(OperationWords.of(note, SecretTerms.name("a")), OperationWords.of(note, SecretTerms.ALL),
-        OperationWords.of(note, TokenTerm.name("a"))))
+    MetadataEvent note = new MetadataEvent.NoteWritten();
+    assertThat(List.of(OperationWords.of(note, MetadataFields.name("a")), OperationWords.of(note, MetadataFields.ALL),
+        OperationWords.of(note, TokenExpiry.name("a"))))
         .containsExactly(Operation.SECRET_TERMS.word(), Operation.TENANT_TERMS.word(), Operation.TOKEN_CHANGE.word());
     assertThat(List.of(OperationWords.of(moved(2), "acme"), OperationWords.of(moved(0), "acme")))
         .containsExactly(Operation.TENANT_HOLD_KEY.word(), Operation.TENANT_RETURN_KEY.word());

@@ -106,7 +106,7 @@ class MinioTest {
   private static String add(BucketTarget target, int sequence, int bytes) throws Exception {
     byte[] content = new byte[bytes];
     new Random(sequence).nextBytes(content);
-    return new KeptBackups(target, "c-", 1).add(Instant.EPOCH, new LogPosition(1, sequence),
+    return new BackupCatalog(target, "c-", 1).add(Instant.EPOCH, new LogPosition(1, sequence),
         Files.write(directory.resolve("backup"), content), Files.write(directory.resolve("mark"), new byte[0]),
         kept -> {
           try (InputStream in = kept) {

@@ -39,7 +39,7 @@ class RowDisputesTest {
     Vote memory = Vote.Holds.of(state.digest());
     hear("b", new Finding(index, memory, Optional.of(Vote.Holds.of(agree ? SAME : OTHER))));
     hear("c", new Finding(index, memory, Optional.of(new Vote.Abstains())));
-    assertThat(comparisons.judge()).isEmpty();
+    assertThat(comparisons.authorize()).isEmpty();
   }
 
   private static ScrubRange range(int from) {

@@ -53,7 +53,7 @@ class PipelineTest {
   private final class Sent implements HttpRequest {
     private final byte[] body;
     private final String peer;
-    private @Nullable ArrivingBody arriving;
+    private @Nullable StreamingBody arriving;
 
     Sent(String body, String peer) {
       this.body = body.getBytes(StandardCharsets.US_ASCII);
@@ -85,10 +85,10 @@ class PipelineTest {
     }
 
     @Override
-    public ArrivingBody arriving() {
+    public StreamingBody arriving() {
       if (arriving == null) {
         steps.add("stream");
-        arriving = new ArrivingBody(Content.Source.from(ByteBuffer.wrap(body)), body.length,
+        arriving = new StreamingBody(Content.Source.from(ByteBuffer.wrap(body)), body.length,
             Instant.now().plusSeconds(5));
       }
       return arriving;
@@ -120,7 +120,7 @@ class PipelineTest {
   }
 
   /** Says what went wrong by its code alone. */
-  private static final Face FACE = new Face() {
+  private static final Api API = new Api() {
     @Override
     public boolean takes(String path) {
       return true;
@@ -189,7 +189,7 @@ class PipelineTest {
         () -> LogState.EMPTY,
         _ -> steps.add("confirm"), () -> notReady);
     RequestId id = RequestId.of(Optional.empty());
-    return pipeline.run(FACE, new Match<>(route), in, id, deadline, new RequestNotes(id));
+    return pipeline.run(API, new Match<>(route), in, id, deadline, new RequestContext(id));
   }
 
   private static String body(HttpResponse reply) {
@@ -235,7 +235,7 @@ class PipelineTest {
 
   @Test
   void a_route_that_asks_for_rights_first_looks_into_no_body_of_one_without() {
-    Route<String> rightsFirst = route(NEVER).judgedFirstBy("spike/system/cipher/exec");
+    Route<String> rightsFirst = route(NEVER).authorizedFirstBy("spike/system/cipher/exec");
     assertThat(run("bad", "spiffe://spike.ist/nobody", rightsFirst).status()).isEqualTo(401);
     assertThat(steps).containsExactly("peer", "confirm", "stream", "record");
     steps.clear();
@@ -245,7 +245,7 @@ class PipelineTest {
 
   @Test
   void a_body_that_is_streamed_is_read_by_the_handler_alone_once_the_caller_has_the_right() {
-    Route<ArrivingBody> streamed = Route.streamed(Operation.CIPHER_ENCRYPT, "spike/system/cipher/exec", (_, in) -> {
+    Route<StreamingBody> streamed = Route.streamed(Operation.CIPHER_ENCRYPT, "spike/system/cipher/exec", (_, in) -> {
       steps.add("handle " + (char) in.read());
       return new HttpResponse(200, "text/plain", new byte[]{'1'}, new LogPosition(1, 2));
     }).checked(body -> body.length() > 5 ? "too long" : null);

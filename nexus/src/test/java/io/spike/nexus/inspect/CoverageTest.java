@@ -7,7 +7,7 @@ import io.spike.store.EventStore;
 import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.DenialWish;
+import io.spike.store.audit.DenialMutation;
 import io.spike.store.audit.RetentionHead.Records;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.crypto.Crypto;
@@ -21,12 +21,12 @@ import io.spike.store.log.BatchFrame;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,18 +83,19 @@ class CoverageTest {
     return store.state().sequence();
   }
 
-  private byte[] encrypt(int tenant, Wish wish) {
-    return store.encrypt(tenant, NODE, "r" + clock, clock + 1_000_000_000, store.state(), List.of(wish));
+  private byte[] encrypt(int tenant, Mutation mutation) {
+    return store.encrypt(tenant, NODE, "r" + clock, clock + 1_000_000_000, store.state(), List.of(mutation));
   }
 
   private int createTenant(String name) throws IOException {
-    apply(encrypt(0, new TenantWish.CreateTenant(name)));
+    apply(encrypt(0, new TenantMutation.CreateTenant(name)));
     return store.tenant(name).orElseThrow();
   }
 
   private void put(int tenant, String path) throws IOException {
     apply(
-        encrypt(tenant, Wish.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10), "{}".getBytes(UTF_8))));
+        encrypt(tenant,
+            Mutation.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10), "{}".getBytes(UTF_8))));
   }
 
   private long record(int tenant, long number, String operation, String path, String outcome) throws IOException {
@@ -114,7 +115,7 @@ class CoverageTest {
   @Test
   void expiredRecordsAreAGapOfQuestionsThatReachBackToThem() throws IOException {
     long old = record(acme, 1, "secret get", "tenants/acme/db", "");
-    apply(encrypt(acme, Wish.of("acme", new AuditEvent.RetentionChanged(1, 0))));
+    apply(encrypt(acme, Mutation.of("acme", new AuditEvent.RetentionChanged(1, 0))));
     long later = clock;
     clock += Duration.ofDays(2).toNanos();
     put(0, "db/creds");
@@ -144,7 +145,8 @@ class CoverageTest {
   void denialsThatWereOnlyCountedAreAGapOfQuestionsAboutTheirDetails() throws IOException {
     createTenant("other");
     apply(
-        encrypt(acme, new DenialWish("", Indexed.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock))));
+        encrypt(acme,
+            new DenialMutation("", Indexed.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock))));
     follow();
     assertThat(gaps(ofPath("tenants/acme/db", ""))).containsExactly("denials_aggregated ");
     assertThat(gaps(ofPath("tenants/acme/db", AuditFilter.DONE))).isEmpty();
@@ -154,7 +156,7 @@ class CoverageTest {
 
   private void overflow(int tenant, Caller caller) throws IOException {
     apply(store.encrypt(tenant, caller, "r" + clock, clock + 1_000_000_000, store.state(),
-        List.of(new DenialWish("", Indexed.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock)))));
+        List.of(new DenialMutation("", Indexed.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock)))));
     clock += 1_000_000_000;
   }
 
@@ -229,6 +231,6 @@ class CoverageTest {
 
   private void seal(long value) throws IOException {
     apply(encrypt(0,
-        Wish.of("acme", new TenantEvent.TenantChanged(acme, TenantSettings.of(TenantSetting.SEALED, value)))));
+        Mutation.of("acme", new TenantEvent.TenantChanged(acme, TenantSettings.of(TenantSetting.SEALED, value)))));
   }
 }

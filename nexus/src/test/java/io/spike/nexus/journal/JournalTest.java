@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the journal has taken is there after any end of the process, numbered without a gap. */
 class JournalTest {
 
-  private static final long MOST = 1 << 20;
+  private static final long MAX = 1 << 20;
 
   @TempDir
   Path directory;
@@ -31,7 +31,7 @@ class JournalTest {
   private final InstantSource clock = () -> now;
 
   private Journal open(Path at) throws IOException {
-    return Journal.open(at, clock, _ -> 0, MOST);
+    return Journal.open(at, clock, _ -> 0, MAX);
   }
 
   private static List<Waiting> waiting(Journal journal) throws IOException {
@@ -73,7 +73,7 @@ class JournalTest {
   @Test
   void a_start_comes_after_those_that_the_log_knows() throws Exception {
     long known = Long.MAX_VALUE / 2;
-    try (Journal journal = Journal.open(directory.resolve("live"), clock, tenant -> tenant == 7 ? known : 0, MOST)) {
+    try (Journal journal = Journal.open(directory.resolve("live"), clock, tenant -> tenant == 7 ? known : 0, MAX)) {
       journal.append(7, new byte[1]);
       journal.append(0, new byte[1]);
       assertThat(waiting(journal)).extracting(Waiting::start).containsExactly(known + 1,

@@ -51,11 +51,11 @@ class RequestMetricsTest {
 
   @Test
   void tenants_beyond_the_limit_share_a_label() {
-    for (int i = 0; i < RequestMetrics.MOST_TENANTS + 50; i++) {
+    for (int i = 0; i < RequestMetrics.MAX_TENANTS + 50; i++) {
       get("tenants/t" + i + "/a", 200);
     }
 
-    assertThat(byTenant()).hasSize(RequestMetrics.MOST_TENANTS + 1);
+    assertThat(byTenant()).hasSize(RequestMetrics.MAX_TENANTS + 1);
     assertThat(count(RequestMetrics.OTHERS, "ok")).isEqualTo(50);
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TenantMetricsTest {
 
-  private static final int MANY = RequestMetrics.MOST_TENANTS + 50;
+  private static final int MANY = RequestMetrics.MAX_TENANTS + 50;
 
   private static Tenant tenant(int number, TenantSetting limit, long most) {
     return new Tenant(number, 1, 1, 1, 1, 1, 1, 0, 0,
@@ -37,7 +37,7 @@ class TenantMetricsTest {
     TenantMetrics metrics = new TenantMetrics(() -> tenants, number -> new Use(number, number, number, 0),
         number -> Optional.of("t" + number));
 
-    assertThat(points(metrics, "spike_tenant_bytes")).hasSize(RequestMetrics.MOST_TENANTS)
+    assertThat(points(metrics, "spike_tenant_bytes")).hasSize(RequestMetrics.MAX_TENANTS)
         .extracting(point -> point.getLabels().get("tenant")).contains("t" + MANY, "t51").doesNotContain("t50");
     assertThat(points(metrics, "spike_tenant_limit_secrets")).singleElement()
         .returns("t" + MANY, point -> point.getLabels().get("tenant")).returns(1000.0, point -> point.getValue());

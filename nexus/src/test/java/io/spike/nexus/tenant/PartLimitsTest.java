@@ -16,13 +16,13 @@ class PartLimitsTest {
 
   @Test
   void aPilotOfAPartLeavesOthersSome() {
-    Set<String> full = limited("team-a/", PartLimits.MOST_IN_PART);
-    assertThat(PartLimits.full(limited("team-a/", PartLimits.MOST_IN_PART - 1), "team-a/")).isNull();
+    Set<String> full = limited("team-a/", PartLimits.MAX_IN_PART);
+    assertThat(PartLimits.full(limited("team-a/", PartLimits.MAX_IN_PART - 1), "team-a/")).isNull();
     assertThat(PartLimits.full(full, "team-a/"))
         .isEqualTo("the pilot of a part gives limits to at most 1000 parts in it");
     assertThat(PartLimits.full(full, "team-ab/")).isNull();
     assertThat(PartLimits.full(full, "")).isNull();
-    assertThat(PartLimits.full(limited("", PartLimits.MOST), ""))
+    assertThat(PartLimits.full(limited("", PartLimits.MAX), ""))
         .isEqualTo("a tenant has at most 10000 parts with limits");
   }
 }

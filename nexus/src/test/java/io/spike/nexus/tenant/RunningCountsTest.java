@@ -3,7 +3,7 @@ package io.spike.nexus.tenant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.projection.TenantScopes;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,13 +17,13 @@ class RunningCountsTest {
   @Test
   void whoeverAsksAgainWhileAPartIsCountedWaitsForTheSameCount() {
     List<TenantScopes.Place> counted = new CopyOnWriteArrayList<>();
-    CompletableFuture<Optional<Wish>> end = new CompletableFuture<>();
+    CompletableFuture<Optional<Mutation>> end = new CompletableFuture<>();
     try (RunningCounts counts = new RunningCounts(place -> {
       counted.add(place);
       return end.join();
     })) {
-      CompletableFuture<Optional<Wish>> first = counts.of(PART);
-      CompletableFuture<Optional<Wish>> again = counts.of(PART);
+      CompletableFuture<Optional<Mutation>> first = counts.of(PART);
+      CompletableFuture<Optional<Mutation>> again = counts.of(PART);
       end.complete(Optional.empty());
       assertThat(first.join()).isEmpty();
       assertThat(again.join()).isEmpty();

@@ -2,7 +2,7 @@ package io.spike.raft.clock;
 
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
-import io.spike.raft.peer.Question;
+import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.peer.SelfReport;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ public final class ClockRounds {
     List<CompletableFuture<?>> answers = new ArrayList<>();
     clients.forEach((peer, client) -> {
       long asked = System.nanoTime();
-      answers.add(client.ask(Question.Kind.TERM, new byte[0], ClockGuard.LONGEST_ROUND)
+      answers.add(client.ask(PeerRpc.Kind.TERM, new byte[0], ClockGuard.LONGEST_ROUND)
           .thenAccept(content -> {
             heard(peer, content, asked);
             if (clocks.knowsMajority()) {

@@ -4,7 +4,7 @@ import io.spike.raft.RaftSettings;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.AdmissionRequest;
-import io.spike.raft.peer.Question;
+import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.recovery.KnownMembers;
 import io.spike.raft.recovery.Marker;
@@ -78,7 +78,7 @@ public final class Joining {
     }
     byte[] announcement = new Newcomers.Announcement(self, settings.me().raftAddress(), outside && admitted).encode();
     for (PeerClient client : List.copyOf(members.clients().values())) {
-      CompletableFuture<byte[]> told = client.ask(Question.Kind.ANNOUNCE, announcement, LIMIT);
+      CompletableFuture<byte[]> told = client.ask(PeerRpc.Kind.ANNOUNCE, announcement, LIMIT);
       if (outside) {
         told.thenAccept(this::learn).thenCompose(_ -> join(client)).exceptionally(error -> {
           LOG.debug("not taken in: {}", error.getMessage());
@@ -96,7 +96,7 @@ public final class Joining {
 
   /** Whoever has a predecessor in the group asks for its place. */
   private CompletableFuture<Void> join(PeerClient client) {
-    return client.ask(Question.Kind.JOIN, new AdmissionRequest(self, "it starts anew").encode(), LIMIT)
+    return client.ask(PeerRpc.Kind.JOIN, new AdmissionRequest(self, "it starts anew").encode(), LIMIT)
         .thenAccept(_ -> LOG.info("node {} is being taken in by node {}", self, client.peer()));
   }
 
@@ -108,7 +108,7 @@ public final class Joining {
   /** Why this node must end, if others say that it is no member any more; blocks for seconds. */
   public Optional<String> removed() {
     List<CompletableFuture<byte[]>> asked = members.clients().values().stream()
-        .map(client -> client.ask(Question.Kind.VOTERS, new byte[0], LIMIT).exceptionally(_ -> new byte[0])).toList();
+        .map(client -> client.ask(PeerRpc.Kind.VOTERS, new byte[0], LIMIT).exceptionally(_ -> new byte[0])).toList();
     List<byte[]> configurations = new ArrayList<>(asked.stream().map(CompletableFuture::join).toList());
     try {
       MetaFiles.read(log).ifPresent(configurations::add);

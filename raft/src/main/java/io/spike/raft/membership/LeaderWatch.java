@@ -7,7 +7,7 @@ import io.spike.raft.membership.DeadLeader.Finding;
 import io.spike.raft.membership.DeadLeader.Suspicion;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
-import io.spike.raft.peer.Question;
+import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.ratis.RatisGroup;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -112,14 +112,14 @@ public final class LeaderWatch implements AutoCloseable {
     return elections.get();
   }
 
-  /** Answers {@link Question.Kind#HOLD}. */
+  /** Answers {@link PeerRpc.Kind#HOLD}. */
   public CompletableFuture<byte[]> hold() {
     CompletableFuture<byte[]> later = new CompletableFuture<>();
     timer.schedule(() -> later.complete(new byte[0]), HOLD.toMillis(), TimeUnit.MILLISECONDS);
     return later;
   }
 
-  /** Answers {@link Question.Kind#GONE}. Blocks for a moment. */
+  /** Answers {@link PeerRpc.Kind#GONE}. Blocks for a moment. */
   public byte[] find(byte[] content) {
     try {
       return finding(Suspicion.decode(content)).encode();
@@ -131,7 +131,7 @@ public final class LeaderWatch implements AutoCloseable {
   private void watch(PeerClient client) {
     while (!closed && members.client(client.peer()) == client) {
       try {
-        client.ask(Question.Kind.HOLD, new byte[0], HOLD_LIMIT).join();
+        client.ask(PeerRpc.Kind.HOLD, new byte[0], HOLD_LIMIT).join();
       } catch (RuntimeException e) {
         boolean older = e.getCause() instanceof UnavailableException refusal && refusal.reason() == Reason.NOT_LEADER;
         if (!older) {
@@ -226,7 +226,7 @@ public final class LeaderWatch implements AutoCloseable {
     byte[] question = suspicion.encode();
     List<CompletableFuture<Optional<Finding>>> asked = members.clients().values().stream()
         .filter(client -> !client.peer().equals(suspicion.leader().name()))
-        .map(client -> client.ask(Question.Kind.GONE, question, ASK_LIMIT).thenApply(Finding::decode)
+        .map(client -> client.ask(PeerRpc.Kind.GONE, question, ASK_LIMIT).thenApply(Finding::decode)
             .thenApply(Optional::of).exceptionally(_ -> Optional.empty()))
         .toList();
     return asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();

@@ -4,7 +4,7 @@ import io.spike.raft.Member;
 import io.spike.raft.PeerReport;
 import io.spike.raft.clock.ClockRounds;
 import io.spike.raft.peer.PeerClient;
-import io.spike.raft.peer.Question;
+import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.peer.SelfReport;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ public final class MemberReports {
   private CompletableFuture<PeerReport> ask(PeerClient client, Duration timeout) {
     String name = client.peer();
     long asked = System.nanoTime();
-    return client.ask(Question.Kind.TERM, new byte[0], timeout)
+    return client.ask(PeerRpc.Kind.TERM, new byte[0], timeout)
         .thenApply(content -> report(name, clocks.heard(name, content, asked), System.nanoTime() - asked))
         .exceptionally(_ -> PeerReport.silent(name, waiting.apply(name).orElse("")));
   }

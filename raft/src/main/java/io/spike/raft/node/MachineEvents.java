@@ -2,7 +2,7 @@ package io.spike.raft.node;
 
 import io.spike.raft.Member;
 import io.spike.raft.UnavailableException.Reason;
-import io.spike.raft.membership.LoneStart;
+import io.spike.raft.membership.EmptyStartCheck;
 import io.spike.raft.membership.Members;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.ratis.RatisGroup;
@@ -30,8 +30,8 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
   private final AppliedWaiters waiters;
   private final Batcher batcher;
   private final SnapshotInstall install;
-  private final LoneStart lone;
-  private final Supplier<SelfWatch> watch;
+  private final EmptyStartCheck lone;
+  private final Supplier<SelfCheck> watch;
   private final BooleanSupplier closing;
   private final Executor executor;
 
@@ -42,7 +42,8 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
    * @param closing whether this node ends by itself
    */
   public MachineEvents(Path directory, Supplier<RatisGroup> group, Members members, AppliedWaiters waiters,
-      Batcher batcher, SnapshotInstall install, LoneStart lone, Supplier<SelfWatch> watch, BooleanSupplier closing,
+      Batcher batcher, SnapshotInstall install, EmptyStartCheck lone, Supplier<SelfCheck> watch,
+      BooleanSupplier closing,
       Executor executor) {
     this.directory = directory;
     this.group = group;

@@ -34,9 +34,9 @@ public final class PeerClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
   /** A silent peer is skipped in rounds; nothing may pile up behind it. */
   private static final int MAX_TERM_QUESTIONS = 8;
-  private static final int MAX_QUESTIONS = 8192;
+  private static final int MAX_RPCS = 8192;
 
-  private record Pending(Question.Kind kind, CompletableFuture<byte[]> answer, Stream stream,
+  private record Pending(PeerRpc.Kind kind, CompletableFuture<byte[]> answer, Stream stream,
       @Nullable ScheduledFuture<?> timeout) {}
 
   private final String peer;
@@ -70,8 +70,8 @@ public final class PeerClient implements AutoCloseable {
    * Asks. The content of the answer; fails with {@link UnavailableException}, its outcome unknown when the question may
    * have arrived.
    */
-  public CompletableFuture<byte[]> ask(Question.Kind kind, byte[] content, Duration timeout) {
-    boolean counted = kind == Question.Kind.TERM;
+  public CompletableFuture<byte[]> ask(PeerRpc.Kind kind, byte[] content, Duration timeout) {
+    boolean counted = kind == PeerRpc.Kind.TERM;
     if (counted && termQuestions.incrementAndGet() > MAX_TERM_QUESTIONS) {
       termQuestions.decrementAndGet();
       return CompletableFuture.failedFuture(certain(Reason.OVERLOADED, "does not answer questions asked before"));
@@ -80,7 +80,7 @@ public final class PeerClient implements AutoCloseable {
     if (counted) {
       answer.whenComplete((_, _) -> termQuestions.decrementAndGet());
     }
-    if (pending.size() >= MAX_QUESTIONS) {
+    if (pending.size() >= MAX_RPCS) {
       answer.completeExceptionally(certain(Reason.OVERLOADED, "has too many questions to answer"));
       return answer;
     }
@@ -99,7 +99,7 @@ public final class PeerClient implements AutoCloseable {
       }
       ScheduledFuture<?> late = timer.schedule(() -> timedOut(id), timeout.toNanos(), TimeUnit.NANOSECONDS);
       pending.put(id, new Pending(kind, answer, stream, late));
-      stream.send(Question.encode(id, kind, content));
+      stream.send(PeerRpc.encode(id, kind, content));
     } finally {
       lock.unlock();
     }
@@ -159,7 +159,7 @@ public final class PeerClient implements AutoCloseable {
     List<Pending> given = new ArrayList<>();
     lock.lock();
     try {
-      pending.values().removeIf(question -> question.kind == Question.Kind.PROPOSE && given.add(question));
+      pending.values().removeIf(question -> question.kind == PeerRpc.Kind.PROPOSE && given.add(question));
     } finally {
       lock.unlock();
     }
@@ -246,7 +246,7 @@ public final class PeerClient implements AutoCloseable {
 
     @Override
     public void onNext(byte[] frame) {
-      Pending question = Question.wellFormed(frame) ? pending.remove(Question.id(frame)) : null;
+      Pending question = PeerRpc.wellFormed(frame) ? pending.remove(PeerRpc.id(frame)) : null;
       if (question == null) {
         return;
       }
@@ -254,7 +254,7 @@ public final class PeerClient implements AutoCloseable {
         question.timeout.cancel(false);
       }
       try {
-        question.answer.complete(Question.result(frame));
+        question.answer.complete(PeerRpc.result(frame));
       } catch (UnavailableException e) {
         question.answer.completeExceptionally(e);
       }

@@ -16,10 +16,10 @@ public final class PeerService {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
 
-  private final BiFunction<Question.Kind, byte[], CompletableFuture<byte[]>> answers;
+  private final BiFunction<PeerRpc.Kind, byte[], CompletableFuture<byte[]>> answers;
 
   /** @param answers must not block; fails with {@link UnavailableException} */
-  public PeerService(BiFunction<Question.Kind, byte[], CompletableFuture<byte[]>> answers) {
+  public PeerService(BiFunction<PeerRpc.Kind, byte[], CompletableFuture<byte[]>> answers) {
     this.answers = answers;
   }
 
@@ -41,23 +41,23 @@ public final class PeerService {
 
     @Override
     public void onNext(byte[] question) {
-      if (!Question.wellFormed(question)) {
+      if (!PeerRpc.wellFormed(question)) {
         return;
       }
-      long id = Question.id(question);
-      Question.Kind kind = Question.kind(question);
+      long id = PeerRpc.id(question);
+      PeerRpc.Kind kind = PeerRpc.kind(question);
       if (kind == null) {
-        reply(Question.answer(id, Question.Status.UNSUPPORTED, new byte[0]));
+        reply(PeerRpc.answer(id, PeerRpc.Status.UNSUPPORTED, new byte[0]));
         return;
       }
       answer(kind, question).whenComplete((content, error) -> reply(error == null
-          ? Question.answer(id, Question.Status.OK, content)
-          : Question.refusal(id, refusal(error))));
+          ? PeerRpc.answer(id, PeerRpc.Status.OK, content)
+          : PeerRpc.refusal(id, refusal(error))));
     }
 
-    private CompletableFuture<byte[]> answer(Question.Kind kind, byte[] question) {
+    private CompletableFuture<byte[]> answer(PeerRpc.Kind kind, byte[] question) {
       try {
-        return answers.apply(kind, Question.content(question));
+        return answers.apply(kind, PeerRpc.content(question));
       } catch (RuntimeException e) {
         // Out of here it would end the stream, and with it every other question on it.
         return CompletableFuture.failedFuture(e);

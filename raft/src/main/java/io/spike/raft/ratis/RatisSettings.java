@@ -44,7 +44,7 @@ public final class RatisSettings {
   private static void setMemory(RaftProperties p, RaftSettings settings, MemoryBudget memory) {
     long share = Math.max(MAX_ENTRY_BYTES, memory.heapShare(64 * MIB));
     // Ratis keeps whole segments on the heap, and evicts only when it starts a new one. A smaller segment than configured is safe:
-    // LogFiller writes the configured size, which closes the open segment of every node.
+    // LogPadding writes the configured size, which closes the open segment of every node.
     RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(Math.min(settings.segmentBytes(), share)));
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(p, 2);
     RaftServerConfigKeys.Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(share));
@@ -115,7 +115,7 @@ public final class RatisSettings {
   }
 
   private static void setTransport(RaftProperties p, RaftSettings settings) {
-    RaftConfigKeys.Rpc.setType(p, new MendedGrpc());
+    RaftConfigKeys.Rpc.setType(p, new PatchedGrpc());
     GrpcConfigKeys.Server.setHost(p, settings.bindHost());
     GrpcConfigKeys.Server.setPort(p, settings.me().port());
     GrpcConfigKeys.Client.setPort(p, settings.me().port());

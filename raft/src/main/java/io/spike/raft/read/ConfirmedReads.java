@@ -48,7 +48,7 @@ final class ConfirmedReads {
 
   /** A silent peer costs a round nothing; without a majority it ends after this. */
   static final Duration ROUND_LIMIT = Duration.ofMillis(500);
-  private static final Duration QUESTION_LIMIT = Duration.ofSeconds(1);
+  private static final Duration RPC_LIMIT = Duration.ofSeconds(1);
   private static final Duration ASK_AGAIN = Duration.ofMillis(25);
   /** A voter whose answer would do is asked alone, and the others only when it takes longer than this. */
   private static final Duration ALONE = Duration.ofMillis(10);
@@ -194,7 +194,7 @@ final class ConfirmedReads {
     }
 
     private void ask(String peer, long readable) {
-      group.termOf(peer, QUESTION_LIMIT).whenComplete((theirs, error) -> {
+      group.termOf(peer, RPC_LIMIT).whenComplete((theirs, error) -> {
         if (error != null) {
           // A connection that just ended, most likely: within this round it is worth another question.
           timer.schedule(() -> askUnlessEnded(peer, readable), ASK_AGAIN.toNanos(), TimeUnit.NANOSECONDS);

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FollowerReads {
 
-  private static final Duration QUESTION_LIMIT = Duration.ofSeconds(1);
+  private static final Duration RPC_LIMIT = Duration.ofSeconds(1);
   private static final Logger LOG = LoggerFactory.getLogger(FollowerReads.class);
 
   private final Function<Duration, CompletableFuture<Long>> askLeader;
@@ -76,7 +76,7 @@ final class FollowerReads {
 
   private CompletableFuture<Long> ask() {
     try {
-      return askLeader.apply(QUESTION_LIMIT);
+      return askLeader.apply(RPC_LIMIT);
     } catch (RuntimeException e) {
       // A group that ends: whoever waits learns it, and whoever comes next asks anew.
       LOG.warn("the leader could not be asked", e);

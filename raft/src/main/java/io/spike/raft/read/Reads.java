@@ -5,7 +5,7 @@ import io.spike.raft.UnavailableException;
 import io.spike.raft.UnavailableException.Reason;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
-import io.spike.raft.peer.Question;
+import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.write.Deadline;
 import io.spike.raft.write.Submitter;
 import java.nio.ByteBuffer;
@@ -31,7 +31,7 @@ public final class Reads {
 
   private static final Logger LOG = LoggerFactory.getLogger(Reads.class);
   /** Leaders of older versions send the commit index only with the next entry or heartbeat, so a waiting follower asks for an entry. */
-  private static final Duration PATIENCE = Duration.ofMillis(20);
+  private static final Duration TIMEOUT = Duration.ofMillis(20);
 
   /** What reads know of this node's part in the group. */
   public interface Node extends ConfirmedReads.Group {
@@ -123,7 +123,7 @@ public final class Reads {
     }
     // Our term now, after all reads that wait for the answer: it counts as our answer to the leader's own question.
     byte[] content = ByteBuffer.allocate(Long.BYTES + voter.length).putLong(node.term()).put(voter).array();
-    return client.ask(Question.Kind.READABLE, content, limit).thenApply(index -> ByteBuffer.wrap(index).getLong());
+    return client.ask(PeerRpc.Kind.READABLE, content, limit).thenApply(index -> ByteBuffer.wrap(index).getLong());
   }
 
   /** What a follower is told that asks for the index at which it may read: u64. */
@@ -152,7 +152,7 @@ public final class Reads {
   private CompletableFuture<@Nullable Void> awaitNudging(long index, Deadline until) {
     CompletableFuture<@Nullable Void> there = waiters.await(index, until);
     if (!there.isDone() && nudgePending.compareAndSet(false, true)) {
-      timer.schedule(() -> nudgeUnless(there), PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      timer.schedule(() -> nudgeUnless(there), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
     return there;
   }
@@ -169,7 +169,7 @@ public final class Reads {
     String leader = node.leader();
     PeerClient client = leader == null ? null : clients.get(leader);
     if (client != null) {
-      client.ask(Question.Kind.NUDGE, new byte[0], Duration.ofSeconds(1)).exceptionally(error -> {
+      client.ask(PeerRpc.Kind.NUDGE, new byte[0], Duration.ofSeconds(1)).exceptionally(error -> {
         LOG.debug("the leader was not nudged: {}", error.getMessage());
         return new byte[0];
       });

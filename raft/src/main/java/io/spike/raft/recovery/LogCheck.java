@@ -99,7 +99,7 @@ public final class LogCheck {
         "the Raft log in {} ends at {}, without the entry of term {} at which snapshot {} stands: its files are removed",
         directory, end, snapshot.term(), snapshot.index());
     // The log vouches for the members of the group; without it the note does.
-    new MetaNote(directory).take();
+    new MetaFileCopy(directory).take();
     List<Path> newestFirst = new ArrayList<>(segments(directory));
     newestFirst.sort(Comparator.comparingLong(LogCheck::start).reversed());
     for (Path segment : newestFirst) {
@@ -132,7 +132,7 @@ public final class LogCheck {
       return Optional.of(configuration + " is missing, and with it the members of the group");
     }
     Optional<String> damage = segmentDamage(segments);
-    return damage.isPresent() ? damage : new MetaNote(directory).contradiction();
+    return damage.isPresent() ? damage : new MetaFileCopy(directory).contradiction();
   }
 
   private static Optional<String> segmentDamage(List<Path> segments) throws IOException {

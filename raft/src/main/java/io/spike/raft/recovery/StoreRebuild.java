@@ -3,8 +3,8 @@ package io.spike.raft.recovery;
 import io.spike.raft.RaftSettings;
 import io.spike.raft.Recovery;
 import io.spike.raft.ReplicaFiles;
-import io.spike.raft.peer.PeerQuestions;
-import io.spike.raft.peer.Question;
+import io.spike.raft.peer.PeerBroadcast;
+import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.snapshot.SnapshotDirectory;
 import io.spike.raft.snapshot.SnapshotFetcher;
 import io.spike.store.files.DamagedException;
@@ -30,10 +30,10 @@ public final class StoreRebuild {
   private final RaftSettings settings;
   private final NodeDirectory directory;
   private final ReplicaFiles<?> files;
-  private final PeerQuestions questions;
+  private final PeerBroadcast questions;
 
   /** For the node in {@code directory}. */
-  public StoreRebuild(RaftSettings settings, NodeDirectory directory, ReplicaFiles<?> files, PeerQuestions questions) {
+  public StoreRebuild(RaftSettings settings, NodeDirectory directory, ReplicaFiles<?> files, PeerBroadcast questions) {
     this.settings = settings;
     this.directory = directory;
     this.files = files;
@@ -52,7 +52,7 @@ public final class StoreRebuild {
     if (!own) {
       fetch(snapshots, needed);
     }
-    Path aside = new SetAside(settings).damaged(files.directory(), "store");
+    Path aside = new Quarantine(settings).damaged(files.directory(), "store");
     LOG.warn("{}; it is rebuilt from {} and the Raft log, and kept in {}", damage,
         snapshots.refresh().index() < 0
             ? "nothing"
@@ -69,7 +69,7 @@ public final class StoreRebuild {
         Files.createDirectories(scratch);
         files.verify(snapshot, scratch);
       } catch (DamagedException e) {
-        Path aside = new SetAside(settings).damaged(snapshot, "snapshot");
+        Path aside = new Quarantine(settings).damaged(snapshot, "snapshot");
         LOG.warn("snapshot {} is damaged and is not used: {}; kept in {}", snapshot, e.getMessage(), aside);
       } finally {
         FileTrees.delete(scratch);
@@ -92,12 +92,12 @@ public final class StoreRebuild {
       }
     }
     // It may reach beyond the log here, and then cover a change of the voters that would never be seen.
-    List<PeerQuestions.Answer> answers = questions.ask(Question.Kind.VOTERS, new byte[0]);
-    for (PeerQuestions.Answer answer : answers) {
+    List<PeerBroadcast.Answer> answers = questions.ask(PeerRpc.Kind.VOTERS, new byte[0]);
+    for (PeerBroadcast.Answer answer : answers) {
       if (answer.granted()) {
         MetaFiles.adopt(directory.log(), answer.content());
       }
     }
-    new MetaNote(directory.log()).take();
+    new MetaFileCopy(directory.log()).take();
   }
 }

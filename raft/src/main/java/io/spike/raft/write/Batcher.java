@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * next. Thread-safe.
  *
  * <p>An entry costs the same with one proposal as with dozens. So the next one also waits for callers who were just answered, as long
- * as they come back soon, see {@link Returning}; who writes alone waits for nobody.
+ * as they come back soon, see {@link BatchLinger}; who writes alone waits for nobody.
  */
 public final class Batcher {
 
@@ -46,7 +46,7 @@ public final class Batcher {
   private final ReentrantLock lock = new ReentrantLock();
   /** These are guarded by lock. */
   private final ArrayDeque<Item> queue = new ArrayDeque<>();
-  private final Returning returning = new Returning();
+  private final BatchLinger returning = new BatchLinger();
   private int queuedBytes;
   private boolean inFlight;
   /** How many proposals the next entry waits for, 0 when it does not. While it waits, {@code inFlight} stays. */

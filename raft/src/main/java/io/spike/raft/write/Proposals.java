@@ -3,7 +3,7 @@ package io.spike.raft.write;
 import io.spike.raft.UnavailableException;
 import io.spike.raft.UnavailableException.Reason;
 import io.spike.raft.peer.PeerClient;
-import io.spike.raft.peer.Question;
+import io.spike.raft.peer.PeerRpc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -59,7 +59,7 @@ public final class Proposals {
     if (proposal.length > Batcher.MAX_PROPOSAL_BYTES) {
       return batcher.submit(proposal);
     }
-    CompletableFuture<byte[]> answer = client.ask(Question.Kind.PROPOSE, proposal, limit);
+    CompletableFuture<byte[]> answer = client.ask(PeerRpc.Kind.PROPOSE, proposal, limit);
     String now = leader.get();
     if (now != null && !now.equals(leads)) {
       // The change was told of before this question was there to be given up.

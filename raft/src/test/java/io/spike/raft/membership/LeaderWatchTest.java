@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeaderWatchTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration AWAIT_LIMIT = Duration.ofSeconds(30);
   private static final int ROUNDS = 4;
 
   private static TestCluster patient(Path directory) throws IOException {
@@ -42,7 +42,7 @@ class LeaderWatchTest {
   }
 
   private static void awaitSuspicions(TestCluster cluster, String name, int count) {
-    Awaitility.await().atMost(PATIENCE).until(() -> cluster.node(name).leaderWatch().suspicions() >= count);
+    Awaitility.await().atMost(AWAIT_LIMIT).until(() -> cluster.node(name).leaderWatch().suspicions() >= count);
   }
 
   private static List<String> followers(TestCluster cluster, String leader) {
@@ -66,7 +66,7 @@ class LeaderWatchTest {
         assertThat(elections(cluster, others)).isEqualTo(before + 1);
         cluster.heal();
         cluster.start(leader);
-        Awaitility.await().atMost(PATIENCE).until(() -> successor.equals(cluster.node(leader).status().leader()));
+        Awaitility.await().atMost(AWAIT_LIMIT).until(() -> successor.equals(cluster.node(leader).status().leader()));
       }
     }
   }
@@ -80,7 +80,7 @@ class LeaderWatchTest {
         for (String follower : followers(cluster, leader)) {
           int before = cluster.node(follower).leaderWatch().suspicions();
           // One over which nothing is asked just then breaks unnoticed.
-          Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(300))
+          Awaitility.await().atMost(AWAIT_LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(300))
               .until(() -> {
                 cluster.link(follower, leader).reset();
                 cluster.link(leader, follower).reset();

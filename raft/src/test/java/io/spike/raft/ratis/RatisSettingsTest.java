@@ -136,7 +136,7 @@ class RatisSettingsTest {
     meant.put("retry-cache", 10_000L);
     meant.put("staging", 60_000L);
     meant.put("close", 36_500L);
-    meant.put("transport", MendedGrpc.class.getName());
+    meant.put("transport", PatchedGrpc.class.getName());
     meant.put("message", 16L << 20);
     meant.put("heartbeats", true);
     meant.put("host", "127.0.0.1");

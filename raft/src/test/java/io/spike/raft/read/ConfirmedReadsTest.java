@@ -30,12 +30,12 @@ class ConfirmedReadsTest {
   private static final Set<String> THREE = Set.of("a", "b", "c");
 
   /** All that is timed takes this much longer, so that a busy machine changes nothing. */
-  private static final int PATIENCE = 40;
+  private static final int TIMEOUT = 40;
 
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1) {
     @Override
     public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-      return super.schedule(task, PATIENCE * delay, unit);
+      return super.schedule(task, TIMEOUT * delay, unit);
     }
   };
   private final FakeGroup group = new FakeGroup();

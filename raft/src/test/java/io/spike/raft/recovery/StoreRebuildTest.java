@@ -3,7 +3,7 @@ package io.spike.raft.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.identity.dev.DevSvidSource;
-import io.spike.raft.Heirs;
+import io.spike.raft.TransferCandidates;
 import io.spike.raft.RaftNode;
 import io.spike.raft.RaftSettings;
 import io.spike.raft.Recovery;
@@ -110,7 +110,7 @@ class StoreRebuildTest {
         .open(new StoreFiles(directory.resolve(name).resolve("store")));
     return new Running(
         RaftNode.start(cluster.settings(name), store, identity, TestCluster::isNode, () -> new byte[0],
-            new Heirs(_ -> 1)),
+            new TransferCandidates(_ -> 1)),
         store,
         identity);
   }
@@ -201,13 +201,13 @@ class StoreRebuildTest {
     }
   }
 
-  private static void lead(Running heir, Running... others) {
+  private static void lead(Running candidate, Running... others) {
     for (Running other : others) {
       if (other.node().status().ready()) {
-        other.node().transferLeadership(heir.node().status().self(), Duration.ofSeconds(30)).join();
+        other.node().transferLeadership(candidate.node().status().self(), Duration.ofSeconds(30)).join();
       }
     }
-    Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> heir.node().status().ready());
+    Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> candidate.node().status().ready());
   }
 
   @Test

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotTakerTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final long EVERY_BYTES = 10_000;
   private static final long EVERY_ENTRIES = 5;
 
@@ -178,12 +178,12 @@ class SnapshotTakerTest {
       node.apply(1);
       CompletableFuture<Long> first = node.taker.take();
       CompletableFuture<Long> second = node.taker.take();
-      Awaitility.await().atMost(PATIENCE).until(() -> node.asked.get() == 1);
+      Awaitility.await().atMost(TIMEOUT).until(() -> node.asked.get() == 1);
       node.replica.prepareBy(() -> node.apply(1));
       CompletableFuture<Void> more = node.applyInTurn(1);
       node.let.release();
       assertThat(first.join()).isZero();
-      more.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+      more.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
       node.let.release();
       assertThat(second.join()).isPositive();
       assertThat(node.asked.get()).isEqualTo(2);
@@ -207,21 +207,21 @@ class SnapshotTakerTest {
       node.taker.watch();
       node.taker.watch();
       node.let.release();
-      Awaitility.await().atMost(PATIENCE).until(() -> node.snapshots.newest().index() == EVERY_ENTRIES - 1);
+      Awaitility.await().atMost(TIMEOUT).until(() -> node.snapshots.newest().index() == EVERY_ENTRIES - 1);
       // They are met in turn: had there been two wishes, both would have been asked for by now.
       node.let.release();
-      node.taker.take().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+      node.taker.take().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
       assertThat(node.asked.get()).isEqualTo(2);
 
       node.bytes.set(EVERY_BYTES);
       node.apply(1);
       // Until the wish before it has been met, watching changes nothing.
-      Awaitility.await().atMost(PATIENCE).until(() -> {
+      Awaitility.await().atMost(TIMEOUT).until(() -> {
         node.taker.watch();
         return node.asked.get() == 3;
       });
       node.let.release();
-      Awaitility.await().atMost(PATIENCE).until(() -> node.snapshots.newest().index() == EVERY_ENTRIES);
+      Awaitility.await().atMost(TIMEOUT).until(() -> node.snapshots.newest().index() == EVERY_ENTRIES);
     }
   }
 
@@ -242,7 +242,7 @@ class SnapshotTakerTest {
       node.apply(3);
       node.let.release();
       node.earlierTimerFires = true;
-      assertThat(node.taker.take()).succeedsWithin(PATIENCE).isEqualTo(2L);
+      assertThat(node.taker.take()).succeedsWithin(TIMEOUT).isEqualTo(2L);
       assertThat(node.asked).hasValue(2);
     }
   }
@@ -252,10 +252,10 @@ class SnapshotTakerTest {
     try (Alone node = new Alone(directory)) {
       node.apply(1);
       List<CompletableFuture<Long>> waiting = List.of(node.taker.take(), node.taker.take(), node.taker.take());
-      Awaitility.await().atMost(PATIENCE).until(() -> node.asked.get() == 1);
+      Awaitility.await().atMost(TIMEOUT).until(() -> node.asked.get() == 1);
       node.taker.close();
-      for (CompletableFuture<Long> wish : waiting) {
-        assertThatThrownBy(wish::join).hasCauseInstanceOf(UnavailableException.class)
+      for (CompletableFuture<Long> mutation : waiting) {
+        assertThatThrownBy(mutation::join).hasCauseInstanceOf(UnavailableException.class)
             .hasMessageContaining("this node closes");
       }
       assertThatThrownBy(() -> node.taker.take().join()).hasMessageContaining("this node closes");
@@ -276,7 +276,7 @@ class SnapshotTakerTest {
       assertThat(node.snapshots.list()).hasSize(2);
       assertThat(scratch).isDirectoryContaining("glob:**retired.*");
       node.taker.watch();
-      Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(scratch).isEmptyDirectory());
+      Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(scratch).isEmptyDirectory());
       assertThat(node.snapshots.keepNewest()).isTrue();
       assertThat(node.snapshots.list()).singleElement().extracting(RaftPosition::index).isEqualTo(2L);
       assertThat(scratch).isEmptyDirectory();

@@ -36,12 +36,12 @@ final class AccessDecider {
   }
 
   private static boolean isTerm(int days) {
-    return days >= 0 && days <= AuditEvent.RetentionChanged.MOST_DAYS;
+    return days >= 0 && days <= AuditEvent.RetentionChanged.MAX_DAYS;
   }
 
   /** Takes all of them or none: each of this tenant and kind, old enough, and behind those that went before. */
   private static Decision remove(RetentionHead head, AuditEvent.RecordsRemoved event, LogView log) {
-    if (event.entries().isEmpty() || event.entries().size() > RetentionHead.MOST_REMOVED) {
+    if (event.entries().isEmpty() || event.entries().size() > RetentionHead.MAX_REMOVED) {
       return Decision.refuse(new Refusal.Malformed());
     }
     int days = head.days(event.which());

@@ -95,7 +95,7 @@ public sealed interface AuditEvent extends Event, Command {
   record RetentionChanged(int answers, int denials) implements AuditEvent {
 
     /** A century. */
-    public static final int MOST_DAYS = 36_500;
+    public static final int MAX_DAYS = 36_500;
 
     @Override
     public EntryKind kind() {
@@ -108,8 +108,8 @@ public sealed interface AuditEvent extends Event, Command {
     }
 
     @Override
-    public Asked asked() {
-      return Asked.of(kind(), List.of((long) answers, (long) denials));
+    public RequestFingerprint asked() {
+      return RequestFingerprint.of(kind(), List.of((long) answers, (long) denials));
     }
 
     @Override

@@ -58,7 +58,7 @@ public record RetentionHead(long last, int answers, int denials, long answersRem
   }
 
   /** Entries that one may remove records of, so that apply is quick: it looks at each. */
-  public static final int MOST_REMOVED = 500;
+  public static final int MAX_REMOVED = 500;
   /** Formats 1 and 2 of subject audit are those of callers' and nodes' streams. */
   private static final int FORMAT = 3;
 

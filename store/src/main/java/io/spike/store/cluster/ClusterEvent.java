@@ -373,7 +373,7 @@ public sealed interface ClusterEvent extends Event, Command {
         var body = in.getInitializeCluster();
         yield new Initialized(exactly(body.getClusterId(), 16), body.getShares(), body.getThreshold(),
             exactly(body.getKeyCheck(), 32),
-            deal(body.getShares(), body.getThreshold(), body.getShardCommitmentsList()),
+            shareSet(body.getShares(), body.getThreshold(), body.getShardCommitmentsList()),
             exactly(body.getLogPublicKey(), 32), exactly(body.getSealPublicKey(), 32), FeatureLevel.FIRST);
       }
       case DISTRIBUTE_SHARDS -> new ShardsDistributed(in.getDistributeShards().getRootEpoch());
@@ -388,7 +388,8 @@ public sealed interface ClusterEvent extends Event, Command {
         var body = in.getStartRootRotation();
         yield new RootRotationStarted(body.getRootEpoch(), body.getShares(), body.getThreshold(),
             exactly(body.getKeyCheck(), 32),
-            deal(body.getShares(), body.getThreshold(), body.getShardCommitmentsList()), body.getDropsOldRecovery());
+            shareSet(body.getShares(), body.getThreshold(), body.getShardCommitmentsList()),
+            body.getDropsOldRecovery());
       }
       case REWRAP_KEYS ->
         new KeysRewrapped(in.getRewrapKeys().getRootEpoch(), List.copyOf(in.getRewrapKeys().getEntriesList()));
@@ -405,7 +406,7 @@ public sealed interface ClusterEvent extends Event, Command {
     };
   }
 
-  private static List<byte[]> deal(int shares, int threshold, List<ByteString> commitments) {
+  private static List<byte[]> shareSet(int shares, int threshold, List<ByteString> commitments) {
     require(shares >= 1 && shares <= 255 && commitments.size() == shares);
     require(threshold >= 1 && threshold <= shares);
     return commitments.stream().map(c -> exactly(c, 32)).toList();

@@ -37,13 +37,13 @@ public final class ClusterProposals {
     try (SecretBytes tenantKey = Crypto.randomKey();
         SecretBytes nameKey = Crypto.randomKey();
         SecretBytes cipherKey = Crypto.randomKey();
-        SecretBytes deal = SecretBytes.copyOf(coefficients);
+        SecretBytes shareSet = SecretBytes.copyOf(coefficients);
         TenantKeys keys = new TenantKeys(0, root.clusterId(), FIRST_EPOCH, tenantKey,
             nameKey.duplicate())) {
       List<WrappedKey> wrapped = List.of(root.wrap(WrappedKey.Type.TENANT, 0, FIRST_EPOCH, tenantKey),
           root.wrap(WrappedKey.Type.CIPHER, 0, FIRST_EPOCH, cipherKey),
           root.wrap(WrappedKey.Type.NAME, 0, 0, nameKey), wrapPrivate(root, WrappedKey.Type.LOG, log),
-          wrapPrivate(root, WrappedKey.Type.SEAL_TIME, sealTime), root.wrap(WrappedKey.Type.DEAL, 0, 0, deal));
+          wrapPrivate(root, WrappedKey.Type.SEAL_TIME, sealTime), root.wrap(WrappedKey.Type.SHARE_SET, 0, 0, shareSet));
       ClusterEvent initialized = new ClusterEvent.Initialized(root.clusterId(), shardCommitments.size(), threshold,
           RootKey.keyCheck(root.key(), root.clusterId(), root.epoch()), shardCommitments, raw(log), raw(sealTime),
           FeatureLevel.FIRST);
@@ -69,8 +69,8 @@ public final class ClusterProposals {
     ClusterEvent started = new ClusterEvent.RootRotationStarted(next.epoch(), shardCommitments.size(), threshold,
         RootKey.keyCheck(next.key(), next.clusterId(), next.epoch()), shardCommitments, dropsOldRecovery);
     return new ControlEncrypter(current, system, caller, started).request(requestId)
-        .keys(List.of(next.wrap(WrappedKey.Type.DEAL, 0, 0, coefficients), current.link(next), next.link(current),
-            current.wrap(WrappedKey.Type.DEAL, 0, 0, currentCoefficients)))
+        .keys(List.of(next.wrap(WrappedKey.Type.SHARE_SET, 0, 0, coefficients), current.link(next), next.link(current),
+            current.wrap(WrappedKey.Type.SHARE_SET, 0, 0, currentCoefficients)))
         .encrypt();
   }
 

@@ -37,9 +37,9 @@ final class RotationDecider {
     if (encryptedUnder != old || next != old + 1) {
       return Decision.refuse(new Refusal.StaleEpoch());
     }
-    List<Identity> expected = List.of(new Identity(WrappedKey.Type.DEAL, 0, 0, next),
+    List<Identity> expected = List.of(new Identity(WrappedKey.Type.SHARE_SET, 0, 0, next),
         new Identity(WrappedKey.Type.ROOT, 0, next, old), new Identity(WrappedKey.Type.ROOT, 0, old, next),
-        new Identity(WrappedKey.Type.DEAL, 0, 0, old));
+        new Identity(WrappedKey.Type.SHARE_SET, 0, 0, old));
     return identities(keys).equals(expected)
         ? Decision.accept(event)
         : Decision.refuse(new Refusal.Malformed());
@@ -66,7 +66,7 @@ final class RotationDecider {
         return Decision.refuse(new Refusal.NothingNew());
       }
       last = entry;
-      row.get().stream().filter(key -> key.type() != WrappedKey.Type.DEAL)
+      row.get().stream().filter(key -> key.type() != WrappedKey.Type.SHARE_SET)
           .forEach(key -> expected.add(Identity.of(key, event.rootEpoch())));
     }
     return last > 0 && identities(keys).equals(expected)
@@ -86,7 +86,7 @@ final class RotationDecider {
     if (rotation == null || rotation.remaining() > 0 || !recoverable) {
       return Decision.refuse(new Refusal.NotReady());
     }
-    return identities(keys).equals(List.of(new Identity(WrappedKey.Type.DEAL, 0, 0, event.rootEpoch())))
+    return identities(keys).equals(List.of(new Identity(WrappedKey.Type.SHARE_SET, 0, 0, event.rootEpoch())))
         ? Decision.accept(event)
         : Decision.refuse(new Refusal.Malformed());
   }

@@ -8,8 +8,8 @@ import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Subject;
 import io.spike.store.node.NodeEvent;
-import io.spike.store.note.NoteCommand;
-import io.spike.store.note.NoteEvent;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MetadataEvent;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.proposal.Command;
@@ -34,7 +34,7 @@ final class Subjects {
       case AUDIT -> AuditEvent.read(kind, facts);
       case LOG -> LogEvent.read(kind, facts);
       case NODE -> NodeEvent.read(kind, facts);
-      case NOTE -> NoteEvent.read(kind);
+      case NOTE -> MetadataEvent.read(kind);
       case SCOPE -> ScopeEvent.read(kind, facts);
       case USE -> throw nothingAbout(kind.subject());
     };
@@ -49,7 +49,7 @@ final class Subjects {
       case AUDIT -> AuditEvent.read(in);
       case LOG -> LogCommand.read(in);
       case NODE -> NodeEvent.read(in);
-      case NOTE -> NoteCommand.read(in);
+      case NOTE -> MetadataCommand.read(in);
       case SCOPE -> ScopeEvent.read(in);
       case USE -> throw nothingAbout(subject);
     };

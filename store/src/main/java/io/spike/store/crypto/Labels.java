@@ -14,7 +14,7 @@ public enum Labels {
   /** HKDF, root key: the key of the key-check value. */
   KEY_CHECK("spike/v1/kcv"),
   /** HKDF, root key of that epoch: the key that encrypts a deal's coefficients. */
-  DEAL("spike/v1/deal"),
+  SHARE_SET("spike/v1/deal"),
   /** HKDF, tenant key: the key of payloads of all subjects but audit. */
   DATA("spike/v1/data"),
   /** HKDF, tenant key: the key of payloads of subject audit. */

@@ -153,7 +153,7 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
    * @param epoch of {@code to}
    * @return the new stored form
    */
-  public static byte[] encryptAnew(SecretBytes key, SecretBytes to, int epoch, Context context, byte[] commitment,
+  public static byte[] reencrypt(SecretBytes key, SecretBytes to, int epoch, Context context, byte[] commitment,
       byte[] stored) throws UnopenableException {
     requireEncrypted(stored);
     byte[] plaintext = Crypto.decrypt(key, context.aad(epoch(stored)), stored, STORED_PREFIX);

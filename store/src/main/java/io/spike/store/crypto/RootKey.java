@@ -15,7 +15,7 @@ public final class RootKey implements AutoCloseable {
   private final int epoch;
   private final SecretBytes key;
   private final SecretBytes wrapping;
-  private final SecretBytes deal;
+  private final SecretBytes shareSet;
 
   /** Takes ownership of {@code key}, 32 bytes. */
   public RootKey(SecretBytes key, byte[] clusterId, int epoch) {
@@ -23,7 +23,7 @@ public final class RootKey implements AutoCloseable {
     this.clusterId = clusterId.clone();
     this.epoch = epoch;
     this.wrapping = Crypto.derive(key, clusterId, Labels.WRAP);
-    this.deal = Crypto.derive(key, clusterId, Labels.DEAL);
+    this.shareSet = Crypto.derive(key, clusterId, Labels.SHARE_SET);
   }
 
   /** The root epoch, from 1. */
@@ -69,13 +69,13 @@ public final class RootKey implements AutoCloseable {
   }
 
   private SecretBytes wrapping(WrappedKey.Type type) {
-    return type == WrappedKey.Type.DEAL ? deal : wrapping;
+    return type == WrappedKey.Type.SHARE_SET ? shareSet : wrapping;
   }
 
   @Override
   public void close() {
     key.close();
     wrapping.close();
-    deal.close();
+    shareSet.close();
   }
 }

@@ -30,7 +30,7 @@ public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byt
     /** The private half of the seal-time X25519 key, PKCS#8. */
     SEAL_TIME(5),
     /** The coefficients of a deal, 32 bytes each, under the deal key instead of the wrap key. */
-    DEAL(6),
+    SHARE_SET(6),
     /** A key that a Go deployment encrypted with; decrypts alone. */
     IMPORTED_CIPHER(7),
     /** A root key under another root key: a link of the rotation between them. Its key epoch is the root epoch of its own. */

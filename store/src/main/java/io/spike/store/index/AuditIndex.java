@@ -42,7 +42,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AuditIndex.class);
   private static final int SYSTEM = 0;
   /** Rows of one write: a frame may hold thousands of records. */
-  private static final int MOST_ROWS = 50_000;
+  private static final int MAX_ROWS = 50_000;
   /** Rises when rows change: an index of another number is built anew. */
   private static final int FORMAT = 6;
   /** Entries that are worth a write. */
@@ -166,7 +166,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
         add(each, records, open, batch);
       }
       removeWhatIsGone(each, open, names);
-      if (batch.size() > MOST_ROWS) {
+      if (batch.size() > MAX_ROWS) {
         write(batch, each.header());
         batch = new IndexBatch(rows, names, open.tenants());
       }
@@ -233,7 +233,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
       told.add(EntryRecords.unreadable(header));
     }
     if (entry.entry().event() instanceof AuditEvent.AccessRecorded event) {
-      MissingAnswers.before(event, header, log::entry).ifPresent(gap -> told.add(gap.record(header, event)));
+      MissingRecords.before(event, header, log::entry).ifPresent(gap -> told.add(gap.record(header, event)));
     }
     if (!told.isEmpty()) {
       batch.add(told, keys.get(), record -> request(record, header, keys.get()));

@@ -10,7 +10,7 @@ import io.spike.store.entry.Header;
 import io.spike.store.entry.Part;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.StoredEntry;
-import io.spike.store.note.SecretTerms;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.proto.Descriptor;
@@ -110,7 +110,7 @@ final class EntryRecords {
     Optional<String> inside = switch (header.kind().subject()) {
       case SECRET, SCOPE -> Optional.of(told);
       // What is said of all secrets of a tenant is judged, and denied, by the path that stands for them.
-      case NOTE -> told.equals(SecretTerms.ALL) ? Optional.of(ReservedPaths.SECRETS) : SecretTerms.path(told);
+      case NOTE -> told.equals(MetadataFields.ALL) ? Optional.of(ReservedPaths.SECRETS) : MetadataFields.path(told);
       default -> denied ? Optional.of(told) : Optional.empty();
     };
     return inside.map(path -> new TenantPath(open.tenants().name(header.tenant()).orElse(""), path).full())

@@ -26,7 +26,7 @@ record Lane(byte table, long id) {
   static final byte OVERFLOW = 'o';
 
   private static final String TENANTS = "tenants/";
-  private static final int MOST_FOLDERS = 2;
+  private static final int MAX_FOLDERS = 2;
   /** Nanoseconds of a moment: 2^27. */
   private static final int MOMENT = 27;
 
@@ -40,13 +40,13 @@ record Lane(byte table, long id) {
 
   /** The folders that records of a path are found by: the first two inside its tenant, since each costs a place in a row. */
   static List<String> folders(String path) {
-    List<String> folders = new ArrayList<>(MOST_FOLDERS);
+    List<String> folders = new ArrayList<>(MAX_FOLDERS);
     int inside = path.startsWith(TENANTS) ? path.indexOf('/', TENANTS.length()) + 1 : 0;
     if (inside == 0 && path.startsWith(TENANTS)) {
       // Such a prefix spans tenants, and no record is filed under "tenants/".
       return folders;
     }
-    for (int slash = path.indexOf('/', inside); slash >= 0 && folders.size() < MOST_FOLDERS; slash = path.indexOf('/',
+    for (int slash = path.indexOf('/', inside); slash >= 0 && folders.size() < MAX_FOLDERS; slash = path.indexOf('/',
         slash + 1)) {
       folders.add(path.substring(0, slash + 1));
     }

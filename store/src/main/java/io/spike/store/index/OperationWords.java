@@ -4,7 +4,7 @@ import io.spike.store.audit.RetentionHead;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Subject;
-import io.spike.store.note.SecretTerms;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -58,9 +58,9 @@ public final class OperationWords {
   }
 
   private static String ofNote(String name) {
-    return name.equals(SecretTerms.ALL)
+    return name.equals(MetadataFields.ALL)
         ? "tenant terms"
-        : SecretTerms.path(name).isPresent() ? of(EntryKind.NOTE_WRITTEN) : "token change";
+        : MetadataFields.path(name).isPresent() ? of(EntryKind.NOTE_WRITTEN) : "token change";
   }
 
   /** The word for most entries of a kind. What nodes write by themselves is called as the kind is. */

@@ -19,7 +19,7 @@ final class Removals {
   private static final Set<Byte> WITH_TENANT = Set.of(RecordBlock.TABLE, Lane.TIME, Lane.ACTOR, Lane.PATH, Lane.FOLDER,
       Lane.REQUEST, Lane.GAP, Lane.OVERFLOW);
   private static final Set<Byte> TOTALS = Set.of(Totals.USED, Totals.GRANTED);
-  private static final int MOST_ROWS = 10_000;
+  private static final int MAX_ROWS = 10_000;
 
   private final SortedRows rows;
 
@@ -54,7 +54,7 @@ final class Removals {
           : TOTALS.contains(key[0]) && tenantOfEntry.applyAsInt(Totals.decode(value).newest().sequence()) == tenant) {
         gone.add(Row.gone(key));
       }
-      if (gone.size() == MOST_ROWS) {
+      if (gone.size() == MAX_ROWS) {
         rows.write(gone);
         gone.clear();
       }

@@ -92,8 +92,8 @@ final class Applier {
 
   private Outcome apply(Proposal proposal) {
     boolean control = ProposalForm.isControl(proposal);
-    if (proposal.commands().getFirst().command() instanceof LogCommand.RecordStateRoot wish) {
-      comparison = wish;
+    if (proposal.commands().getFirst().command() instanceof LogCommand.RecordStateRoot mutation) {
+      comparison = mutation;
     }
     Refusal notNow = readiness(control, proposal);
     if (notNow != null) {

@@ -268,7 +268,7 @@ public final class LogStore extends LogReads implements Replica {
       removedBy = at.index();
     }
     // Before the view moves, so that whoever stands here knows of the place.
-    applier.comparison().ifPresent(wish -> reached(next, wish.scrub()));
+    applier.comparison().ifPresent(mutation -> reached(next, mutation.scrub()));
     state = next;
     waiters.reached(next.sequence());
     return reply;

@@ -17,7 +17,7 @@ public record MovedControls(int answerDays, int denialDays, boolean keyHeld) {
   /** Throws {@link IllegalArgumentException} for a retention that the log would refuse. */
   public MovedControls {
     if (Math.min(answerDays, denialDays) < 0
-        || Math.max(answerDays, denialDays) > AuditEvent.RetentionChanged.MOST_DAYS) {
+        || Math.max(answerDays, denialDays) > AuditEvent.RetentionChanged.MAX_DAYS) {
       throw new IllegalArgumentException("its audit retention is out of range");
     }
   }

@@ -6,7 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.log.LogPosition;
 import io.spike.store.move.MovedSecret.State;
-import io.spike.store.note.SecretTerms;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.proto.MovedVersion;
 import io.spike.store.scope.ScopeEvent;
@@ -126,7 +126,7 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
 
   private static byte[] terms(ByteString in) throws UnopenableException {
     byte[] terms = in.toByteArray();
-    SecretTerms.decode(terms);
+    MetadataFields.decode(terms);
     return terms;
   }
 

@@ -23,7 +23,7 @@ public sealed interface PatternReach {
   record Unclear(String why) implements PatternReach {}
 
   /** States of the pattern looked at before it counts as unclear: some tens of milliseconds. */
-  int MOST_WORK = 5_000_000;
+  int MAX_WORK = 5_000_000;
 
   /**
    * Looks for a path outside.
@@ -77,7 +77,7 @@ public sealed interface PatternReach {
           open.add(new Tried(text, reached));
         }
       }
-      if (work > MOST_WORK) {
+      if (work > MAX_WORK) {
         return new Unclear("is too intricate to be followed");
       }
     }

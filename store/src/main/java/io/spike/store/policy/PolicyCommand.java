@@ -43,8 +43,8 @@ public sealed interface PolicyCommand extends Command {
   }
 
   @Override
-  default Asked asked() {
-    return new Asked(kind(), List.of(), expectedVersion());
+  default RequestFingerprint asked() {
+    return new RequestFingerprint(kind(), List.of(), expectedVersion());
   }
 
   @Override

@@ -84,10 +84,10 @@ public final class EntryOpener {
   }
 
   /** A part of an entry, encrypted anew under the current key of its tenant; its new stored form. */
-  public byte[] encryptedAnew(Header header, Part part, byte[] stored) throws UnopenableException {
+  public byte[] reencrypted(Header header, Part part, byte[] stored) throws UnopenableException {
     TenantKeys tenant = of(header);
     var subject = header.kind().subject();
-    return Payload.encryptAnew(tenant.payloadKey(subject, epoch(stored)), tenant.payloadKey(subject),
+    return Payload.reencrypt(tenant.payloadKey(subject, epoch(stored)), tenant.payloadKey(subject),
         tenant.epoch(), context(header, part), commitment(header, part), stored);
   }
 

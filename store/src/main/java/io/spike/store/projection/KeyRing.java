@@ -66,7 +66,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   private record TenantEpoch(int tenant, int epoch) {}
 
   /** Takes ownership of {@code roots}; holds no other keys yet. {@code holders} stays with the caller. */
-  public KeyRing(LogStore log, RootKeys roots, HoldersKeys holders, LeftOut leftOut) {
+  public KeyRing(LogStore log, RootKeys roots, HoldersKeys holders, SkippedEntries leftOut) {
     super(leftOut);
     this.log = log;
     this.roots = roots;
@@ -270,7 +270,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
         }
         case LOG -> logKey = key;
         case SEAL_TIME -> sealTimeKey = key;
-        case DEAL, ROOT -> {
+        case SHARE_SET, ROOT -> {
         }
       }
     } catch (UnopenableException e) {

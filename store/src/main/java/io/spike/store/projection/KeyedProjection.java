@@ -12,11 +12,11 @@ import java.util.List;
  */
 abstract class KeyedProjection implements Projection {
 
-  private final LeftOut leftOut;
+  private final SkippedEntries leftOut;
   /** Of the thread that changes this. */
   private long position;
 
-  KeyedProjection(LeftOut leftOut) {
+  KeyedProjection(SkippedEntries leftOut) {
     this.leftOut = leftOut;
   }
 

@@ -36,7 +36,7 @@ public final class KnownPaths extends KeyedProjection {
   /** Of the entries that are being taken in; the thread's that does so. */
   private PayloadCipher cipher = new PayloadCipher();
 
-  KnownPaths(LogStore log, KeyRing keys, EntryOpener opener, TenantNames tenants, LeftOut leftOut) {
+  KnownPaths(LogStore log, KeyRing keys, EntryOpener opener, TenantNames tenants, SkippedEntries leftOut) {
     super(leftOut);
     this.log = log;
     this.keys = keys;
@@ -145,11 +145,11 @@ public final class KnownPaths extends KeyedProjection {
   /** The paths of all secrets of {@code known} whose first entry is not behind {@code upTo}; the log may go on meanwhile. */
   private PathRun[] read(List<Integer> known, long upTo) {
     long[] named = named(known, upTo);
-    PathRun[] runs = new PathRun[(named.length + PathRun.MOST - 1) / PathRun.MOST];
+    PathRun[] runs = new PathRun[(named.length + PathRun.MAX - 1) / PathRun.MAX];
     share(runs.length, () -> {
       PayloadCipher own = new PayloadCipher();
       return run -> runs[run] = read(
-          Arrays.copyOfRange(named, run * PathRun.MOST, Math.min(named.length, (run + 1) * PathRun.MOST)), own);
+          Arrays.copyOfRange(named, run * PathRun.MAX, Math.min(named.length, (run + 1) * PathRun.MAX)), own);
     });
     return runs;
   }

@@ -11,8 +11,8 @@ import io.spike.store.entry.Use;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
-import io.spike.store.note.NoteHead;
-import io.spike.store.note.SecretTerms;
+import io.spike.store.metadata.MetadataHead;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class MetadataUse extends KeyedProjection {
   private final EntryOpener opener;
   private final Map<Integer, Ledger> ledgers = new ConcurrentHashMap<>();
 
-  MetadataUse(LogStore log, KeyRing keys, EntryOpener opener, LeftOut leftOut) {
+  MetadataUse(LogStore log, KeyRing keys, EntryOpener opener, SkippedEntries leftOut) {
     super(leftOut);
     this.log = log;
     this.keys = keys;
@@ -59,9 +59,11 @@ public final class MetadataUse extends KeyedProjection {
    * The padded size that metadata counts with; 0 for the marker that deleted metadata leaves. What an undelete adds is not counted, so
    * that a full tenant can still recover a version.
    */
-  public static long bytes(SecretTerms terms) {
-    SecretTerms counted = terms.withEnds(Map.of());
-    return counted.equals(SecretTerms.removed(terms.removed())) ? 0 : Payload.sizeOf(counted.encode().length + FRAMING);
+  public static long bytes(MetadataFields terms) {
+    MetadataFields counted = terms.withEnds(Map.of());
+    return counted.equals(MetadataFields.removed(terms.removed()))
+        ? 0
+        : Payload.sizeOf(counted.encode().length + FRAMING);
   }
 
   /** What metadata of this size adds for a path. */
@@ -177,16 +179,16 @@ public final class MetadataUse extends KeyedProjection {
     }
 
     private void count(Blinded note) {
-      long sequence = NoteHead.decode(log.note(tenant, note).orElseThrow());
+      long sequence = MetadataHead.decode(log.note(tenant, note).orElseThrow());
       Header header = log.requireEntry(sequence).header();
       try {
-        Optional<String> path = SecretTerms
+        Optional<String> path = MetadataFields
             .path(opener.descriptor(header, payload(sequence, Part.DESCRIPTOR)).getPath());
         Optional<TenantKeys> own = keys.of(tenant);
         if (path.isPresent() && own.isPresent()) {
           Blinded secret = own.get().stream(Subject.SECRET, path.get());
           notes.put(secret, note);
-          set(path.get(), use(bytes(SecretTerms.decode(opener.value(header, payload(sequence, Part.VALUE)))),
+          set(path.get(), use(bytes(MetadataFields.decode(opener.value(header, payload(sequence, Part.VALUE)))),
               log.hasValue(tenant, secret)));
         }
       } catch (UnopenableException e) {

@@ -69,7 +69,7 @@ final class PathIndex {
     ConcurrentSkipListMap<String, SecretPath> recent = view.recent;
     recent.put(path.full(), path);
     added++;
-    if (added == PathRun.MOST) {
+    if (added == PathRun.MAX) {
       added = 0;
       SecretPath[] paths = recent.values().toArray(SecretPath[]::new);
       settle(recent, SortedPaths.of(new PathRun[]{PathRun.of(paths, paths.length)}));

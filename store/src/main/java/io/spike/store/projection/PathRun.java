@@ -12,7 +12,7 @@ import java.util.Comparator;
 final class PathRun {
 
   /** At most so many are in one. */
-  public static final int MOST = 1 << 12;
+  public static final int MAX = 1 << 12;
 
   private final byte[] text;
   private final int[] ends;
@@ -27,11 +27,11 @@ final class PathRun {
   /**
    * The first {@code count} of {@code paths}, which it sorts.
    *
-   * @throws IllegalArgumentException for more than {@link #MOST}
+   * @throws IllegalArgumentException for more than {@link #MAX}
    */
   public static PathRun of(SecretPath[] paths, int count) {
-    if (count > MOST) {
-      throw new IllegalArgumentException("a run holds at most " + MOST + " paths, not " + count);
+    if (count > MAX) {
+      throw new IllegalArgumentException("a run holds at most " + MAX + " paths, not " + count);
     }
     Arrays.sort(paths, 0, count, Comparator.comparing(SecretPath::full));
     byte[][] encoded = new byte[count][];

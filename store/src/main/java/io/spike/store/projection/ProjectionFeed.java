@@ -23,7 +23,7 @@ final class ProjectionFeed implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ProjectionFeed.class);
   /** Entries at once: enough for one write to disk to pay, few enough to be in memory. */
-  private static final int MOST = 1000;
+  private static final int MAX = 1000;
   private static final Duration SEALED_PAUSE = Duration.ofSeconds(1);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
@@ -100,11 +100,11 @@ final class ProjectionFeed implements AutoCloseable {
       long position = projection.position();
       long newest = log.state().sequence();
       List<StoredEntry> next = position < newest
-          ? log.withParts(position + 1, Math.min(newest, position + MOST))
+          ? log.withParts(position + 1, Math.min(newest, position + MAX))
           : List.of();
       // After they were read: the log may be replaced at any time.
       if (wanted.get() != rebuilds || !isOfThisLog()) {
-        beginAnew();
+        restart();
       } else if (next.isEmpty()) {
         went(position);
         log.await(position + 1).thenRun(wake::release);
@@ -132,7 +132,7 @@ final class ProjectionFeed implements AutoCloseable {
         .filter(stored -> Arrays.equals(stored, EntryCodec.encode(known))).isPresent();
   }
 
-  private void beginAnew() {
+  private void restart() {
     long now = wanted.get();
     LogState state = log.state();
     Optional<Entry> newest = log.entry(state.sequence());

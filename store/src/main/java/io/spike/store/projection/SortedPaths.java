@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /** Many paths of secrets, sorted as strings. Immutable. */
 final class SortedPaths {
 
-  private static final int RUN = Integer.numberOfTrailingZeros(PathRun.MOST);
+  private static final int RUN = Integer.numberOfTrailingZeros(PathRun.MAX);
   /** Fewer are merged by one core. */
   private static final int ALONE = 1 << 14;
 
@@ -52,7 +52,7 @@ final class SortedPaths {
     System.arraycopy(order, 0, left, 0, from);
     System.arraycopy(order, to, left, from, order.length - to);
     for (int i = from; i < to; i++) {
-      runs[order[i] >>> RUN].wipe(order[i] & PathRun.MOST - 1);
+      runs[order[i] >>> RUN].wipe(order[i] & PathRun.MAX - 1);
     }
     return new SortedPaths(runs, left);
   }
@@ -81,15 +81,15 @@ final class SortedPaths {
   }
 
   private String path(int index) {
-    return runs[order[index] >>> RUN].path(order[index] & PathRun.MOST - 1);
+    return runs[order[index] >>> RUN].path(order[index] & PathRun.MAX - 1);
   }
 
   private long first(int index) {
-    return runs[order[index] >>> RUN].first(order[index] & PathRun.MOST - 1);
+    return runs[order[index] >>> RUN].first(order[index] & PathRun.MAX - 1);
   }
 
   private static int compare(PathRun[] runs, int a, int b) {
-    return runs[a >>> RUN].compare(a & PathRun.MOST - 1, runs[b >>> RUN], b & PathRun.MOST - 1);
+    return runs[a >>> RUN].compare(a & PathRun.MAX - 1, runs[b >>> RUN], b & PathRun.MAX - 1);
   }
 
   private static final class Merge extends RecursiveTask<int[]> {

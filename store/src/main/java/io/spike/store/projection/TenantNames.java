@@ -22,7 +22,7 @@ public final class TenantNames extends KeyedProjection {
   private final Map<String, Integer> numbers = new ConcurrentHashMap<>(Map.of("", SYSTEM));
   private final Map<Integer, String> names = new ConcurrentHashMap<>(Map.of(SYSTEM, ""));
 
-  TenantNames(LogStore log, EntryOpener opener, LeftOut leftOut) {
+  TenantNames(LogStore log, EntryOpener opener, SkippedEntries leftOut) {
     super(leftOut);
     this.log = log;
     this.opener = opener;

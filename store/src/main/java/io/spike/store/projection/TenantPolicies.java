@@ -10,7 +10,7 @@ import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
-import io.spike.store.policy.PoliciesInForce;
+import io.spike.store.policy.ActivePolicies;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.policy.PolicyText;
@@ -25,9 +25,9 @@ public final class TenantPolicies extends KeyedProjection {
   private final KeyRing keys;
   private final EntryOpener opener;
   private final TenantNames names;
-  private final PoliciesInForce sets = new PoliciesInForce();
+  private final ActivePolicies sets = new ActivePolicies();
 
-  TenantPolicies(LogStore log, KeyRing keys, EntryOpener opener, TenantNames names, LeftOut leftOut) {
+  TenantPolicies(LogStore log, KeyRing keys, EntryOpener opener, TenantNames names, SkippedEntries leftOut) {
     super(leftOut);
     this.log = log;
     this.keys = keys;
@@ -45,7 +45,7 @@ public final class TenantPolicies extends KeyedProjection {
     return sets.of(tenant, names.name(tenant).orElse(""));
   }
 
-  /** As {@link PoliciesInForce#allowing}. */
+  /** As {@link ActivePolicies#allowing}. */
   public Optional<ActivePolicy> allowing(String caller, String path, int tenant, Permission wanted) {
     return sets.allowing(caller, path, tenant, wanted);
   }

@@ -47,7 +47,7 @@ public final class TenantScopes extends KeyedProjection {
   /** A scope. */
   public record Place(int tenant, int scope) {}
 
-  TenantScopes(LogStore log, KeyRing keys, EntryOpener opener, LeftOut leftOut) {
+  TenantScopes(LogStore log, KeyRing keys, EntryOpener opener, SkippedEntries leftOut) {
     super(leftOut);
     this.log = log;
     this.keys = keys;

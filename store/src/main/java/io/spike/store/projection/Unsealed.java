@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 public final class Unsealed implements AutoCloseable {
 
   private final LogStore log;
-  private final LeftOut leftOut = new LeftOut();
+  private final SkippedEntries leftOut = new SkippedEntries();
   private final KeyRing keys;
   private final EntryOpener opener;
   private final TenantNames tenants;
@@ -82,7 +82,7 @@ public final class Unsealed implements AutoCloseable {
   }
 
   /** The entries that these do without. */
-  public LeftOut leftOut() {
+  public SkippedEntries leftOut() {
     return leftOut;
   }
 

@@ -57,8 +57,8 @@ public interface Command {
   }
 
   /** What a repeated request must have in common with the first, besides path and content. */
-  default Asked asked() {
-    return Asked.of(kind(), List.of());
+  default RequestFingerprint asked() {
+    return RequestFingerprint.of(kind(), List.of());
   }
 
   /**
@@ -69,11 +69,11 @@ public interface Command {
    * @param numbers of versions, mostly
    * @param expectedVersion that the caller saw; empty for none
    */
-  record Asked(EntryKind kind, List<Long> numbers, OptionalLong expectedVersion) {
+  record RequestFingerprint(EntryKind kind, List<Long> numbers, OptionalLong expectedVersion) {
 
     /** Whatever version there is. */
-    public static Asked of(EntryKind kind, List<Long> numbers) {
-      return new Asked(kind, numbers, OptionalLong.empty());
+    public static RequestFingerprint of(EntryKind kind, List<Long> numbers) {
+      return new RequestFingerprint(kind, numbers, OptionalLong.empty());
     }
   }
 }

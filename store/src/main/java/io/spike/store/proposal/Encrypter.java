@@ -43,36 +43,36 @@ public final class Encrypter {
    * @param requestId as the client sent it
    */
   public static byte[] encrypt(RootKey root, KeyWrapping wrapping, TenantKeys keys, LogAtEncryption log, Caller caller,
-      String requestId, Bounds bounds, List<Wish> wishes) {
+      String requestId, Bounds bounds, List<Mutation> mutations) {
     Blinded request = keys.request(requestId);
     List<EncryptedCommand> commands = new ArrayList<>();
-    for (int ordinal = 0; ordinal < wishes.size(); ordinal++) {
-      Wish wish = wishes.get(ordinal);
-      Command command = wish.command().completed(wish.path(), log);
-      List<Integer> scopes = command.kind().subject() == Subject.SECRET ? log.scopesOf(wish.path()) : List.of();
-      commands.add(encrypt(root, wrapping, keys, caller, request, wish, command, scopes, ordinal));
+    for (int ordinal = 0; ordinal < mutations.size(); ordinal++) {
+      Mutation mutation = mutations.get(ordinal);
+      Command command = mutation.command().completed(mutation.path(), log);
+      List<Integer> scopes = command.kind().subject() == Subject.SECRET ? log.scopesOf(mutation.path()) : List.of();
+      commands.add(encrypt(root, wrapping, keys, caller, request, mutation, command, scopes, ordinal));
     }
     return new Proposal(keys.tenant(), keys.actor(caller.spiffeId()), request, bounds.validUntil(),
         bounds.tenantAuthorization(), bounds.systemAuthorization(), root.epoch(), commands).encode();
   }
 
   private static EncryptedCommand encrypt(RootKey root, KeyWrapping wrapping, TenantKeys keys, Caller caller,
-      Blinded request, Wish wish, Command command, List<Integer> scopes, int ordinal) {
+      Blinded request, Mutation mutation, Command command, List<Integer> scopes, int ordinal) {
     EntryKind kind = command.kind();
     Blinded stream = command.onlyStream().orElseGet(
-        () -> stream(keys, kind.subject(), kind.subject() == Subject.AUDIT ? caller.spiffeId() : wish.path()));
+        () -> stream(keys, kind.subject(), kind.subject() == Subject.AUDIT ? caller.spiffeId() : mutation.path()));
     Envelope envelope = new Envelope(root, keys, stream, kind, request, ordinal, new PayloadCipher());
     List<EncryptedPart> parts = new ArrayList<>();
-    parts.add(envelope.encrypted(Envelope.descriptor(caller).setPath(wish.path()).setOperation(wish.operation())
-        .setReason(wish.reason())));
-    if (kind.content() == Content.VALUE || kind.content() == Content.VALUE_IF_ANY && wish.content().length > 0) {
-      parts.add(envelope.value(wish.content()));
+    parts.add(envelope.encrypted(Envelope.descriptor(caller).setPath(mutation.path()).setOperation(mutation.operation())
+        .setReason(mutation.reason())));
+    if (kind.content() == Content.VALUE || kind.content() == Content.VALUE_IF_ANY && mutation.content().length > 0) {
+      parts.add(envelope.value(mutation.content()));
     }
     if (kind.content() == Content.KEYS) {
-      parts.add(Envelope.keys(wish.keys(wrapping, command)));
+      parts.add(Envelope.keys(mutation.keys(wrapping, command)));
     }
     if (ordinal == 0) {
-      byte[] canonical = canonical(wish, command);
+      byte[] canonical = canonical(mutation, command);
       parts.add(Envelope.request(keys.fingerprint(request, canonical)));
       Crypto.wipe(canonical);
     }
@@ -80,10 +80,10 @@ public final class Encrypter {
   }
 
   /** The bytes a fingerprint is made of: the same wish gives the same bytes, through whatever face it came. */
-  private static byte[] canonical(Wish wish, Command command) {
-    byte[] path = wish.path().getBytes(UTF_8);
-    byte[] content = wish.content();
-    Command.Asked asked = command.asked();
+  private static byte[] canonical(Mutation mutation, Command command) {
+    byte[] path = mutation.path().getBytes(UTF_8);
+    byte[] content = mutation.content();
+    Command.RequestFingerprint asked = command.asked();
     ByteBuffer out = ByteBuffer
         .allocate(1 + 2 + 4 + path.length + 4 + 8 * asked.numbers().size() + 1 + 8 + 4 + content.length);
     out.put((byte) asked.kind().subject().code()).putShort((short) asked.kind().code()).putInt(path.length).put(path);

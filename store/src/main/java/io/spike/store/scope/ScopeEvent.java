@@ -74,8 +74,8 @@ public sealed interface ScopeEvent extends Event, Command {
     }
 
     @Override
-    public Asked asked() {
-      return Asked.of(kind(), changes.values().entrySet().stream()
+    public RequestFingerprint asked() {
+      return RequestFingerprint.of(kind(), changes.values().entrySet().stream()
           .flatMap(change -> Stream.of((long) change.getKey().code(), change.getValue())).toList());
     }
 
@@ -108,8 +108,8 @@ public sealed interface ScopeEvent extends Event, Command {
     }
 
     @Override
-    public Asked asked() {
-      return Asked.of(kind(), List.of(use.secrets(), use.versions(), use.bytes()));
+    public RequestFingerprint asked() {
+      return RequestFingerprint.of(kind(), List.of(use.secrets(), use.versions(), use.bytes()));
     }
 
     @Override

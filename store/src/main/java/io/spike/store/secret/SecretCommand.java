@@ -31,8 +31,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public Asked asked() {
-      return new Asked(kind(), List.of(), expectedVersion);
+    public RequestFingerprint asked() {
+      return new RequestFingerprint(kind(), List.of(), expectedVersion);
     }
 
     @Override
@@ -70,8 +70,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public Asked asked() {
-      return Asked.of(kind(), versions);
+    public RequestFingerprint asked() {
+      return RequestFingerprint.of(kind(), versions);
     }
 
     @Override
@@ -89,8 +89,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public Asked asked() {
-      return Asked.of(kind(), versions);
+    public RequestFingerprint asked() {
+      return RequestFingerprint.of(kind(), versions);
     }
 
     @Override
@@ -125,8 +125,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public Asked asked() {
-      return Asked.of(EntryKind.SECRET_DESTROYED, versions);
+    public RequestFingerprint asked() {
+      return RequestFingerprint.of(EntryKind.SECRET_DESTROYED, versions);
     }
 
     @Override
@@ -149,8 +149,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public Asked asked() {
-      return Asked.of(kind(), entries);
+    public RequestFingerprint asked() {
+      return RequestFingerprint.of(kind(), entries);
     }
 
     @Override
@@ -184,8 +184,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public Asked asked() {
-      return Asked.of(kind(), List.of(version, created, secretCreated));
+    public RequestFingerprint asked() {
+      return RequestFingerprint.of(kind(), List.of(version, created, secretCreated));
     }
 
     @Override
@@ -225,8 +225,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public Asked asked() {
-      return new Asked(then.asked().kind(), then.asked().numbers(), OptionalLong.of(expectedVersion));
+    public RequestFingerprint asked() {
+      return new RequestFingerprint(then.asked().kind(), then.asked().numbers(), OptionalLong.of(expectedVersion));
     }
 
     @Override
@@ -261,8 +261,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public Asked asked() {
-      return new Asked(then.asked().kind(), then.asked().numbers(), OptionalLong.of(expectedHighest));
+    public RequestFingerprint asked() {
+      return new RequestFingerprint(then.asked().kind(), then.asked().numbers(), OptionalLong.of(expectedHighest));
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.util.List;
 public final class ErasureDecider {
 
   /** How many entries one step may go over, those of other tenants included. */
-  public static final int MOST_ENTRIES = 2000;
+  public static final int MAX_ENTRIES = 2000;
 
   private ErasureDecider() {}
 
@@ -21,7 +21,7 @@ public final class ErasureDecider {
       case TenantEvent.TenantKeysErased e -> keys(e, log);
       case TenantEvent.TenantPayloadsErased e -> e.upTo() > tenant.life().cleared()
           ? Decision.accept(e, e.upTo() <= tenant.life().erased()
-              && e.upTo() - tenant.life().cleared() <= MOST_ENTRIES)
+              && e.upTo() - tenant.life().cleared() <= MAX_ENTRIES)
           : Decision.refuse(new Refusal.NothingNew());
       case TenantEvent.TenantErasureCertified e -> tenant.life().certified() != 0
           ? Decision.refuse(new Refusal.NothingNew())

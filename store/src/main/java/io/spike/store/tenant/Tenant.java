@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param named sequence of the entry whose descriptor holds the name; 0 for the system tenant, which has none
  * @param last sequence of the newest entry of its stream
  * @param rotated sequence of the entry that brought the current tenant key, 0 while it is the first
- * @param encryptedAnew up to this sequence no payload is left under a tenant key before the current one; what lies at or above
+ * @param reencrypted up to this sequence no payload is left under a tenant key before the current one; what lies at or above
  *     {@code rotated} never was
  * @param life what operators made of it
  */
 public record Tenant(int number, long created, long authorization, int keyEpoch, int cipherEpoch, long named, long last,
-    long rotated, long encryptedAnew, Life life) {
+    long rotated, long reencrypted, Life life) {
 
   private static final int FORMAT = 1;
   /** The same, followed by what rotations of the tenant key bring. */
@@ -74,11 +74,11 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
   static Tenant evolve(@Nullable Tenant old, Header header, TenantEvent event) {
     long sequence = header.sequence();
     return switch (event) {
-      case TenantEvent.TenantCreated e -> created(e.number(), header.logTime(), TenantWish.FIRST_EPOCH,
-          TenantWish.FIRST_EPOCH, sequence, sequence);
+      case TenantEvent.TenantCreated e -> created(e.number(), header.logTime(), TenantMutation.FIRST_EPOCH,
+          TenantMutation.FIRST_EPOCH, sequence, sequence);
       case TenantEvent.TenantKeyRotated e -> existing(old, sequence).withKey(e.epoch(), sequence);
       case TenantEvent.CipherKeyRotated e -> existing(old, sequence).withCipherKey(e.epoch(), sequence);
-      case TenantEvent.PayloadsEncryptedAnew e -> existing(old, sequence).withEncryptedAnew(e.upTo(), sequence);
+      case TenantEvent.PayloadsEncryptedAnew e -> existing(old, sequence).withReencrypted(e.upTo(), sequence);
       case TenantEvent.TenantKeyRetired _,TenantEvent.CipherKeyImported _ -> existing(old, sequence).withLast(sequence);
       case TenantEvent.TenantErased _ -> existing(old, sequence).withErasure(sequence);
       case TenantEvent.TenantKeysErased _ -> existing(old, sequence).withLast(sequence);
@@ -100,8 +100,8 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
   }
 
   /** Whether payloads may be left under a tenant key before the current one. */
-  public boolean isEncryptingAnew() {
-    return encryptedAnew < rotated && state() != State.ERASED;
+  public boolean isReencrypting() {
+    return reencrypted < rotated && state() != State.ERASED;
   }
 
   /** What its users may do. */
@@ -136,48 +136,48 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
 
   /** This record with another cipher key current since the entry at {@code sequence}. */
   private Tenant withCipherKey(int epoch, long sequence) {
-    return new Tenant(number, created, authorization, keyEpoch, epoch, named, sequence, rotated, encryptedAnew, life);
+    return new Tenant(number, created, authorization, keyEpoch, epoch, named, sequence, rotated, reencrypted, life);
   }
 
   /** This record with all payloads up to {@code upTo} under the current key, by the entry at {@code sequence}. */
-  private Tenant withEncryptedAnew(long upTo, long sequence) {
+  private Tenant withReencrypted(long upTo, long sequence) {
     return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, sequence, rotated, upTo, life);
   }
 
   /** This record with its rights changed by the entry at {@code sequence}. */
   public Tenant withAuthorization(long sequence) {
-    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, last, rotated, encryptedAnew, life);
+    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, last, rotated, reencrypted, life);
   }
 
   /** This record with the entry at {@code sequence} as the newest of its stream. */
   private Tenant withLast(long sequence) {
-    return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, sequence, rotated, encryptedAnew,
+    return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, sequence, rotated, reencrypted,
         life);
   }
 
   /** This record with other settings, which rights may depend on, and perhaps another description, by the entry at {@code sequence}. */
   private Tenant withChanges(TenantSettings changes, boolean isDescribed, long sequence) {
-    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, sequence, rotated, encryptedAnew,
+    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, sequence, rotated, reencrypted,
         new Life(life.settings.with(changes), isDescribed ? sequence : life.described, life.erased, life.cleared,
             life.certified, life.holders));
   }
 
   /** This record, erased by the entry at {@code sequence}. */
   private Tenant withErasure(long sequence) {
-    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, sequence, rotated, encryptedAnew,
+    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, sequence, rotated, reencrypted,
         new Life(life.settings, 0, sequence, 0, 0, life.holders));
   }
 
   /** This record with its keys moved by the entry that {@code holders} names. */
   private Tenant withHolders(Holders holders) {
     return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, holders.since, rotated,
-        encryptedAnew,
+        reencrypted,
         new Life(life.settings, life.described, life.erased, life.cleared, life.certified, holders));
   }
 
   /** This record as far as its erasure is by the entry at {@code sequence}. */
   private Tenant withCleared(long upTo, long certified, long sequence) {
-    return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, sequence, rotated, encryptedAnew,
+    return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, sequence, rotated, reencrypted,
         new Life(life.settings, 0, life.erased, upTo, certified, life.holders));
   }
 
@@ -209,7 +209,7 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
     out.putShort((short) format).putInt(number).put((byte) state().code).putLong(created).putLong(authorization)
         .putInt(keyEpoch).putInt(cipherEpoch).putLong(named).putLong(last);
     if (format >= FORMAT_ROTATED) {
-      out.putLong(rotated).putLong(encryptedAnew);
+      out.putLong(rotated).putLong(reencrypted);
     }
     if (format >= FORMAT_LIVED) {
       life.settings.put(out.putLong(life.described).putLong(life.erased).putLong(life.cleared).putLong(life.certified));

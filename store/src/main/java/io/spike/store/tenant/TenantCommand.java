@@ -70,8 +70,8 @@ public sealed interface TenantCommand extends Command
     }
 
     @Override
-    public Asked asked() {
-      return Asked.of(kind(), List.of((long) moved.threshold()));
+    public RequestFingerprint asked() {
+      return RequestFingerprint.of(kind(), List.of((long) moved.threshold()));
     }
 
     @Override

@@ -46,7 +46,7 @@ public final class TenantDecider {
           ? ErasureDecider.decide(tenant, c, log)
           : Decision.refuse(new Refusal.Malformed())).orElse(Decision.refuse(new Refusal.TenantUnknown()));
       case TenantCommand.EncryptAnew c ->
-        known(log, c.tenant(), tenant -> TenantKeyDecider.encryptAnew(tenant, c, log));
+        known(log, c.tenant(), tenant -> TenantKeyDecider.reencrypt(tenant, c, log));
       case TenantEvent.TenantKeyRetired c -> known(log, c.tenant(), tenant -> TenantKeyDecider.retire(tenant, c, log));
     };
   }
@@ -101,7 +101,7 @@ public final class TenantDecider {
     boolean own = keys.size() == FIRST_KEYS.size();
     for (int i = 0; own && i < keys.size(); i++) {
       WrappedKey.Type type = FIRST_KEYS.get(i);
-      own = isKey(keys.get(i), type, event.number(), type == WrappedKey.Type.NAME ? 0 : TenantWish.FIRST_EPOCH,
+      own = isKey(keys.get(i), type, event.number(), type == WrappedKey.Type.NAME ? 0 : TenantMutation.FIRST_EPOCH,
           cluster);
     }
     return own || !strict

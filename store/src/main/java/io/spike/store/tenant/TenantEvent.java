@@ -166,8 +166,8 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public Asked asked() {
-      return Asked.of(kind(), changes.values().entrySet().stream()
+    public RequestFingerprint asked() {
+      return RequestFingerprint.of(kind(), changes.values().entrySet().stream()
           .flatMap(change -> Stream.of((long) change.getKey().code(), change.getValue())).toList());
     }
 
@@ -318,7 +318,7 @@ public sealed interface TenantEvent extends Event {
     switch (this) {
       case TenantCreated e -> Cluster.addTenant(fold, e.number());
       case PayloadsEncryptedAnew _ -> {
-        if (!tenant.isEncryptingAnew()) {
+        if (!tenant.isReencrypting()) {
           fold.noteRemoval();
         }
       }

@@ -24,14 +24,14 @@ import java.util.List;
 public final class TenantKeyDecider {
 
   /** How many entries one step may go over, those of other tenants included. */
-  public static final int MOST_ENTRIES = 2000;
+  public static final int MAX_ENTRIES = 2000;
 
   private TenantKeyDecider() {}
 
   /** Makes another key of a tenant current, once all payloads are under the one before. */
   static Decision rotate(Tenant tenant, int rootEpoch, List<WrappedKey> keys) {
     int epoch = tenant.keyEpoch() + 1;
-    return tenant.isEncryptingAnew()
+    return tenant.isReencrypting()
         ? Decision.refuse(new Refusal.NothingNew())
         : next(new TenantEvent.TenantKeyRotated(tenant.number(), epoch), keys, WrappedKey.Type.TENANT, tenant, epoch,
             rootEpoch);
@@ -64,17 +64,17 @@ public final class TenantKeyDecider {
   }
 
   /** Takes payloads that are encrypted anew, all there are of the tenant up to some entry. */
-  static Decision encryptAnew(Tenant tenant, TenantCommand.EncryptAnew command, LogView log) {
-    if (!tenant.isEncryptingAnew() || command.epoch() != tenant.keyEpoch()
-        || command.upTo() <= tenant.encryptedAnew()) {
+  static Decision reencrypt(Tenant tenant, TenantCommand.EncryptAnew command, LogView log) {
+    if (!tenant.isReencrypting() || command.epoch() != tenant.keyEpoch()
+        || command.upTo() <= tenant.reencrypted()) {
       return Decision.refuse(new Refusal.NothingNew());
     }
-    if (command.upTo() > tenant.rotated() || command.upTo() - tenant.encryptedAnew() > MOST_ENTRIES) {
+    if (command.upTo() > tenant.rotated() || command.upTo() - tenant.reencrypted() > MAX_ENTRIES) {
       return Decision.refuse(new Refusal.Malformed());
     }
     List<PayloadKey> expected = new ArrayList<>();
     List<Integer> sizes = new ArrayList<>();
-    for (long sequence = tenant.encryptedAnew() + 1; sequence <= command.upTo(); sequence++) {
+    for (long sequence = tenant.reencrypted() + 1; sequence <= command.upTo(); sequence++) {
       Header header = log.entry(sequence).orElseThrow().header();
       if (header.tenant() != tenant.number()) {
         continue;
@@ -107,7 +107,7 @@ public final class TenantKeyDecider {
   /** Removes a tenant key that is not current, once nothing is encrypted under it; the command brings the other keys of its row. */
   static Decision retire(Tenant tenant, TenantEvent.TenantKeyRetired event, LogView log) {
     // A rotation of the root key counts rows of wrapped keys.
-    if (Cluster.of(log).rotation() != null || tenant.isEncryptingAnew()) {
+    if (Cluster.of(log).rotation() != null || tenant.isReencrypting()) {
       return Decision.refuse(new Refusal.NotReady());
     }
     List<WrappedKey> keys = log.keys(event.entry()).orElse(List.of());

@@ -17,8 +17,8 @@ import io.spike.store.entry.PayloadKey;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.entry.Use;
 import io.spike.store.node.NodeEvent;
-import io.spike.store.note.NoteCommand;
-import io.spike.store.note.NoteEvent;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MetadataEvent;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.proposal.Command;
@@ -78,7 +78,7 @@ final class Examples {
       case SECRET_PRUNED -> new SecretEvent.SecretPruned(List.of(3L), List.of(0x0506L, 0x0708L));
       case SECRET_DESTROYED_BY_ENTRY -> new SecretEvent.SecretDestroyed(List.of(3L), List.of(0x0506L, 0x0708L));
       case SECRET_IMPORTED -> new SecretEvent.SecretImported(10, 0x1718, 0x191a, List.of(1L, 4L));
-      case NOTE_WRITTEN -> new NoteEvent.NoteWritten();
+      case NOTE_WRITTEN -> new MetadataEvent.NoteWritten();
       case POLICY_WRITTEN -> new PolicyEvent.PolicyWritten();
       case POLICY_DELETED -> new PolicyEvent.PolicyDeleted(9);
       case ACCESS_DENIED -> new AuditEvent.AccessDenied("", 5, 6, 7);
@@ -133,7 +133,7 @@ final class Examples {
       case SECRET_DESTROYED_BY_ENTRY -> new SecretCommand.DestroyVersions(List.of(3L), List.of(0x0708L, 9L));
       case SECRET_PRUNED -> new SecretCommand.PruneVersions(List.of(5L, 0x0607L), List.of(8L));
       case SECRET_IMPORTED -> new SecretCommand.ImportSecret(4, 0x1718, 0x191a, 10);
-      case NOTE_WRITTEN -> new NoteCommand.WriteNote(0x0708);
+      case NOTE_WRITTEN -> new MetadataCommand.WriteNote(0x0708);
       case POLICY_WRITTEN -> new PolicyCommand.WritePolicy(OptionalLong.of(0));
       case POLICY_DELETED -> new PolicyCommand.DeletePolicy(OptionalLong.of(9));
       case ACCESS_DENIED -> new AuditEvent.AccessDenied("", 5, 6, 7);

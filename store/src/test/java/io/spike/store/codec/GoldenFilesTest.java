@@ -29,7 +29,7 @@ import io.spike.store.entry.Part;
 import io.spike.store.entry.PartInfo;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.node.NodeErasure;
-import io.spike.store.note.NoteHead;
+import io.spike.store.metadata.MetadataHead;
 import io.spike.store.policy.Policy;
 import io.spike.store.scope.ScopeHead;
 import io.spike.store.secret.Secret;
@@ -121,7 +121,7 @@ class GoldenFilesTest {
         StateRootHead::encode, StateRootHead::decode);
     head("head-state-root-alone", new StateRootHead(1, 2, 0, Optional.empty()), StateRootHead::encode,
         StateRootHead::decode);
-    head("head-note", 0x1718L, NoteHead::encode, NoteHead::decode);
+    head("head-note", 0x1718L, MetadataHead::encode, MetadataHead::decode);
     head("head-scope", new ScopeHead(1, 2, 3, TenantSettings.of(TenantSetting.MAX_VERSIONS, 0x0405)), ScopeHead::encode,
         ScopeHead::decode);
     head("head-node", new NodeErasure("nexus-1", 1, 2), NodeErasure::encode, NodeErasure::decode);

@@ -25,9 +25,9 @@ import io.spike.store.entry.PartInfo;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.LogPart;
 import io.spike.store.node.NodeEvent;
-import io.spike.store.note.NoteCommand;
-import io.spike.store.note.SecretTerms;
-import io.spike.store.note.TokenTerm;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.TokenExpiry;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
@@ -39,7 +39,7 @@ import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPart;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Encrypter;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.proto.Batch;
 import io.spike.store.proto.Descriptor;
 import io.spike.store.rocks.Change;
@@ -65,7 +65,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class GoldenProposalsTest {
 
   private static final List<Class<? extends Command>> OF_SUBJECTS = List.of(ClusterEvent.class, TenantCommand.class,
-      SecretCommand.class, PolicyCommand.class, AuditEvent.class, LogCommand.class, NodeEvent.class, NoteCommand.class,
+      SecretCommand.class, PolicyCommand.class, AuditEvent.class, LogCommand.class, NodeEvent.class,
+      MetadataCommand.class,
       ScopeEvent.class);
 
   @ParameterizedTest
@@ -128,13 +129,13 @@ class GoldenProposalsTest {
 
   @Test
   void notesAreReadAndWrittenAsEver() throws Exception {
-    SecretTerms terms = new SecretTerms(5, true,
-        List.of(new SecretTerms.Lifetime(0x0102, 0x0304), new SecretTerms.Lifetime(0x0506, -1)),
+    MetadataFields terms = new MetadataFields(5, true,
+        List.of(new MetadataFields.Lifetime(0x0102, 0x0304), new MetadataFields.Lifetime(0x0506, -1)),
         new TreeMap<>(Map.of("owner", "a team")), 7, new TreeMap<>(Map.of(8L, 0x0708L)), 9, 10);
     assertThat(hex(terms.encode())).isEqualTo(hex(golden("plaintext-terms")));
-    assertThat(SecretTerms.decode(golden("plaintext-terms"))).isEqualTo(terms);
-    assertThat(hex(new TokenTerm(0x0102).encode())).isEqualTo(hex(golden("plaintext-token")));
-    assertThat(TokenTerm.decode(golden("plaintext-token"))).isEqualTo(new TokenTerm(0x0102));
+    assertThat(MetadataFields.decode(golden("plaintext-terms"))).isEqualTo(terms);
+    assertThat(hex(new TokenExpiry(0x0102).encode())).isEqualTo(hex(golden("plaintext-token")));
+    assertThat(TokenExpiry.decode(golden("plaintext-token"))).isEqualTo(new TokenExpiry(0x0102));
   }
 
   private static Stream<Class<?>> records(Class<?> type) {
@@ -158,11 +159,12 @@ class GoldenProposalsTest {
         .setReason("why").setClientAddress("10.0.0.1").setOperation("read").build();
     assertThat(hex(descriptor.toByteArray())).isEqualTo(hex(golden("plaintext-descriptor")));
     assertThat(
-        hex(value(Wish.of("p", new SecretCommand.WriteSecret(OptionalLong.empty(), 10), "{\"a\":1}".getBytes(UTF_8)))))
+        hex(value(
+            Mutation.of("p", new SecretCommand.WriteSecret(OptionalLong.empty(), 10), "{\"a\":1}".getBytes(UTF_8)))))
         .isEqualTo(hex(golden("plaintext-value")));
     PolicyText text = new PolicyText("^spiffe://a$", "^p$", List.of(Permission.READ, Permission.SUPER),
         PatternForm.INNER);
-    assertThat(hex(value(Wish.of("rule", new PolicyCommand.WritePolicy(OptionalLong.empty()), text.encode()))))
+    assertThat(hex(value(Mutation.of("rule", new PolicyCommand.WritePolicy(OptionalLong.empty()), text.encode()))))
         .isEqualTo(hex(golden("plaintext-policy")));
     AccessRecord record = new AccessRecord("spiffe://a", "cipher encrypt", "p", "rule", "10.0.0.1", "id", 0x0708,
         "api_internal_error");
@@ -174,20 +176,20 @@ class GoldenProposalsTest {
   }
 
   /** The plaintext of part 2, without salt and padding. */
-  private static byte[] value(Wish wish) throws UnopenableException {
+  private static byte[] value(Mutation mutation) throws UnopenableException {
     byte[] cluster = filled(16, 1);
     try (RootKey root = new RootKey(SecretBytes.copyOf(filled(32, 2)), cluster, 1);
         SecretBytes key = SecretBytes.copyOf(filled(32, 3));
         TenantKeys keys = new TenantKeys(0, cluster, 1, key, SecretBytes.copyOf(filled(32, 4)))) {
       Proposal encrypted = ProposalReader
           .decode(ByteString.copyFrom(Encrypter.encrypt(root, root::wrap, keys, LogAtEncryption.EMPTY,
-              new Caller("spiffe://a", "rule", ""), "request", new Encrypter.Bounds(1, 0, 0), List.of(wish))))
+              new Caller("spiffe://a", "rule", ""), "request", new Encrypter.Bounds(1, 0, 0), List.of(mutation))))
           .orElseThrow();
       EncryptedCommand command = encrypted.commands().getFirst();
       EncryptedPart part = command.part(Part.VALUE).orElseThrow();
-      return Payload.decrypt(keys.payloadKey(wish.command().kind().subject()),
+      return Payload.decrypt(keys.payloadKey(mutation.command().kind().subject()),
           new Payload.Context(cluster, 0, command.stream(),
-              wish.command().kind(), Part.VALUE, encrypted.request(), 0),
+              mutation.command().kind(), Part.VALUE, encrypted.request(), 0),
           part.info().commitment(), part.stored());
     }
   }

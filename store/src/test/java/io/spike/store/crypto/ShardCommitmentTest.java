@@ -41,19 +41,19 @@ class ShardCommitmentTest {
   @Test
   void aDealTellsWhichOfItsShardsItSeesAlsoAfterBeingStored() {
     var shards = List.of(SecretBytes.copyOf(filled(1)), SecretBytes.copyOf(filled(2)), SecretBytes.copyOf(filled(3)));
-    var dealt = DealCommitments.of(CLUSTER, 1, 2, shards);
-    for (var deal : List.of(dealt, DealCommitments.ofStored(CLUSTER, 1, 2, dealt.stored()))) {
+    var dealt = ShareCommitments.of(CLUSTER, 1, 2, shards);
+    for (var shareSet : List.of(dealt, ShareCommitments.ofStored(CLUSTER, 1, 2, dealt.stored()))) {
       for (int i = 0; i < shards.size(); i++) {
-        assertThat(deal.indexOf(shards.get(i))).hasValue(i + 1);
+        assertThat(shareSet.indexOf(shards.get(i))).hasValue(i + 1);
       }
-      assertThat(deal.indexOf(SecretBytes.copyOf(filled(4)))).isEmpty();
-      assertThat(DealCommitments.ofStored(CLUSTER, 2, 2, dealt.stored()).indexOf(shards.getFirst())).isEmpty();
+      assertThat(shareSet.indexOf(SecretBytes.copyOf(filled(4)))).isEmpty();
+      assertThat(ShareCommitments.ofStored(CLUSTER, 2, 2, dealt.stored()).indexOf(shards.getFirst())).isEmpty();
     }
   }
 
   @Test
   void whatIsNoDealIsRefusedByName() {
-    assertThatIllegalArgumentException().isThrownBy(() -> new DealCommitments(CLUSTER, 1, 1, List.of()));
+    assertThatIllegalArgumentException().isThrownBy(() -> new ShareCommitments(CLUSTER, 1, 1, List.of()));
     assertThatIllegalArgumentException().isThrownBy(() -> ShardCommitment.ofBytes(new byte[31]))
         .withMessage("a shard commitment has 32 bytes, not 31");
     assertThatIllegalArgumentException()

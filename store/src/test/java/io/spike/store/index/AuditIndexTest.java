@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.DenialWish;
+import io.spike.store.audit.DenialMutation;
 import io.spike.store.audit.RetentionHead.Records;
 import io.spike.store.entry.Part;
 import io.spike.store.projection.ProjectionProgress.State;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.rocks.SortedRows;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
@@ -106,7 +106,7 @@ class AuditIndexTest {
   }
 
   private void seal(long value) {
-    f.accept(f.encrypt(0, Wish.of("pepsi",
+    f.accept(f.encrypt(0, Mutation.of("pepsi",
         new TenantEvent.TenantChanged(pepsi, TenantSettings.of(TenantSetting.SEALED, value)))));
   }
 
@@ -135,7 +135,7 @@ class AuditIndexTest {
     long entry = answered(pepsi, read(APP, "tenants/pepsi/db/creds", 1, 5),
         read(OTHER, "tenants/pepsi/db/other", 1, 6));
     answered(0, read(APP, "db/creds", 3, 7));
-    f.accept(f.encrypt(pepsi, new DenialWish("db/creds", "secret put",
+    f.accept(f.encrypt(pepsi, new DenialMutation("db/creds", "secret put",
         new AuditEvent.AccessDenied("nexus-2", 4, written + 10, written + 20))));
 
     assertThat(found(of(null, APP, "", ""))).containsExactly("secret get db/creds 3",
@@ -264,7 +264,7 @@ class AuditIndexTest {
     }
 
     if (how.equals("erased")) {
-      f.accept(f.encrypt(0, Wish.of("pepsi", new TenantEvent.TenantErased(pepsi))));
+      f.accept(f.encrypt(0, Mutation.of("pepsi", new TenantEvent.TenantErased(pepsi))));
     } else {
       expire(old);
     }
@@ -284,7 +284,7 @@ class AuditIndexTest {
   }
 
   private void expire(long entry) {
-    f.accept(f.encrypt(pepsi, Wish.of("pepsi", new AuditEvent.RetentionChanged(30, 0))));
+    f.accept(f.encrypt(pepsi, Mutation.of("pepsi", new AuditEvent.RetentionChanged(30, 0))));
     f.clock += Duration.ofDays(31).toNanos();
     f.put(0, "other", "{}");
     f.accept(f.store.expired().propose(new ExpiredRecords.Place(pepsi, Records.ANSWERS), List.of(entry),
@@ -371,8 +371,9 @@ class AuditIndexTest {
     f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
     f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
     long old = answered(pepsi, read(APP, "tenants/pepsi/db/a", 1, 5), read(OTHER, "tenants/pepsi/db/b", 1, 6));
-    f.accept(f.encrypt(pepsi, new DenialWish("db/a", "secret put", new AuditEvent.AccessDenied("nexus-2", 1, 7, 8))));
-    f.accept(f.encrypt(pepsi, Wish.of("pepsi", new AuditEvent.RetentionChanged(30, 0))));
+    f.accept(
+        f.encrypt(pepsi, new DenialMutation("db/a", "secret put", new AuditEvent.AccessDenied("nexus-2", 1, 7, 8))));
+    f.accept(f.encrypt(pepsi, Mutation.of("pepsi", new AuditEvent.RetentionChanged(30, 0))));
     f.clock += Duration.ofDays(29).toNanos();
     long kept = answered(pepsi, read(APP, "tenants/pepsi/db/a", 1, 9));
     f.clock += Duration.ofDays(1).toNanos();

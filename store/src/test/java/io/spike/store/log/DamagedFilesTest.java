@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Part;
 import io.spike.store.files.FileTrees;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
@@ -141,7 +141,7 @@ class DamagedFilesTest {
         for (int i = 0; i < 25; i++) {
           f.put(0, "p" + i, "{\"value\":\"" + "x".repeat(100) + round + "\"}");
         }
-        f.accept(f.encrypt(0, Wish.of("p1", new SecretCommand.DestroyVersions(List.of()))));
+        f.accept(f.encrypt(0, Mutation.of("p1", new SecretCommand.DestroyVersions(List.of()))));
         Path copy = place.resolveSibling("copy-" + round);
         f.store.replica().copyTo(copy);
         states.put(f.store.state().raft().index(), digest(f.store.log()));

@@ -8,7 +8,7 @@ import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Header;
 import io.spike.store.files.DamagedException;
 import io.spike.store.log.Replica.RaftPosition;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
@@ -48,7 +48,7 @@ class DamagedRowsTest {
   @Test
   void aSecretThatCannotBeReadIsNotWrittenOverByWhoExpectsNone() throws IOException {
     endsBeforeItDecides(Header::stream, (f, tenant, victim) -> f.encrypt(tenant,
-        Wish.of(path(victim), new SecretCommand.WriteSecret(OptionalLong.of(0), 10),
+        Mutation.of(path(victim), new SecretCommand.WriteSecret(OptionalLong.of(0), 10),
             "{}".getBytes(StandardCharsets.UTF_8))));
   }
 

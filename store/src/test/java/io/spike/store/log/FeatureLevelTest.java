@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.DenialWish;
+import io.spike.store.audit.DenialMutation;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A log says which versions can read it, and holds no entry that they cannot. */
 class FeatureLevelTest {
 
-  private static final Wish DENIED = new DenialWish("db/creds", "read",
+  private static final Mutation DENIED = new DenialMutation("db/creds", "read",
       new AuditEvent.AccessDenied("nexus-2", 1, 5, 6));
 
   @TempDir

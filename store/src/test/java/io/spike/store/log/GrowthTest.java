@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.DenialWish;
+import io.spike.store.audit.DenialMutation;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.codec.ProposalReader;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.proposal.Proposal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.proto.Batch;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
@@ -164,10 +164,10 @@ class GrowthTest {
   private static byte[] proposal(StoreFixture f, int tenant, int i) {
     String old = "p" + i % 23;
     return switch (i % 50) {
-      case 10 -> f.encrypt(tenant, Wish.of(old, new SecretCommand.DeleteVersions(List.of())));
-      case 20 -> f.encrypt(tenant, Wish.of(old, new SecretCommand.DestroyVersions(List.of())));
+      case 10 -> f.encrypt(tenant, Mutation.of(old, new SecretCommand.DeleteVersions(List.of())));
+      case 20 -> f.encrypt(tenant, Mutation.of(old, new SecretCommand.DestroyVersions(List.of())));
       case 30 ->
-        f.encrypt(tenant, new DenialWish(old, "read", new AuditEvent.AccessDenied("nexus-1", 1, f.clock, f.clock)));
+        f.encrypt(tenant, new DenialMutation(old, "read", new AuditEvent.AccessDenied("nexus-1", 1, f.clock, f.clock)));
       case 40 -> f.store.control().stateRoot(Optional.empty());
       case 49 -> f.store.control().checkpoint(StoreFixture.ALICE);
       default -> f.encrypt(tenant, StoreFixture.write(i % 2 == 0 ? old : "new-" + i, "{\"value\":\"" + i % 10 + "\"}"));

@@ -24,7 +24,7 @@ import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPart;
 import io.spike.store.proposal.Proposal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.PruneDecider;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
@@ -85,7 +85,7 @@ class HostileEntriesTest {
       f.put(steady, "steady", "{\"a\":1}");
       f.put(prey, "prey-0", "{}");
       f.accept(f.encrypt(steady,
-          Wish.of("steady", new PolicyCommand.WritePolicy(OptionalLong.empty()),
+          Mutation.of("steady", new PolicyCommand.WritePolicy(OptionalLong.empty()),
               new PolicyText("^" + CALLER + "$", "^steady$",
                   List.of(Permission.READ), PatternForm.INNER).encode())));
       int copied = 0;

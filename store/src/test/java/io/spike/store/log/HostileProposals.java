@@ -33,14 +33,14 @@ import io.spike.store.entry.Subject;
 import io.spike.store.entry.Use;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.node.NodeEvent;
-import io.spike.store.note.NoteCommand;
+import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.projection.HoldersKeys;
 import io.spike.store.projection.KeyRing;
-import io.spike.store.projection.LeftOut;
+import io.spike.store.projection.SkippedEntries;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPart;
@@ -97,7 +97,7 @@ final class HostileProposals implements AutoCloseable {
     byte[] clusterId = cluster().clusterId();
     this.root = new RootKey(SecretBytes.copyOf(rootKey), clusterId, 1);
     this.keys = new KeyRing(store.log(), RootKeys.of(new RootKey(SecretBytes.copyOf(rootKey), clusterId, 1)),
-        new HoldersKeys(), new LeftOut());
+        new HoldersKeys(), new SkippedEntries());
     store.log().keys((sequence, stored) -> {
       keys.add(store.log().requireEntry(sequence), stored);
       return true;
@@ -144,7 +144,7 @@ final class HostileProposals implements AutoCloseable {
       case EPOCH_STARTED -> new ClusterEvent.EpochStarted(cluster().clusterEpoch() + 1, store.state().sequence());
       case TENANT_CREATED -> new TenantEvent.TenantCreated(cluster().largestTenant() + random.nextInt(3));
       case TENANT_KEY_ROTATED -> new TenantCommand.RotateTenantKey(prey);
-      case PAYLOADS_ENCRYPTED_ANEW -> encryptAnew();
+      case PAYLOADS_ENCRYPTED_ANEW -> reencrypt();
       case TENANT_KEY_RETIRED -> new TenantEvent.TenantKeyRetired(prey, random.nextInt(4), tenant().named());
       case CIPHER_KEY_IMPORTED -> new TenantEvent.CipherKeyImported(prey);
       case CIPHER_KEY_ROTATED -> new TenantCommand.RotateCipherKey(prey);
@@ -169,7 +169,7 @@ final class HostileProposals implements AutoCloseable {
       case SECRET_IMPORTED ->
         new SecretCommand.ImportSecret(random.nextBoolean() ? Long.MAX_VALUE : 1 + random.nextInt(9),
             Long.MAX_VALUE, 1, 1 + random.nextInt(3));
-      case NOTE_WRITTEN -> new NoteCommand.WriteNote(random.nextBoolean() ? 0 : -1);
+      case NOTE_WRITTEN -> new MetadataCommand.WriteNote(random.nextBoolean() ? 0 : -1);
       case POLICY_WRITTEN -> new PolicyCommand.WritePolicy(OptionalLong.empty());
       case POLICY_DELETED -> new PolicyCommand.DeletePolicy(OptionalLong.empty());
       case ACCESS_DENIED -> new AuditEvent.AccessDenied("", -1, Long.MAX_VALUE, Long.MIN_VALUE);
@@ -247,11 +247,11 @@ final class HostileProposals implements AutoCloseable {
   }
 
   /** All that decide asks for, and nothing in it that opens. */
-  private Command encryptAnew() {
+  private Command reencrypt() {
     Tenant tenant = tenant();
-    long upTo = Math.min(tenant.rotated(), tenant.encryptedAnew() + TenantKeyDecider.MOST_ENTRIES);
+    long upTo = Math.min(tenant.rotated(), tenant.reencrypted() + TenantKeyDecider.MAX_ENTRIES);
     List<TenantCommand.EncryptAnew.Renewed> renewed = new ArrayList<>();
-    for (long sequence = tenant.encryptedAnew() + 1; sequence <= upTo; sequence++) {
+    for (long sequence = tenant.reencrypted() + 1; sequence <= upTo; sequence++) {
       Header header = store.log().requireEntry(sequence).header();
       for (PartInfo info : header.parts()) {
         if (header.tenant() == prey && TenantKeyDecider.isEncrypted(info.part())
@@ -320,7 +320,7 @@ final class HostileProposals implements AutoCloseable {
       case TenantCommand _ -> store.log().requireEntry(tenant().named()).header().stream();
       case SecretCommand _ -> of.stream(Subject.SECRET, name);
       case PolicyCommand _ -> of.stream(Subject.POLICY, name);
-      case NoteCommand _ -> of.stream(Subject.NOTE, name);
+      case MetadataCommand _ -> of.stream(Subject.NOTE, name);
       case ScopeEvent e -> ScopeHead.stream(e.scope());
       default -> throw new IllegalArgumentException("no subject has " + command);
     };
@@ -349,10 +349,10 @@ final class HostileProposals implements AutoCloseable {
         List.of(key(WrappedKey.Type.TENANT, prey, tenant().keyEpoch() + 1, current));
       case TenantCommand.RotateCipherKey _ ->
         List.of(key(WrappedKey.Type.CIPHER, prey, tenant().cipherEpoch() + 1, current));
-      case ClusterEvent.RootRotationStarted c -> List.of(key(WrappedKey.Type.DEAL, 0, 0, c.rootEpoch()),
+      case ClusterEvent.RootRotationStarted c -> List.of(key(WrappedKey.Type.SHARE_SET, 0, 0, c.rootEpoch()),
           key(WrappedKey.Type.ROOT, 0, c.rootEpoch(), current), key(WrappedKey.Type.ROOT, 0, current, c.rootEpoch()),
-          key(WrappedKey.Type.DEAL, 0, 0, current));
-      case ClusterEvent.RootRotationClosed _ -> List.of(key(WrappedKey.Type.DEAL, 0, 0, current));
+          key(WrappedKey.Type.SHARE_SET, 0, 0, current));
+      case ClusterEvent.RootRotationClosed _ -> List.of(key(WrappedKey.Type.SHARE_SET, 0, 0, current));
       case ClusterEvent.KeysRewrapped c -> c.entries().stream().flatMap(entry -> rowOf(entry).stream())
           .map(key -> key(key.type(), key.tenant(), key.keyEpoch(), current)).toList();
       case TenantCommand.MoveKeys c -> store.log().payload(c.moved().entries().getFirst(), Part.KEYS).isEmpty()

@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.DenialWish;
+import io.spike.store.audit.DenialMutation;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.KeySource;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.log.Replica.RaftPosition;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.proto.Batch;
 import io.spike.store.secret.SecretCommand;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -149,20 +149,21 @@ class Invariant03ReplayTest {
       List<byte[]> proposals = new ArrayList<>();
       for (int n = 1 + random.nextInt(5); n > 0; n--) {
         String path = "p" + random.nextInt(6);
-        Wish wish = switch (random.nextInt(9)) {
-          case 8 -> new TenantWish.RotateCipherKey(pepsi, "pepsi",
+        Mutation mutation = switch (random.nextInt(9)) {
+          case 8 -> new TenantMutation.RotateCipherKey(pepsi, "pepsi",
               Objects.requireNonNull(f.store.state().tenants().get(pepsi)).cipherEpoch() + 1);
           case 7 ->
-            Wish.of("imported/" + path, new SecretCommand.ImportSecret(1 + i / 4, 1 + i, 1, 3), "{}".getBytes(UTF_8));
-          case 6 -> new TenantWish.ImportCipherKey(pepsi, "pepsi", Crypto.random(32));
-          case 3 -> Wish.of(path, new SecretCommand.DestroyVersions(List.of((long) random.nextInt(4))));
-          case 0 -> Wish.of(path, new SecretCommand.DeleteVersions(List.of((long) random.nextInt(4))));
-          case 1 -> Wish.of(path, new SecretCommand.UndeleteVersions(List.of((long) random.nextInt(4))));
-          case 2 -> new DenialWish(path, "read", new AuditEvent.AccessDenied("nexus-1", 1, f.clock, f.clock));
+            Mutation.of("imported/" + path, new SecretCommand.ImportSecret(1 + i / 4, 1 + i, 1, 3),
+                "{}".getBytes(UTF_8));
+          case 6 -> new TenantMutation.ImportCipherKey(pepsi, "pepsi", Crypto.random(32));
+          case 3 -> Mutation.of(path, new SecretCommand.DestroyVersions(List.of((long) random.nextInt(4))));
+          case 0 -> Mutation.of(path, new SecretCommand.DeleteVersions(List.of((long) random.nextInt(4))));
+          case 1 -> Mutation.of(path, new SecretCommand.UndeleteVersions(List.of((long) random.nextInt(4))));
+          case 2 -> new DenialMutation(path, "read", new AuditEvent.AccessDenied("nexus-1", 1, f.clock, f.clock));
           default -> StoreFixture.write(path, "{\"i\":\"" + i + "\"}");
         };
-        boolean ofKeys = wish instanceof TenantWish;
-        proposals.add(f.encrypt(ofKeys || random.nextBoolean() ? 0 : pepsi, wish));
+        boolean ofKeys = mutation instanceof TenantMutation;
+        proposals.add(f.encrypt(ofKeys || random.nextBoolean() ? 0 : pepsi, mutation));
       }
       if (random.nextInt(4) == 0) {
         proposals.add(proposals.getFirst());

@@ -8,7 +8,7 @@ import io.spike.store.entry.Part;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
@@ -52,8 +52,8 @@ class Invariant04ExactlyOnceTest {
   void aUsedIdWithAnotherWishIsRefused() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.accept(f.encrypt(0, "r", write("a", "{\"k\":\"v\"}")));
-      for (Wish other : List.of(write("a", "{\"k\":\"w\"}"), write("b", "{\"k\":\"v\"}"),
-          Wish.of("a", new SecretCommand.DeleteVersions(List.of())))) {
+      for (Mutation other : List.of(write("a", "{\"k\":\"w\"}"), write("b", "{\"k\":\"v\"}"),
+          Mutation.of("a", new SecretCommand.DeleteVersions(List.of())))) {
         assertThat(refusal(f.apply(f.encrypt(0, "r", other)).getFirst())).isEqualTo(new Refusal.RequestReused());
       }
     }
@@ -79,7 +79,7 @@ class Invariant04ExactlyOnceTest {
   @Test
   void aRefusedRequestIsDecidedAnew() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      Wish delete = Wish.of("a", new SecretCommand.DeleteVersions(List.of()));
+      Mutation delete = Mutation.of("a", new SecretCommand.DeleteVersions(List.of()));
       assertThat(refusal(f.apply(f.encrypt(0, "r", delete)).getFirst())).isEqualTo(new Refusal.SecretUnknown());
       f.put(0, "a", "{}");
       f.accept(f.encrypt(0, "r", delete));
@@ -149,7 +149,7 @@ class Invariant04ExactlyOnceTest {
       f.accept(f.encrypt(0, "old", write("s", "{}")));
       f.clock += 21 * MINUTE;
       byte[] refused = f.encrypt(0, "mixed", write("a", "{}"),
-          Wish.of("missing", new SecretCommand.DeleteVersions(List.of())));
+          Mutation.of("missing", new SecretCommand.DeleteVersions(List.of())));
       f.apply(refused);
       assertThat(f.store.log().payload(first, Part.REQUEST)).isPresent();
       f.put(0, "a", "{}");

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.DenialWish;
+import io.spike.store.audit.DenialMutation;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.Subject;
@@ -16,12 +16,12 @@ import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.rocks.DiskStep;
 import io.spike.store.rocks.DiskWatch;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.Tenant;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,8 +45,9 @@ class Invariant10RightsInForceTest {
   @TempDir
   Path directory;
 
-  private static byte[] encrypt(StoreFixture f, int tenant, String request, LogState judgedBy, Wish... wishes) {
-    return f.store.encrypt(tenant, ALICE, request, f.clock + FIVE_MINUTES, judgedBy, List.of(wishes));
+  private static byte[] encrypt(StoreFixture f, int tenant, String request, LogState authorizedBy,
+      Mutation... mutations) {
+    return f.store.encrypt(tenant, ALICE, request, f.clock + FIVE_MINUTES, authorizedBy, List.of(mutations));
   }
 
   private static Header header(StoreFixture f, Outcome.Accepted accepted) {
@@ -64,10 +65,10 @@ class Invariant10RightsInForceTest {
               new Outcome.Refused(new Refusal.StaleAuthorization(), now.sequence(), StoreFixture.START + 3));
       assertThat(f.store.state().root()).isEqualTo(now.root());
 
-      Outcome.Accepted judgedAgain = f.accept(encrypt(f, pepsi, "r", now, write("a", "{}")));
-      assertThat(judgedAgain.repeated()).isFalse();
-      assertThat(header(f, judgedAgain).tenantAuthorization()).isEqualTo(now.authorization(pepsi)).isPositive();
-      assertThat(header(f, judgedAgain).systemAuthorization()).isEqualTo(now.authorization(0)).isPositive();
+      Outcome.Accepted reauthorized = f.accept(encrypt(f, pepsi, "r", now, write("a", "{}")));
+      assertThat(reauthorized.repeated()).isFalse();
+      assertThat(header(f, reauthorized).tenantAuthorization()).isEqualTo(now.authorization(pepsi)).isPositive();
+      assertThat(header(f, reauthorized).systemAuthorization()).isEqualTo(now.authorization(0)).isPositive();
     }
   }
 
@@ -97,7 +98,7 @@ class Invariant10RightsInForceTest {
         sealed.replica().apply(applied.at(), applied.batch());
       }
       LogState before = f.store.state();
-      byte[] creation = f.encrypt(0, new TenantWish.CreateTenant("pepsi"));
+      byte[] creation = f.encrypt(0, new TenantMutation.CreateTenant("pepsi"));
       f.accept(creation);
       int pepsi = f.store.tenant("pepsi").orElseThrow();
       byte[] system = encrypt(f, 0, "in the system tenant", before, write("a", "{}"));
@@ -158,19 +159,20 @@ class Invariant10RightsInForceTest {
           }
           case 1 ->
             f.accept(
-                f.encrypt(tenant, new DenialWish("p", "read", new AuditEvent.AccessDenied("", 1, f.clock, f.clock))));
+                f.encrypt(tenant,
+                    new DenialMutation("p", "read", new AuditEvent.AccessDenied("", 1, f.clock, f.clock))));
           case 2 -> f.apply(f.store.control().checkpoint(ALICE));
           case 3 -> f.apply(f.store.control().erasure("node", f.store.state().sequence()));
-          case 4 -> f.apply(f.encrypt(tenant, Wish.of("p", new SecretCommand.DestroyVersions(List.of()))));
-          case 5 -> f.apply(f.encrypt(tenant, Wish.of("p", new SecretCommand.DeleteVersions(List.of()))));
-          case 6 -> f.apply(f.encrypt(tenant, Wish.of("p", new SecretCommand.UndeleteVersions(List.of(1L)))));
+          case 4 -> f.apply(f.encrypt(tenant, Mutation.of("p", new SecretCommand.DestroyVersions(List.of()))));
+          case 5 -> f.apply(f.encrypt(tenant, Mutation.of("p", new SecretCommand.DeleteVersions(List.of()))));
+          case 6 -> f.apply(f.encrypt(tenant, Mutation.of("p", new SecretCommand.UndeleteVersions(List.of(1L)))));
           case 7 -> {
             f.accept(f.encrypt(tenant,
-                Wish.of("policy", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "p"))));
+                Mutation.of("policy", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "p"))));
             expected.put(tenant, f.store.state().sequence());
           }
           case 8 -> {
-            if (f.apply(f.encrypt(tenant, Wish.of("policy", new PolicyCommand.DeletePolicy(OptionalLong.empty()))))
+            if (f.apply(f.encrypt(tenant, Mutation.of("policy", new PolicyCommand.DeletePolicy(OptionalLong.empty()))))
                 .getFirst() instanceof Outcome.Accepted accepted) {
               expected.put(tenant, accepted.sequence());
             }
@@ -239,10 +241,10 @@ class Invariant10RightsInForceTest {
   void aWriteOfOneWhosePolicyWasRevokedMeanwhileIsRefusedInTheSameBatchToo() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       String alice = "spiffe://spike.ist/alice";
-      f.accept(f.encrypt(0, Wish.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
+      f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
       assertThat(f.store.allowing(alice, "a", Permission.WRITE)).isPresent();
       byte[] write = encrypt(f, 0, "r", f.store.state(), write("a", "{}"));
-      byte[] revocation = f.encrypt(0, Wish.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty())));
+      byte[] revocation = f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty())));
       List<Outcome> outcomes = f.apply(revocation, write);
       assertThat(outcomes.getFirst()).isInstanceOf(Outcome.Accepted.class);
       assertThat(refusal(outcomes.getLast())).isEqualTo(new Refusal.StaleAuthorization());
@@ -258,7 +260,7 @@ class Invariant10RightsInForceTest {
       List<String> seen = new ArrayList<>();
       LogState before = f.store.state();
       watch.set(step -> seen.add(f.store.policies(0).size() + " policies, rights " + f.store.rightsAreThoseOf(before)));
-      f.accept(f.encrypt(0, Wish.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
+      f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
       watch.set(DiskWatch.NONE);
       assertThat(seen).isNotEmpty().allMatch("0 policies, rights false"::equals);
       assertThat(f.store.policies(0).size()).isEqualTo(1);
@@ -273,7 +275,8 @@ class Invariant10RightsInForceTest {
       int pepsi = f.createTenant("pepsi");
       f.createTenant("coke");
       LogState before = f.store.state();
-      f.accept(f.encrypt(pepsi, Wish.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
+      f.accept(
+          f.encrypt(pepsi, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
       assertThat(f.store.rightsAreThoseOf(before, "tenants/coke/a")).isTrue();
       assertThat(f.store.rightsAreThoseOf(before, "a")).isTrue();
       assertThat(f.store.rightsAreThoseOf(before, "tenants/pepsi/a")).isFalse();
@@ -282,7 +285,7 @@ class Invariant10RightsInForceTest {
       assertThat(f.store.rightsAreThoseOf(before, "tenants/new/a")).as("it was judged where nobody had rights")
           .isFalse();
       LogState then = f.store.state();
-      f.accept(f.encrypt(0, Wish.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
+      f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
       assertThat(f.store.rightsAreThoseOf(then, "tenants/coke/a")).as("the system tenant's count everywhere").isFalse();
       f.store.seal();
       assertThat(f.store.rightsAreThoseOf(before, "tenants/coke/a")).isFalse();

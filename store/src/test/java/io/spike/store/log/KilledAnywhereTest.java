@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.store.EventStore;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.Replica.RaftPosition;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.rocks.DiskStep;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.testing.CrashImage;
@@ -79,9 +79,9 @@ class KilledAnywhereTest {
     for (int n = 1 + random.nextInt(4); n > 0; n--) {
       String path = "p" + random.nextInt(8);
       proposals.add(live.encrypt(random.nextInt(2), switch (random.nextInt(6)) {
-        case 0 -> Wish.of(path, new SecretCommand.DeleteVersions(List.of()));
-        case 1 -> Wish.of(path, new SecretCommand.UndeleteVersions(List.of(1L)));
-        case 2 -> Wish.of(path, new SecretCommand.DestroyVersions(List.of()));
+        case 0 -> Mutation.of(path, new SecretCommand.DeleteVersions(List.of()));
+        case 1 -> Mutation.of(path, new SecretCommand.UndeleteVersions(List.of(1L)));
+        case 2 -> Mutation.of(path, new SecretCommand.DestroyVersions(List.of()));
         default -> StoreFixture.write(path, "{\"n\":\"" + random.nextLong() + "\"}");
       }));
     }

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.DenialWish;
+import io.spike.store.audit.DenialMutation;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.proposal.Outcome;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.proto.Batch;
 import io.spike.store.secret.PruneDecider;
 import io.spike.store.secret.Secret;
@@ -97,15 +97,16 @@ class RandomHistoryTest {
     int commands = 0;
     for (int n = 1 + random.nextInt(6); n > 0; n--) {
       int tenant = tenants.get(random.nextInt(tenants.size()));
-      Wish[] wishes = new Wish[1 + (random.nextInt(5) == 0 ? random.nextInt(3) : 0)];
+      Mutation[] mutations = new Mutation[1 + (random.nextInt(5) == 0 ? random.nextInt(3) : 0)];
       List<String> values = new ArrayList<>();
-      for (int i = 0; i < wishes.length; i++) {
+      for (int i = 0; i < mutations.length; i++) {
         String value = "{\"n\":\"" + random.nextLong() + "\"}";
-        wishes[i] = wish(live, random, value);
-        values.add(wishes[i].command() instanceof SecretCommand.WriteSecret ? wishes[i].path() + "\n" + value : "");
+        mutations[i] = mutation(live, random, value);
+        values
+            .add(mutations[i].command() instanceof SecretCommand.WriteSecret ? mutations[i].path() + "\n" + value : "");
       }
-      commands += wishes.length;
-      proposals.add(live.encrypt(tenant, "r" + random.nextLong(), wishes));
+      commands += mutations.length;
+      proposals.add(live.encrypt(tenant, "r" + random.nextLong(), mutations));
       writes.add(values);
       places.add(tenant);
     }
@@ -142,21 +143,21 @@ class RandomHistoryTest {
     }
   }
 
-  private static Wish wish(StoreFixture live, Random random, String value) {
+  private static Mutation mutation(StoreFixture live, Random random, String value) {
     String path = "p" + random.nextInt(PATHS);
     List<Long> versions = random.nextInt(3) == 0 ? List.of() : List.of((long) random.nextInt(12));
     if (random.nextInt(30) == 0) {
       return random.nextInt(3) == 0
-          ? Wish.of(path, new PolicyCommand.DeletePolicy(OptionalLong.empty()))
-          : Wish.of(path, new PolicyCommand.WritePolicy(OptionalLong.empty()),
+          ? Mutation.of(path, new PolicyCommand.DeletePolicy(OptionalLong.empty()))
+          : Mutation.of(path, new PolicyCommand.WritePolicy(OptionalLong.empty()),
               new PolicyText("^spiffe://spike\\.ist/" + path + "$", "^" + path + "$",
                   List.of(Permission.READ), PatternForm.FULL).encode());
     }
     return switch (random.nextInt(10)) {
-      case 0 -> Wish.of(path, new SecretCommand.DeleteVersions(versions));
-      case 1 -> Wish.of(path, new SecretCommand.UndeleteVersions(versions));
-      case 2 -> Wish.of(path, new SecretCommand.DestroyVersions(versions));
-      case 3 -> new DenialWish(path, "read", new AuditEvent.AccessDenied("nexus-1", 1, live.clock, live.clock));
+      case 0 -> Mutation.of(path, new SecretCommand.DeleteVersions(versions));
+      case 1 -> Mutation.of(path, new SecretCommand.UndeleteVersions(versions));
+      case 2 -> Mutation.of(path, new SecretCommand.DestroyVersions(versions));
+      case 3 -> new DenialMutation(path, "read", new AuditEvent.AccessDenied("nexus-1", 1, live.clock, live.clock));
       default -> StoreFixture.write(path, value);
     };
   }

@@ -19,7 +19,7 @@ import io.spike.store.entry.Part;
 import io.spike.store.entry.PartInfo;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.node.NodeEvent;
-import io.spike.store.note.NoteCommand;
+import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Outcome;
@@ -226,7 +226,7 @@ final class Scenario {
       case TenantEvent.OfErased c -> new Blinded(3, c.tenant());
       case TenantEvent.TenantChanged c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
       case TenantCommand.RotateCipherKey c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
-      case SecretCommand _,PolicyCommand _,AuditEvent _,NoteCommand _ -> PATH;
+      case SecretCommand _,PolicyCommand _,AuditEvent _,MetadataCommand _ -> PATH;
       case ScopeEvent c -> ScopeHead.stream(c.scope());
       default -> throw new IllegalArgumentException("no subject has " + command);
     };

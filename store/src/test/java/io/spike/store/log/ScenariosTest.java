@@ -17,8 +17,8 @@ import io.spike.store.entry.Event;
 import io.spike.store.entry.KeySource;
 import io.spike.store.entry.Part;
 import io.spike.store.node.NodeEvent;
-import io.spike.store.note.NoteCommand;
-import io.spike.store.note.NoteEvent;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MetadataEvent;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.proposal.Command;
@@ -50,9 +50,9 @@ class ScenariosTest {
   @Test
   void aNoteIsWrittenOnTopOfWhatItsWriterSawAndOfNothingElse() {
     given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3))
-        .when(new NoteCommand.WriteNote(1)).thenRefused(new Refusal.VersionConflict(0))
-        .when(new NoteCommand.WriteNote(0)).then(new NoteEvent.NoteWritten())
-        .when(new NoteCommand.WriteNote(0)).thenRefused(new Refusal.VersionConflict(5));
+        .when(new MetadataCommand.WriteNote(1)).thenRefused(new Refusal.VersionConflict(0))
+        .when(new MetadataCommand.WriteNote(0)).then(new MetadataEvent.NoteWritten())
+        .when(new MetadataCommand.WriteNote(0)).thenRefused(new Refusal.VersionConflict(5));
   }
 
   @Test
@@ -128,8 +128,8 @@ class ScenariosTest {
   @Test
   void sealingAndUnsealingChangeTheRightsOfAllTenants() {
     Scenario scenario = given();
-    Proposal judgedBefore = scenario.proposal(List.of(WRITE));
-    scenario.and(new ClusterEvent.Sealed(), new ClusterEvent.Unsealed(KeySource.KEEPERS)).propose(judgedBefore)
+    Proposal authorizedBefore = scenario.proposal(List.of(WRITE));
+    scenario.and(new ClusterEvent.Sealed(), new ClusterEvent.Unsealed(KeySource.KEEPERS)).propose(authorizedBefore)
         .thenRefused(new Refusal.StaleAuthorization());
     assertThat(scenario.state().authorization(0)).isEqualTo(4);
   }
@@ -279,12 +279,12 @@ class ScenariosTest {
   void aChangeOfAPolicyChangesTheRightsOfItsTenantAndARefusedOneDoesNot() {
     Scenario scenario = given(new PolicyCommand.WritePolicy(OptionalLong.empty()));
     assertThat(scenario.state().authorization(0)).isEqualTo(3);
-    Proposal judgedBefore = scenario.proposal(List.of(WRITE));
+    Proposal authorizedBefore = scenario.proposal(List.of(WRITE));
     scenario.when(new PolicyCommand.DeletePolicy(OptionalLong.of(7))).and(WRITE);
     assertThat(scenario.state().authorization(0)).isEqualTo(3);
     scenario.and(new PolicyCommand.DeletePolicy(OptionalLong.empty()));
     assertThat(scenario.state().authorization(0)).isEqualTo(5);
-    scenario.propose(judgedBefore).thenRefused(new Refusal.StaleAuthorization())
+    scenario.propose(authorizedBefore).thenRefused(new Refusal.StaleAuthorization())
         .when(WRITE).then(WRITTEN);
   }
 

@@ -148,7 +148,7 @@ class PolicySetTest {
 
   @Test
   void whatWasDecidedIsForgottenWithTheSetThatDecidedIt() {
-    PoliciesInForce policies = new PoliciesInForce();
+    ActivePolicies policies = new ActivePolicies();
     policies.set(0, one("alice", "^a$", Permission.READ));
     for (int i = 0; i < 2; i++) {
       assertThat(policies.allowing(ALICE, "a", 0, Permission.READ)).isPresent();
@@ -163,7 +163,7 @@ class PolicySetTest {
 
   @Test
   void policiesOfTheSystemTenantSeeThePathsOfAllAndThoseOfATenantItsOwn() {
-    PoliciesInForce policies = new PoliciesInForce();
+    ActivePolicies policies = new ActivePolicies();
     policies.set(0, one("alice", "^tenants/[a-z]+/db$", Permission.READ));
     policies.set(7, PolicySet.of("pepsi", List.of(policy("own", "bob", "^db$", PatternForm.INNER, Permission.READ))));
     assertThat(policies.allowing(ALICE, "tenants/pepsi/db", 7, Permission.READ)).isPresent();

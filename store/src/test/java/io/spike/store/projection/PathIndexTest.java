@@ -95,17 +95,17 @@ class PathIndexTest {
 
   @Test
   void arraysAreMergedUntilThereAreFew() throws InterruptedException {
-    add(40 * PathRun.MOST);
+    add(40 * PathRun.MAX);
     awaitMerges();
     assertThat(index.arrays()).isLessThan(7);
-    assertThat(index.find("", Long.MAX_VALUE)).hasSize(40 * PathRun.MOST);
+    assertThat(index.find("", Long.MAX_VALUE)).hasSize(40 * PathRun.MAX);
   }
 
   /** Each time a little later after merging began, so that some of the times it is under way. */
   @Test
   void whatIsMergedDoesNotComeBackOnceAllIsSetAnew() throws InterruptedException {
-    for (int later = 0; later < PathRun.MOST; later += 64) {
-      add(8 * PathRun.MOST + later);
+    for (int later = 0; later < PathRun.MAX; later += 64) {
+      add(8 * PathRun.MAX + later);
       index.set(runs(List.of(new SecretPath("new", 1))));
       awaitMerges();
       assertThat(index.find("", Long.MAX_VALUE)).containsExactly("new");

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.store.EventStore;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.log.FrozenRows;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
@@ -92,7 +92,7 @@ class ScrubTest {
     try (StoreFixture f = history("live")) {
       FrozenRows rows = freeze(f.store);
       byte[] before = hash(rows).hash();
-      f.accept(f.encrypt(0, Wish.of("p1", new SecretCommand.DestroyVersions(List.of(1L)))));
+      f.accept(f.encrypt(0, Mutation.of("p1", new SecretCommand.DestroyVersions(List.of(1L)))));
       f.put(0, "later", "{}");
       assertThat(hash(rows).hash()).isEqualTo(before);
       rows.close();
@@ -159,7 +159,7 @@ class ScrubTest {
     for (int i = 0; i < 40; i++) {
       f.put(i % 2 == 0 ? 0 : pepsi, "p" + i % 7, "{\"i\":\"" + i + "\"}");
     }
-    f.accept(f.encrypt(0, Wish.of("p2", new SecretCommand.DestroyVersions(List.of(1L)))));
+    f.accept(f.encrypt(0, Mutation.of("p2", new SecretCommand.DestroyVersions(List.of(1L)))));
     return f;
   }
 }

@@ -11,10 +11,10 @@ import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Wish;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.rocks.DiskWatch;
 import io.spike.store.secret.SecretCommand;
-import io.spike.store.tenant.TenantWish;
+import io.spike.store.tenant.TenantMutation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -137,18 +137,18 @@ public final class StoreFixture implements AutoCloseable {
   }
 
   /** Encrypts a wish in a tenant under a fresh request id. */
-  public byte[] encrypt(int tenant, Wish wish) {
-    return encrypt(tenant, "request-" + ++requests, wish);
+  public byte[] encrypt(int tenant, Mutation mutation) {
+    return encrypt(tenant, "request-" + ++requests, mutation);
   }
 
   /** Encrypts a wish under a given request id. */
-  public byte[] encrypt(int tenant, String requestId, Wish... wishes) {
-    return store.encrypt(tenant, ALICE, requestId, clock + FIVE_MINUTES, store.state(), List.of(wishes));
+  public byte[] encrypt(int tenant, String requestId, Mutation... mutations) {
+    return store.encrypt(tenant, ALICE, requestId, clock + FIVE_MINUTES, store.state(), List.of(mutations));
   }
 
   /** A wish to write {@code json} at {@code path}. */
-  public static Wish write(String path, String json) {
-    return Wish.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
+  public static Mutation write(String path, String json) {
+    return Mutation.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
         json.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -159,7 +159,7 @@ public final class StoreFixture implements AutoCloseable {
 
   /** Creates a tenant and returns its number. */
   public int createTenant(String name) {
-    accept(encrypt(0, new TenantWish.CreateTenant(name)));
+    accept(encrypt(0, new TenantMutation.CreateTenant(name)));
     return store.tenant(name).orElseThrow();
   }
 
@@ -168,8 +168,8 @@ public final class StoreFixture implements AutoCloseable {
     long end = store.prunable().end(store.state());
     while (pruned < end) {
       PrunableValues.Step step = store.prunable().step(pruned, end, 1000);
-      step.wishes().forEach((tenant, wishes) -> accept(
-          encrypt(tenant, "request-" + ++requests, wishes.toArray(Wish[]::new))));
+      step.mutations().forEach((tenant, mutations) -> accept(
+          encrypt(tenant, "request-" + ++requests, mutations.toArray(Mutation[]::new))));
       pruned = step.upTo();
     }
   }

@@ -1,0 +1,84 @@
+package io.spike.nexus.http;
+
+import io.spike.api.wire.AuditStream;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.audit.Audit;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.store.log.LogState;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A face without a server, for what measures it: everything from a request's path and body to its answer and its line in the audit
+ * stream, on the caller's thread. It lies in the package of the servers' router, whose parts nobody else is to see. Thread-safe.
+ */
+public final class InProcessApi {
+
+  private static final String NODE = "lone";
+
+  private final Api api;
+  private final Pipeline pipeline;
+  private final AuditStream told;
+
+  /** Serves {@code face} as a {@link Router} does, of a node that is always ready and current. */
+  public InProcessApi(Api api, Authorizer authorizer, Audit audit, AuditStream told, Supplier<LogState> view) {
+    this.api = api;
+    this.pipeline = new Pipeline(authorizer, audit, view, _ -> {}, Optional::empty);
+    this.told = told;
+  }
+
+  /**
+   * What a {@code POST} is answered.
+   *
+   * @param path of a route that reads its body whole
+   * @param body wiped by this
+   * @param peer taken for verified
+   * @throws Failure where the face has nothing at this path
+   */
+  public HttpResponse post(String path, Map<String, String> query, byte[] body, SpiffeId peer) throws Failure {
+    Sent in = new Sent(path, query, body, peer);
+    RequestId id = RequestId.of(Optional.empty());
+    RequestContext notes = new RequestContext(id);
+    HttpResponse answer = pipeline.run(api, api.find(in, Optional.empty()), in, id, Call.deadlineFromNow(), notes);
+    told.tell(notes.line(NODE, in, api.target(in), answer));
+    return answer;
+  }
+
+  /** A request that is there, without headers. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Sent(String path, Map<String, String> query, byte[] body, SpiffeId peer) implements HttpRequest {
+
+    @Override
+    public String method() {
+      return "POST";
+    }
+
+    @Override
+    public Optional<String> query(String name) {
+      return Optional.ofNullable(query.get(name));
+    }
+
+    @Override
+    public StreamingBody arriving() {
+      throw new UnsupportedOperationException("the body is there whole");
+    }
+
+    @Override
+    public boolean awaitsLeave() {
+      return false;
+    }
+
+    @Override
+    public String address() {
+      return "127.0.0.1";
+    }
+
+    @Override
+    public Optional<String> header(String name) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package io.spike.cli.env;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import io.spike.cli.CommandException;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The program that this process becomes: same process id, standard streams and open files of the caller, so that signals and the
+ * exit code are the program's own. Linux only.
+ */
+public final class ProcessExec {
+
+  /** As shells end where a program is not there, or cannot be run. */
+  private static final int NOT_FOUND = 127;
+  private static final int NOT_RUN = 126;
+
+  private static final Path OPEN_FILES = Path.of("/proc/self/fd");
+  private static final Path STATES = Path.of("/proc/self/fdinfo");
+  private static final int FIRST_BEHIND_STREAMS = 3;
+  private static final long O_CLOEXEC = 02000000;
+  private static final int F_SETFD = 2;
+  private static final int FD_CLOEXEC = 1;
+  private static final int SIG_UNBLOCK = 1;
+  private static final int SIGNAL_SET = 128;
+  /** The JVM keeps it for one thread of its own. */
+  private static final long SIGQUIT = 1L << 2;
+  private static final int ENOENT = 2;
+  private static final int E2BIG = 7;
+
+  private final Set<Integer> inherited;
+
+  /** To be made before anything is opened: what is open by then and not ours goes to the program. */
+  public ProcessExec() {
+    inherited = new HashSet<>(open());
+    inherited.removeIf(ProcessExec::isOurs);
+  }
+
+  /**
+   * Becomes {@code command}, found as shells do; returns only where that fails.
+   *
+   * @param set variables with their values, UTF-8
+   * @param unset variables that the program does not get
+   */
+  public CommandException become(List<String> command, Map<String, byte[]> set, Set<String> unset) {
+    Linker linker = Linker.nativeLinker();
+    MemoryLayout states = Linker.Option.captureStateLayout();
+    FunctionDescriptor name = FunctionDescriptor.of(JAVA_INT, ADDRESS);
+    try (Arena arena = Arena.ofConfined()) {
+      MethodHandle setenv = function(linker, "setenv", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, JAVA_INT));
+      MethodHandle unsetenv = function(linker, "unsetenv", name);
+      MethodHandle fcntl = function(linker, "fcntl", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT),
+          Linker.Option.firstVariadicArg(2));
+      MethodHandle sigmask = function(linker, "pthread_sigmask",
+          FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, ADDRESS));
+      MethodHandle execvp = function(linker, "execvp", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS),
+          Linker.Option.captureCallState("errno"));
+      for (String variable : unset) {
+        int _ = (int) unsetenv.invokeExact(arena.allocateFrom(variable));
+      }
+      for (Map.Entry<String, byte[]> variable : set.entrySet()) {
+        int _ = (int) setenv.invokeExact(arena.allocateFrom(variable.getKey()), text(arena, variable.getValue()), 1);
+      }
+      for (int descriptor : open()) {
+        if (!inherited.contains(descriptor)) {
+          int _ = (int) fcntl.invokeExact(descriptor, F_SETFD, FD_CLOEXEC);
+        }
+      }
+      MemorySegment signals = arena.allocate(SIGNAL_SET, Long.BYTES);
+      signals.set(JAVA_LONG, 0, SIGQUIT);
+      int _ = (int) sigmask.invokeExact(SIG_UNBLOCK, signals, MemorySegment.NULL);
+      MemorySegment words = arena.allocate(ADDRESS, command.size() + 1L);
+      for (int i = 0; i < command.size(); i++) {
+        words.setAtIndex(ADDRESS, i, arena.allocateFrom(command.get(i)));
+      }
+      MemorySegment state = arena.allocate(states);
+      int _ = (int) execvp.invokeExact(state, words.getAtIndex(ADDRESS, 0), words);
+      return failure(command.getFirst(), state.get(JAVA_INT, states.byteOffset(
+          MemoryLayout.PathElement.groupElement("errno"))));
+    } catch (Throwable e) {
+      throw new IllegalStateException("a function of the C library could not be called", e);
+    }
+  }
+
+  private static MethodHandle function(Linker linker, String name, FunctionDescriptor type, Linker.Option... options) {
+    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type, options);
+  }
+
+  private static MemorySegment text(Arena arena, byte[] bytes) {
+    // Zeroed as allocated, the end included.
+    MemorySegment text = arena.allocate(bytes.length + 1L);
+    MemorySegment.copy(MemorySegment.ofArray(bytes), 0, text, 0, bytes.length);
+    return text;
+  }
+
+  private static CommandException failure(String program, int errno) {
+    String reason = switch (errno) {
+      case ENOENT -> "there is no such program";
+      case E2BIG -> "its environment and arguments are longer than this system allows";
+      default -> "it is not executable (errno " + errno + ")";
+    };
+    return new CommandException(errno == ENOENT ? NOT_FOUND : NOT_RUN,
+        "'" + program + "' cannot be run: " + reason + ".");
+  }
+
+  private static Set<Integer> open() {
+    Set<Integer> open = new HashSet<>();
+    try (Stream<Path> files = Files.list(OPEN_FILES)) {
+      files.map(file -> Integer.parseInt(file.getFileName().toString()))
+          .filter(descriptor -> descriptor >= FIRST_BEHIND_STREAMS).forEach(open::add);
+    } catch (IOException e) {
+      throw new IllegalStateException("the open files of this process cannot be listed", e);
+    }
+    return open;
+  }
+
+  /** Whether the JVM opened it: it closes by itself, or is one of the JVM's files. */
+  private static boolean isOurs(int descriptor) {
+    try {
+      String target = Files.readSymbolicLink(OPEN_FILES.resolve(Integer.toString(descriptor))).toString();
+      String flags = Files.readString(STATES.resolve(Integer.toString(descriptor)), StandardCharsets.US_ASCII).lines()
+          .filter(line -> line.startsWith("flags:")).findFirst().orElse("flags:0").substring("flags:".length()).strip();
+      return (Long.parseLong(flags, 8) & O_CLOEXEC) != 0 || target.endsWith(".jar") || target.startsWith("/dev/")
+          && target.endsWith("random") || target.startsWith(System.getProperty("java.home"));
+    } catch (IOException _) {
+      // It was open only while we looked.
+      return true;
+    }
+  }
+}

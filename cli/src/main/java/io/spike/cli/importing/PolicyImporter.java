@@ -1,0 +1,66 @@
+package io.spike.cli.importing;
+
+import io.spike.api.PolicyDetails;
+import io.spike.api.PutPolicyRequest;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Puts policies here; what is here under a name already stays as it is. One thread. */
+final class PolicyImporter {
+
+  private final SpikeClient here;
+  private final boolean dryRun;
+  private final ImportReport report;
+  private final Map<String, PolicyDetails> known = new HashMap<>();
+
+  /** Reads what is here; a {@link SpikeException} where that cannot be had. */
+  PolicyImporter(SpikeClient here, boolean dryRun, ImportReport report) {
+    this.here = here;
+    this.dryRun = dryRun;
+    this.report = report;
+    here.policies("", "").forEach(policy -> known.put(policy.name(), policy));
+  }
+
+  /** Whether this very policy is here already. */
+  boolean has(PutPolicyRequest policy) {
+    PolicyDetails ours = known.get(policy.name());
+    return ours != null && isSame(ours, policy);
+  }
+
+  /** Brings one here; a {@link SpikeException} where no other will find its place either. */
+  void take(PutPolicyRequest policy) {
+    PolicyDetails ours = known.get(policy.name());
+    if (has(policy)) {
+      report.policy(false);
+    } else if (ours != null) {
+      report.lostPolicy(policy.name(), "another policy of this name is in force here");
+    } else {
+      put(policy);
+    }
+  }
+
+  private static boolean isSame(PolicyDetails a, PutPolicyRequest b) {
+    return a.spiffeIdPattern().equals(b.spiffeIdPattern()) && a.pathPattern().equals(b.pathPattern())
+        && Set.copyOf(a.permissions()).equals(Set.copyOf(b.permissions()));
+  }
+
+  private void put(PutPolicyRequest policy) {
+    try {
+      if (dryRun) {
+        here.lint("", List.of(policy));
+      } else {
+        here.putPolicy(policy);
+      }
+      report.policy(true);
+    } catch (SpikeException e) {
+      switch (e.kind()) {
+        case INVALID, CONFLICT, NOT_FOUND, CLOSED -> report.lostPolicy(policy.name(), "here: " + e.getMessage());
+        case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
+      }
+    }
+  }
+}

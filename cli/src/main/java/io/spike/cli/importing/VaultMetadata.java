@@ -1,0 +1,75 @@
+package io.spike.cli.importing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.api.wire.JsonOutput;
+import io.spike.api.wire.RawJson;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a Vault says of one secret and this cluster does not: how many versions it keeps, how long, who may write, and its labels.
+ *
+ * @param news what differs, by field, as it is there
+ * @param isHere whether anything of the secret is here, so that what is said of it may have been changed here
+ */
+record VaultMetadata(SortedMap<String, RawJson> news, boolean isHere) {
+
+  private static final String MAX_VERSIONS = "max_versions";
+  private static final List<String> FIELDS = List.of("cas_required", "custom_metadata", "delete_version_after",
+      MAX_VERSIONS);
+
+  /**
+   * Compares.
+   *
+   * @param there the secret's metadata in {@code mount}
+   * @param ours its metadata here; empty where nothing is known of it
+   */
+  static VaultMetadata of(VaultMount mount, Map<String, RawJson> there, Map<String, RawJson> ours) {
+    SortedMap<String, RawJson> news = new TreeMap<>();
+    for (String name : FIELDS) {
+      RawJson value = there.getOrDefault(name, RawJson.NULL);
+      if (!isUsual(value)) {
+        RawJson counts = name.equals(MAX_VERSIONS)
+            ? RawJson.of(Long.toString(mount.keeps(there)).getBytes(UTF_8))
+            : value;
+        if (isNews(counts, ours.get(name))) {
+          news.put(name, counts);
+        }
+      }
+    }
+    return new VaultMetadata(news, !ours.isEmpty());
+  }
+
+  /** Whether something is said there that is not said here. */
+  static boolean isNews(RawJson there, @Nullable RawJson ours) {
+    return !isUsual(there) && (ours == null || !ours.text().equals(there.text()));
+  }
+
+  private static boolean isUsual(RawJson value) {
+    return List.of("null", "{}", "0", "false", "0s").contains(value.text());
+  }
+
+  /** What is to be written here; empty where nothing is, since it is the same, or what is here stays. */
+  String toWrite() {
+    if (news.isEmpty() || isHere) {
+      return "";
+    }
+    JsonOutput json = new JsonOutput().beginObject();
+    news.forEach((name, value) -> json.name(name).raw(value));
+    return new String(json.endObject().finish(), UTF_8);
+  }
+
+  /** What differs and stays as it is here, for the report, without the texts of labels; empty where nothing does. */
+  String staying() {
+    return isHere
+        ? news.entrySet().stream()
+            .map(each -> each.getValue().isObject() ? each.getKey() : each.getKey() + "=" + each.getValue().text())
+            .collect(Collectors.joining(", "))
+        : "";
+  }
+}

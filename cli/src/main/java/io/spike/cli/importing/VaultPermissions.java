@@ -1,0 +1,139 @@
+package io.spike.cli.importing;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * What somebody may do in a Vault who has some of its policies, in the words of ours; never more than that. Pure.
+ *
+ * @param rules of all policies that he has
+ * @param denials of all policies that there are: he may have others, too, by a group
+ */
+record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
+
+  /** Of several rules for the same paths each gives what it has. */
+  VaultPermissions {
+    Map<String, VaultRule> byPath = new LinkedHashMap<>();
+    for (VaultRule rule : rules) {
+      byPath.merge(rule + (rule.vague() ? "?" : ""), rule, VaultRule::and);
+    }
+    rules = List.copyOf(byPath.values());
+  }
+
+  /**
+   * A right here.
+   *
+   * @param place how the paths begin, below the mount, or the one path
+   * @param below whether it is about all that begin so
+   * @param permissions ours
+   */
+  record Right(String place, boolean below, List<String> permissions) {
+
+    private boolean covers(VaultRule other, List<String> wanted) {
+      return below && other.path().startsWith(place) && permissions.containsAll(wanted);
+    }
+  }
+
+  /**
+   * What he may do in a mount.
+   *
+   * @param versioned whether it is of version 2, which has a folder for each thing that can be done
+   * @param lost hears of each thing that he may do there, and not here afterwards
+   */
+  List<Right> in(String mount, boolean versioned, Consumer<String> lost) {
+    TreeMap<String, VaultRule> places = new TreeMap<>();
+    for (VaultRule rule : rules) {
+      if (rule.vague() && (mount.startsWith(rule.path()) || rule.path().startsWith(mount))) {
+        lost.accept("'" + rule.path() + "...' has a pattern or a condition that policies here do not have");
+      } else if (!rule.vague()) {
+        place(rule, mount, versioned).ifPresent(place -> places.put(place.toString(), place));
+      }
+    }
+    List<Right> rights = new ArrayList<>();
+    for (VaultRule place : places.values()) {
+      List<String> permissions = permissions(mount, versioned, place, lost);
+      if (!permissions.isEmpty() && rights.stream().noneMatch(right -> right.covers(place, permissions))) {
+        rights.add(new Right(place.path(), place.below(), permissions));
+      }
+    }
+    return rights;
+  }
+
+  /** Which secrets of the mount a rule is about; empty for none. */
+  private static Optional<VaultRule> place(VaultRule rule, String mount, boolean versioned) {
+    if (rule.below() && mount.startsWith(rule.path())) {
+      return Optional.of(new VaultRule("", true, false, Set.of()));
+    }
+    for (String folder : versioned ? List.of("data/", "metadata/") : List.of("")) {
+      if (rule.path().startsWith(mount + folder)) {
+        return Optional
+            .of(new VaultRule(rule.path().substring(mount.length() + folder.length()), rule.below(), false, Set.of()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<String> permissions(String mount, boolean versioned, VaultRule place, Consumer<String> lost) {
+    String data = mount + (versioned ? "data/" : "");
+    String metadata = mount + (versioned ? "metadata/" : "");
+    boolean lists = place.below() && may(metadata, place, "list") && !hidesFolder(metadata + place.path());
+    boolean reads = may(data, place, "read");
+    boolean writes = may(data, place, "create") || may(data, place, "update");
+    boolean doesAll = may(data, place, "create") && may(data, place, "update") && may(data, place, "delete")
+        && may(metadata, place, "delete") && may(metadata, place, "update") && (!versioned
+            || may(mount + "delete/", place, "update") && may(mount + "undelete/", place, "update")
+                && may(mount + "destroy/", place, "update"));
+    List<String> permissions = new ArrayList<>();
+    if (reads && (lists || !place.below())) {
+      permissions.add("read");
+    } else if (reads) {
+      lost.accept("reading '" + place + "' without listing it: who reads here sees the names");
+    }
+    if ((!reads && isGranted(data, place, "read")) || (!lists && place.below() && isGranted(metadata, place, "list"))
+        || (!writes && (isGranted(data, place, "create") || isGranted(data, place, "update")))) {
+      lost.accept("another rule takes away part of '" + place + "', which policies here cannot express");
+    }
+    if (doesAll) {
+      permissions.add("write");
+    } else if (writes) {
+      lost.accept("writing '" + place + "' without all else that 'write' permits here, such as to destroy");
+    }
+    if (lists) {
+      permissions.add("list");
+    }
+    return permissions;
+  }
+
+  /** Vault also matches the listing of a folder against an exact rule for its name without the trailing slash. */
+  private boolean hidesFolder(String folder) {
+    VaultRule bare = new VaultRule(folder.replaceAll("/$", ""), false, false, Set.of());
+    return folder.endsWith("/") && denials.stream().anyMatch(bare::covers);
+  }
+
+  /** The rule that Vault goes by for all that {@code there} is about, but for narrower rules and denials. */
+  private Optional<VaultRule> deciding(VaultRule there) {
+    return rules.stream().filter(rule -> !rule.vague() && rule.covers(there))
+        .reduce((a, b) -> b.comesBefore(a) ? b : a);
+  }
+
+  private boolean isGranted(String folder, VaultRule place, String what) {
+    return deciding(new VaultRule(folder + place.path(), place.below(), false, Set.of()))
+        .filter(rule -> rule.can().contains(what)).isPresent();
+  }
+
+  /** Whether he may do it with all that {@code place} is about. */
+  private boolean may(String folder, VaultRule place, String what) {
+    VaultRule there = new VaultRule(folder + place.path(), place.below(), false, Set.of());
+    Optional<VaultRule> first = deciding(there);
+    return first.isPresent() && first.get().can().contains(what)
+        && rules.stream().filter(rule -> rule.overlaps(there) && rule.comesBefore(first.get()))
+            .allMatch(rule -> !rule.vague() && rule.can().contains(what))
+        && denials.stream().noneMatch(rule -> rule.overlaps(there));
+  }
+}

@@ -1,0 +1,66 @@
+package io.spike.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is typed arrives as it is, or nothing is done: {@code spike} as a process, without its launcher. */
+class LocaleCheckTest {
+
+  private static final String NO_LOCALE = " has characters that Java can read in a UTF-8 locale alone: set LC_ALL=C.UTF-8,"
+      + " or another one that 'locale -a' lists.\n";
+
+  private static final String NONE = "UNUSED=";
+
+  @TempDir
+  private Path directory = Path.of("");
+
+  @ParameterizedTest
+  @CsvSource({"C, p\\303\\244ss, argument 4", "POSIX, \\342\\202\\254, argument 4", "C, \\377, argument 4"})
+  void withoutALocaleForThemCharactersAreRefused(String locale, String typed, String what) throws Exception {
+    assertThat(said(Map.of("LC_ALL", locale), typed, NONE)).isEqualTo("Error: " + what + NO_LOCALE);
+  }
+
+  @Test
+  void bytesThatAreNotUtf8AreRefusedInAnyLocale() throws Exception {
+    assertThat(said(Map.of("LC_ALL", "C.UTF-8"), "p\\344ss", NONE)).isEqualTo("Error: argument 4 is not UTF-8.\n");
+  }
+
+  @Test
+  void aVariableThatJavaCannotReadIsNamed() throws Exception {
+    assertThat(said(Map.of("LC_ALL", "C"), "plain", "SPIKE_ADDR=https://sp\\303\\274ke"))
+        .isEqualTo("Error: the variable SPIKE_ADDR" + NO_LOCALE);
+  }
+
+  /** It goes as far as the address, which is none. */
+  @Test
+  void asciiNeedsNoLocale() throws Exception {
+    assertThat(said(Map.of(), "plain", "SPIKE_ADDR=ftp://here")).contains("ftp://here").hasLineCount(1);
+  }
+
+  /** The value and the variable are given with octal escapes, for this JVM may have no locale for their characters either. */
+  private String said(Map<String, String> environment, String value, String variable) throws Exception {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    ProcessBuilder shell = new ProcessBuilder(List.of("/bin/sh", "-c",
+        "exec env \"$(printf \"$4\")\" \"$0\" -XX:TieredStopAtLevel=1 -cp \"$1\" \"$2\" secret put a \"k=$(printf \"$3\")\"",
+        java, System.getProperty("java.class.path"), Spike.class.getName(), value, variable)).redirectErrorStream(true);
+    shell.environment().keySet()
+        .removeIf(name -> name.startsWith("SPIKE_") && !name.equals("SPIKE_CI_MARK") || name.startsWith("LC_")
+            || name.equals("LANG"));
+    // Whoever goes too far finds nobody.
+    shell.environment().put("SPIFFE_ENDPOINT_SOCKET", "unix://" + directory.resolve("none.sock"));
+    shell.environment().putAll(environment);
+    Process process = shell.start();
+    process.getOutputStream().close();
+    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(said).isEqualTo(ExitCode.USAGE);
+    return said;
+  }
+}

@@ -1,0 +1,44 @@
+package io.spike.cli.importing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.wire.RawJson;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What an import makes of metadata, the first time and later. */
+class VaultMetadataTest {
+
+  private static final VaultMount MOUNT = new VaultMount("secret/", true, Map.of());
+  private static final String THERE = """
+      {"cas_required":true,"custom_metadata":{"owner":"web"},"delete_version_after":"0s","max_versions":5}""";
+
+  private static VaultMetadata terms(String there, String ours) throws Exception {
+    return VaultMetadata.of(MOUNT, RawJson.parse(there.getBytes(UTF_8)).members(),
+        RawJson.parse(ours.getBytes(UTF_8)).members());
+  }
+
+  @Test
+  void what_is_said_there_comes_with_a_secret_that_is_not_here() throws Exception {
+    VaultMetadata first = terms(THERE, "{}");
+    assertThat(first.toWrite())
+        .isEqualTo("{\"cas_required\":true,\"custom_metadata\":{\"owner\":\"web\"},\"max_versions\":5}");
+    assertThat(first.staying()).isEmpty();
+  }
+
+  @Test
+  void a_repeat_with_nothing_changed_has_nothing_to_do_and_to_say() throws Exception {
+    VaultMetadata again = terms(THERE, THERE);
+    assertThat(again.toWrite()).isEmpty();
+    assertThat(again.staying()).isEmpty();
+  }
+
+  @Test
+  void a_repeat_writes_nothing_over_what_was_changed_here_and_names_it_without_the_texts_of_labels() throws Exception {
+    VaultMetadata changed = terms(THERE, """
+        {"cas_required":false,"custom_metadata":null,"delete_version_after":"0s","max_versions":50}""");
+    assertThat(changed.toWrite()).isEmpty();
+    assertThat(changed.staying()).isEqualTo("cas_required=true, custom_metadata, max_versions=5");
+  }
+}

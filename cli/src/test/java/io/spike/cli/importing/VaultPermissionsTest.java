@@ -1,0 +1,104 @@
+package io.spike.cli.importing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.cli.importing.VaultPermissions.Right;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What Vault's policies become: the same rights or fewer, never more. */
+class VaultPermissionsTest {
+
+  private final List<String> lost = new ArrayList<>();
+
+  private List<Right> rights(String... policies) {
+    List<VaultRule> rules = Stream.of(policies).flatMap(text -> VaultRule.parse(text).stream()).toList();
+    return new VaultPermissions(rules, rules.stream().filter(rule -> rule.can().contains(VaultRule.DENY)).toList())
+        .in("secret/", true, lost::add);
+  }
+
+  @Test
+  void reading_and_listing_a_folder_is_read_and_list() {
+    assertThat(rights("""
+        # the web shop
+        path "secret/data/web/*" { capabilities = ["read"] }
+        path "secret/metadata/web/*" { // names
+          capabilities = ["list", "read",]
+        }
+        /* not about secrets */ path "transit/*" { policy = "write" }
+        """)).containsExactly(new Right("web/", true, List.of("read", "list")));
+    assertThat(lost).isEmpty();
+    assertThat(rights("{\"path\":{\"secret/data/db/creds\":{\"capabilities\":[\"read\"]}}}"))
+        .containsExactly(new Right("db/creds", false, List.of("read")));
+  }
+
+  @Test
+  void reading_a_folder_without_listing_it_is_more_here_and_does_not_come() {
+    assertThat(rights("path \"secret/data/web/*\" { capabilities = [\"read\"] }")).isEmpty();
+    assertThat(lost).singleElement().asString().contains("sees the names");
+  }
+
+  @Test
+  void write_needs_all_that_it_permits_here() {
+    assertThat(rights("path \"secret/data/a\" { capabilities = [\"create\", \"update\", \"delete\"] }")).isEmpty();
+    assertThat(lost).singleElement().asString().contains("destroy");
+    assertThat(rights("path \"secret/*\" { capabilities = [\"create\", \"read\", \"update\", \"delete\", \"list\"] }"))
+        .containsExactly(new Right("", true, List.of("read", "write", "list")));
+  }
+
+  @Test
+  void what_another_rule_takes_away_does_not_come() {
+    String all = "path \"secret/*\" { capabilities = [\"read\", \"list\"] }\n";
+    assertThat(rights(all)).isNotEmpty();
+    assertThat(rights(all, "path \"secret/data/admin\" { capabilities = [\"deny\"] }"))
+        .containsExactly(new Right("", true, List.of("list")));
+    assertThat(rights(all, "path \"secret/data/admin/*\" { capabilities = [\"create\"] }"))
+        .containsExactly(new Right("", true, List.of("list")));
+    assertThat(rights(all, "path \"secret/data/+/admin\" { capabilities = [\"create\"] }"))
+        .containsExactly(new Right("", true, List.of("list")));
+    assertThat(rights(all, "no policy")).isEmpty();
+    assertThat(rights("path \"secret/data/a\" { capabilities = [\"read\"] required_parameters = [\"version\"] }"))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"path '/secret/data/app/admin' { capabilities = ['deny'] }",
+      "path '/+/data/app/admin' { capabilities = ['deny'] }",
+      "path 'secret/data/app/admin' { 'capabilities' = ['deny'] }",
+      "path { 'secret/data/app/admin' { capabilities = ['deny'] } }",
+      "path 'secret/data/app/admin' { allowed_parameters = { 'a' = [] } capabilities = ['deny'] }",
+      "path 'secret/data/app/admin' { capabilities = ['d\\x65ny'] }",
+      "path 'secret/metadata/app' { capabilities = ['deny'] }", "{'path':{'secret/data/app/admin':{'policy':'deny'}}}",
+      "{'path':[{'secret/data/app/admin':[{'capabilities':['deny']}]}]}",
+      "{'path':{'secret/data/app/admin':{'capabilities':['deny']},'secret/data/app/admin':{'capabilities':['read']}}}"})
+  void a_denial_applies_however_it_is_written(String denial) {
+    List<VaultRule> grants = VaultRule.parse("""
+        name = "app"
+        path "/secret/data/app/*" { capabilities = ["read"] }
+        path "secret/metadata/app/*" { capabilities = ["list"] }""");
+    assertThat(new VaultPermissions(grants, List.of()).in("secret/", true, lost::add))
+        .containsExactly(new Right("app/", true, List.of("read", "list")));
+    List<VaultRule> denials = VaultRule.parse(denial.replace('\'', '"')).stream()
+        .filter(rule -> rule.can().contains(VaultRule.DENY)).toList();
+    assertThat(new VaultPermissions(grants, denials).in("secret/", true, lost::add))
+        .noneMatch(right -> right.permissions().contains("read"));
+    assertThat(lost).anyMatch(why -> why.contains("another rule takes away part of 'app/*'"));
+  }
+
+  @Test
+  void version_1_of_the_engine_has_one_path_for_all() {
+    List<VaultRule> rules = VaultRule
+        .parse("path \"kv/app/*\" { capabilities = [\"create\",\"read\",\"update\",\"delete\",\"list\"] }");
+    assertThat(new VaultPermissions(rules, List.of()).in("kv/", false, lost::add))
+        .containsExactly(new Right("app/", true, List.of("read", "write", "list")));
+  }
+
+  @Test
+  void an_ID_is_matched_to_the_letter() {
+    assertThat(VaultRoles.literal("spiffe://a.b/x+y")).isEqualTo("spiffe://a\\.b/x\\+y");
+  }
+}

@@ -1,0 +1,148 @@
+package io.spike.client.audit;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.spike.api.AuditBundle.AuditRecord;
+import io.spike.api.AuditBundle.OpenedPart;
+import io.spike.api.AuditSpan;
+import io.spike.client.audit.SpanVerifier.Numbered;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What entries tell that are in the log, each after the one before: checked against what they committed to. For one thread. */
+final class EntryClaims {
+
+  private static final byte[] LABEL = "spike/v1/record".getBytes(US_ASCII);
+  private static final byte[] COMMITTED = {2, 2};
+  static final int ACCESS_RECORDED = 66;
+  private static final int POLICY_WRITTEN = 48;
+  private static final int SEED = 32;
+
+  private final boolean withTexts;
+  private final Map<String, Answers> known = new HashMap<>();
+  private List<Numbered> records = new ArrayList<>();
+  private final Removals removals = new Removals();
+  private long closed;
+
+  /** @param withTexts whether the texts of policies are among what must be told */
+  EntryClaims(boolean withTexts) {
+    this.withTexts = withTexts;
+  }
+
+  /** Each entry since the last call, then the answers that it tells of, in order, and those that are missing before them. */
+  List<Numbered> take() {
+    List<Numbered> taken = records;
+    records = new ArrayList<>();
+    return taken;
+  }
+
+  /** Takes note of a proven entry that is not among those that are added. */
+  void support(StoredEntry stored) {
+    removals.proven(stored);
+  }
+
+  /** How many entries are without what they tell; throws unless the log itself removed that. */
+  long closed() throws UnprovenException {
+    removals.requireAccountedFor();
+    return closed;
+  }
+
+  void add(AuditSpan.Entry entry, StoredEntry stored) throws UnprovenException {
+    boolean isPolicy = withTexts && stored.kind() == POLICY_WRITTEN;
+    List<OpenedPart> parts = entry.parts();
+    boolean hasText = isPolicy && parts.size() == 2;
+    AuditRecord record = BundleVerifier.record(stored,
+        BundleVerifier.descriptor(hasText ? parts.subList(0, 1) : parts, stored));
+    boolean isAnswers = stored.kind() == ACCESS_RECORDED;
+    records.add(new Numbered(stored.sequence(), isAnswers ? -1 : 0, record,
+        hasText ? PolicyWords.of(BundleVerifier.opened(parts.get(1), PolicyWords.PART, stored)) : ""));
+    if (isAnswers) {
+      Answers found = Answers.of(entry.entry());
+      found.gapBehind(known.put(record.tenant() + " " + found.node, found), stored.previous() == 0)
+          .ifPresent(gap -> records.add(new Numbered(stored.sequence(), entry.answers().size(),
+              new AuditRecord(record.time(), record.tenant(), record.kind(), 0, null, gap, null, "missing in the log",
+                  null, "record answers"),
+              "")));
+    }
+    boolean nameless = stored.commitments().containsKey(BundleVerifier.DESCRIPTOR) && parts.isEmpty();
+    if (nameless || isPolicy && !hasText || isAnswers && entry.answers().isEmpty()) {
+      closed++;
+    }
+    removals.proven(stored);
+    if (nameless || (isPolicy && !hasText)) {
+      removals.lacks(stored, SpanRecord.isDenial(stored) ? Removals.DENIAL : Removals.OTHER);
+    }
+    if (isAnswers && entry.answers().isEmpty()) {
+      removals.lacks(stored, Removals.ANSWERS);
+    }
+    if (isAnswers && !entry.answers().isEmpty()) {
+      answers(entry, stored.sequence(), record);
+    } else if (!isAnswers && !entry.answers().isEmpty()) {
+      throw new UnprovenException("an entry that tells of no answers has some");
+    }
+  }
+
+  /** The numbers that an entry has answers of. */
+  private record Answers(String node, long start, long first, long last) {
+
+    static Answers of(byte[] entry) {
+      ByteBuffer facts = ByteBuffer.wrap(entry);
+      facts.position(Short.toUnsignedInt(facts.getShort(2)) + 4);
+      long start = facts.getLong();
+      long first = facts.getLong();
+      long last = facts.getLong();
+      byte[] node = new byte[facts.position(facts.position() + SEED).getShort()];
+      facts.get(node);
+      return new Answers(new String(node, US_ASCII), start, first, last);
+    }
+
+    /**
+     * What is missing since the entry before.
+     *
+     * @param before null where it is not known
+     * @param isFirst whether there is none in the log
+     */
+    Optional<String> gapBehind(@Nullable Answers before, boolean isFirst) {
+      long known = before != null && before.start == start ? before.last : 0;
+      return (isFirst || before != null) && first > known + 1
+          ? Optional.of("answers " + (known + 1) + " to " + (first - 1) + " of " + node)
+          : Optional.empty();
+    }
+  }
+
+  private void answers(AuditSpan.Entry entry, long sequence, AuditRecord of)
+      throws UnprovenException {
+    ByteBuffer facts = ByteBuffer.wrap(entry.entry());
+    facts.position(Short.toUnsignedInt(facts.getShort(2)) + 4 + 8);
+    long first = facts.getLong();
+    long last = facts.getLong();
+    byte[] root = new byte[SEED];
+    facts.get(root);
+    SortedMap<Long, byte[]> leaves = new TreeMap<>();
+    for (byte[] answer : entry.answers()) {
+      byte[] number = ByteBuffer.allocate(8).putLong(first + leaves.size()).array();
+      byte[] salt = Sha256.of(LABEL, entry.seed(), number);
+      byte[] length = ByteBuffer.allocate(4).putInt(answer.length).array();
+      leaves.put((long) leaves.size(), Sha256.of(new byte[]{0}, Sha256.of(COMMITTED, salt, length, answer)));
+      Fields told = Fields.read(answer);
+      records.add(new Numbered(sequence, leaves.size() - 1,
+          new AuditRecord(of.time(), of.tenant(), of.kind(), 0, told.text(1), told.text(3),
+              told.text(4), told.text(8), told.text(5),
+              told.text(2)),
+          ""));
+    }
+    if (leaves.size() != last - first + 1
+        || !Arrays.equals(root, Subtrees.root(leaves, 0, leaves.size(), new ArrayDeque<>()))) {
+      throw new UnprovenException("entry " + sequence + " tells of other answers: one is missing, or was changed");
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.spike.client;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.net.http.HttpResponse.BodySubscriber;
+import java.net.http.HttpTimeoutException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow.Subscription;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class ReadTimeoutTest {
+
+  @Test
+  void anAnswerWhoseTimeIsUpWhenItBeginsIsEndedOnceItsTakerIsSubscribed() {
+    // The second is looked after behind whatever the first has begun by then.
+    Taker first = new Taker(() -> expectEnd(new Taker(() -> {})));
+    expectEnd(first);
+  }
+
+  private static void expectEnd(Taker taker) {
+    BodySubscriber<byte[]> limited = ReadTimeout.of(_ -> taker, 0).apply(null);
+    limited.onSubscribe(new Subscription() {
+      @Override
+      public void request(long pieces) {}
+
+      @Override
+      public void cancel() {}
+    });
+    assertThatThrownBy(() -> limited.getBody().toCompletableFuture().get())
+        .hasCauseInstanceOf(HttpTimeoutException.class);
+  }
+
+  /** Pays no heed to what comes before its subscription, like those of the JDK. */
+  private static final class Taker implements BodySubscriber<byte[]> {
+
+    private final Runnable before;
+    private final CompletableFuture<byte[]> body = new CompletableFuture<>();
+    private volatile boolean subscribed;
+
+    Taker(Runnable before) {
+      this.before = before;
+    }
+
+    @Override
+    public void onSubscribe(Subscription subscription) {
+      before.run();
+      subscribed = true;
+    }
+
+    @Override
+    public void onNext(List<ByteBuffer> piece) {}
+
+    @Override
+    public void onError(Throwable failure) {
+      if (subscribed)
+        body.completeExceptionally(failure);
+    }
+
+    @Override
+    public void onComplete() {}
+
+    @Override
+    public CompletionStage<byte[]> getBody() {
+      return body;
+    }
+  }
+}

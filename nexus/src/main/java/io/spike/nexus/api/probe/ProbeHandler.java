@@ -1,0 +1,63 @@
+package io.spike.nexus.api.probe;
+
+import io.spike.api.Routes;
+import io.spike.api.wire.ClusterCodecs;
+import io.spike.nexus.cluster.Health;
+import io.spike.nexus.cluster.NodeState;
+import io.spike.nexus.metrics.Metrics;
+import java.nio.ByteBuffer;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The plain connector, for probes without an identity: {@code /health} as on the other port, {@code /ready} 200 or 503,
+ * {@code /metrics} as Prometheus reads it. All three are 503 while the node starts or stops.
+ */
+public final class ProbeHandler extends Handler.Abstract.NonBlocking {
+
+  /** 200 when the node serves, else 503. */
+  private static final String READY = "/ready";
+  private static final String METRICS = "/metrics";
+
+  private record Running(NodeState node, Metrics metrics) {}
+
+  private volatile @Nullable Running running;
+
+  /** Reports on {@code node} until the result is closed. */
+  public AutoCloseable attach(NodeState node, Metrics metrics) {
+    running = new Running(node, metrics);
+    return () -> running = null;
+  }
+
+  @Override
+  public boolean handle(Request request, Response response, Callback callback) {
+    if (!(running instanceof Running(NodeState node, Metrics metrics))) {
+      Response.writeError(request, response, callback, HttpStatus.SERVICE_UNAVAILABLE_503);
+      return true;
+    }
+    boolean get = "GET".equals(request.getMethod()) || "HEAD".equals(request.getMethod());
+    String path = String.valueOf(request.getHttpURI().getPath());
+    int status = switch (path) {
+      case Routes.HEALTH -> Health.status(node);
+      case METRICS -> HttpStatus.OK_200;
+      case READY -> node.serves() ? HttpStatus.OK_200 : HttpStatus.SERVICE_UNAVAILABLE_503;
+      default -> HttpStatus.NOT_FOUND_404;
+    };
+    if (!get || status == HttpStatus.NOT_FOUND_404) {
+      Response.writeError(request, response, callback, get ? status : HttpStatus.METHOD_NOT_ALLOWED_405);
+      return true;
+    }
+    boolean numbers = path.equals(METRICS);
+    byte[] body = numbers ? metrics.text() : ClusterCodecs.HEALTH_ANSWER.encode(Health.answer(node));
+    response.setStatus(status);
+    response.getHeaders().put(HttpHeader.CONTENT_TYPE, numbers ? Metrics.CONTENT_TYPE : "application/json")
+        .put(HttpHeader.CACHE_CONTROL, "no-store");
+    response.write(true, ByteBuffer.wrap(body), callback);
+    return true;
+  }
+}

@@ -1,0 +1,159 @@
+package io.spike.nexus.api.spike;
+
+import static io.spike.nexus.api.spike.SpikeRoute.json;
+import static io.spike.nexus.api.spike.SpikeRoute.octets;
+import static io.spike.nexus.api.spike.SpikeRoute.post;
+
+import io.spike.api.CipherFormat;
+import io.spike.api.DecryptAnswer;
+import io.spike.api.DecryptRequest;
+import io.spike.api.EncryptAnswer;
+import io.spike.api.EncryptRequest;
+import io.spike.api.ErrorCode;
+import io.spike.api.ImportCipherKeyAnswer;
+import io.spike.api.ImportCipherKeyRequest;
+import io.spike.api.Limits;
+import io.spike.api.Routes;
+import io.spike.api.wire.CipherCodecs;
+import io.spike.api.wire.CipherKeyCodecs;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.cipher.CipherKeyImport;
+import io.spike.nexus.cipher.TenantCipher;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.policy.ReservedPaths;
+import io.spike.store.tenant.TenantPath;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * SPIKE's routes of the cipher in JSON mode, and ours that imports a key.
+ *
+ * <p>A JSON body is held whole, so that no setting takes it above {@link Limits#MAX_CIPHER_JSON_BYTES}.
+ */
+final class CipherRoutes {
+
+  static final String DOES_NOT_OPEN = "the ciphertext opens under no key of the caller's tenant";
+  private static final byte[] NOTHING = {};
+
+  private final TenantCipher cipher;
+  private final CipherKeyImport keyImport;
+  private final int maxJson;
+
+  private CipherRoutes(TenantCipher cipher, CipherKeyImport keyImport) {
+    this.cipher = cipher;
+    this.keyImport = keyImport;
+    this.maxJson = Math.min(cipher.maxBytes(), Limits.MAX_CIPHER_JSON_BYTES);
+  }
+
+  static List<SpikeRoute> of(TenantCipher cipher, CipherKeyImport keyImport) {
+    CipherRoutes routes = new CipherRoutes(cipher, keyImport);
+    CipherStreams streams = new CipherStreams(cipher);
+    return List.of(
+        post(Routes.CIPHER_ENCRYPT,
+            json(Operation.CIPHER_ENCRYPT, CipherCodecs.ENCRYPT_REQUEST::decode, _ -> ReservedPaths.CIPHER,
+                routes::encrypt, CipherRoutes::encryptFailed).checked(routes::fault)),
+        octets(Routes.CIPHER_ENCRYPT, streams.encryption().failing(Responses.failing(CipherRoutes::encryptFailed))),
+        post(Routes.CIPHER_DECRYPT,
+            json(Operation.CIPHER_DECRYPT, CipherCodecs.DECRYPT_REQUEST::decode, _ -> ReservedPaths.CIPHER,
+                routes::decrypt, CipherRoutes::decryptFailed).checked(routes::fault)
+                .authorizedFirstBy(ReservedPaths.CIPHER)),
+        octets(Routes.CIPHER_DECRYPT, streams.decryption().failing(Responses.failing(CipherRoutes::decryptFailed))),
+        post(Routes.CIPHER_KEY_IMPORT,
+            json(Operation.CIPHER_KEY_IMPORT, CipherKeyCodecs.IMPORT_REQUEST::decode, _ -> Routes.CIPHER_KEY_IMPORT,
+                routes::importKey,
+                code -> CipherKeyCodecs.IMPORT_ANSWER.encode(new ImportCipherKeyAnswer(false, code)))
+                .checked(CipherRoutes::fault)));
+  }
+
+  private static byte[] encryptFailed(ErrorCode code) {
+    return CipherCodecs.ENCRYPT_ANSWER.encode(EncryptAnswer.failed(code));
+  }
+
+  private static byte[] decryptFailed(ErrorCode code) {
+    return CipherCodecs.DECRYPT_ANSWER.encode(new DecryptAnswer(null, code));
+  }
+
+  static String plaintextFault(long most) {
+    return "plaintext must be at most " + most + " bytes";
+  }
+
+  /** @param most its tag included */
+  static String ciphertextFault(long most) {
+    return "ciphertext must be at most " + most + " bytes, its tag included";
+  }
+
+  private @Nullable String fault(EncryptRequest request) {
+    byte[] plaintext = request.plaintext();
+    return plaintext != null && plaintext.length > maxJson
+        ? plaintextFault(maxJson) + ", not " + plaintext.length
+        : null;
+  }
+
+  private @Nullable String fault(DecryptRequest request) {
+    byte[] nonce = request.nonce();
+    byte[] ciphertext = request.ciphertext();
+    if (!CipherFormat.isReadable(request.version())) {
+      return "version must be " + CipherFormat.VERSION + " or " + CipherFormat.VERSION_OF_0_8 + ", not "
+          + request.version();
+    }
+    if (nonce == null || nonce.length != CipherFormat.NONCE_BYTES) {
+      return "nonce must be " + CipherFormat.NONCE_BYTES + " bytes, not " + (nonce == null ? 0 : nonce.length);
+    }
+    int most = maxJson + CipherFormat.TAG_BYTES;
+    return ciphertext != null && ciphertext.length > most
+        ? ciphertextFault(most) + ", not " + ciphertext.length
+        : null;
+  }
+
+  private static @Nullable String fault(ImportCipherKeyRequest request) {
+    byte[] key = request.key();
+    if (key == null || key.length != Crypto.KEY) {
+      return "key must be " + Crypto.KEY + " bytes, not " + (key == null ? 0 : key.length);
+    }
+    return request.tenant().isEmpty() || TenantPath.NAME.matcher(request.tenant()).matches()
+        ? null
+        : "tenant must be [a-z0-9][a-z0-9-]{0,62}, or empty for the system tenant";
+  }
+
+  private HttpResponse encrypt(Call call, EncryptRequest request) throws Exception {
+    byte[] plaintext = request.plaintext();
+    Result<byte[]> encrypted = cipher.encrypt(call, plaintext == null ? NOTHING : plaintext);
+    byte[] bytes = encrypted.value();
+    return Responses.json(CipherCodecs.ENCRYPT_ANSWER.encode(new EncryptAnswer(CipherFormat.VERSION,
+        Arrays.copyOf(bytes, CipherFormat.NONCE_BYTES),
+        Arrays.copyOfRange(bytes, CipherFormat.NONCE_BYTES, bytes.length), null)), encrypted.position());
+  }
+
+  /** SPIKE answers 500 where the tag is wrong in JSON mode, and 400 in stream mode. */
+  private HttpResponse decrypt(Call call, DecryptRequest request) throws Exception {
+    Result<Optional<byte[]>> opened = cipher.decrypt(call, joined(request.nonce(), request.ciphertext()), 0);
+    byte[] plaintext = opened.value()
+        .orElseThrow(() -> Failure.of(ErrorCode.API_INTERNAL_ERROR, DOES_NOT_OPEN));
+    try {
+      return Responses.json(CipherCodecs.DECRYPT_ANSWER.encode(new DecryptAnswer(plaintext, null)), opened.position());
+    } finally {
+      Crypto.wipe(plaintext);
+    }
+  }
+
+  private static byte[] joined(byte @Nullable [] nonce, byte @Nullable [] ciphertext) {
+    byte[] first = nonce == null ? NOTHING : nonce;
+    byte[] second = ciphertext == null ? NOTHING : ciphertext;
+    byte[] both = Arrays.copyOf(first, first.length + second.length);
+    System.arraycopy(second, 0, both, first.length, second.length);
+    return both;
+  }
+
+  private HttpResponse importKey(Call call, ImportCipherKeyRequest request) throws Exception {
+    byte[] key = request.key();
+    Result<Boolean> imported = keyImport.take(call, request.tenant(), key == null ? NOTHING : key);
+    return Responses.json(CipherKeyCodecs.IMPORT_ANSWER.encode(new ImportCipherKeyAnswer(imported.value(), null)),
+        imported.position());
+  }
+}

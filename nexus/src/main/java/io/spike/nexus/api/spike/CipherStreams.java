@@ -1,0 +1,120 @@
+package io.spike.nexus.api.spike;
+
+import io.spike.api.CipherFormat;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.cipher.Blob;
+import io.spike.nexus.cipher.TenantCipher;
+import io.spike.nexus.http.StreamingBody;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Route;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.policy.ReservedPaths;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * SPIKE's cipher in stream mode: bytes in, bytes out, a version byte before what is encrypted. Callers were found to have the right
+ * before their body is read.
+ */
+final class CipherStreams {
+
+  /** Bodies up to this size are held whole: SPIKE's own limit, and a blob's head and tag. */
+  private static final int SMALL = 64 * 1024 + CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES;
+  /** However slowly a client sends, its place is another's after that. */
+  private static final Duration ARRIVAL = Duration.ofMinutes(15);
+
+  private final TenantCipher cipher;
+
+  CipherStreams(TenantCipher cipher) {
+    this.cipher = cipher;
+  }
+
+  Route<StreamingBody> encryption() {
+    return Route.streamed(Operation.CIPHER_ENCRYPT, ReservedPaths.CIPHER, this::encrypt)
+        .checked(body -> announcedFault(body, cipher.maxBytes(), CipherRoutes.plaintextFault(cipher.maxBytes())));
+  }
+
+  Route<StreamingBody> decryption() {
+    return Route.streamed(Operation.CIPHER_DECRYPT, ReservedPaths.CIPHER, this::decrypt)
+        .checked(body -> announcedFault(body, maxBlob(), blobFault()));
+  }
+
+  private static @Nullable String announcedFault(StreamingBody body, long most, String fault) {
+    return body.length() > most ? fault : null;
+  }
+
+  /** Bytes of the largest blob, the version byte included. */
+  private long maxBlob() {
+    return (long) CipherFormat.HEAD_BYTES + cipher.maxBytes() + CipherFormat.TAG_BYTES;
+  }
+
+  private String blobFault() {
+    return CipherRoutes.ciphertextFault(maxBlob() - CipherFormat.HEAD_BYTES);
+  }
+
+  private HttpResponse encrypt(Call call, StreamingBody body) throws Exception {
+    body.atMost(cipher.maxBytes(), CipherRoutes.plaintextFault(cipher.maxBytes()));
+    byte[] start = body.readNBytes(SMALL + 1);
+    try {
+      if (start.length > SMALL) {
+        Result<Blob> encrypted = cipher.encrypt(call, all(start, 0, body));
+        InputStream version = new ByteArrayInputStream(new byte[]{CipherFormat.VERSION});
+        return Responses.octets(new HttpResponse.Streamed(1 + encrypted.value().length(),
+            new SequenceInputStream(version, encrypted.value().bytes())), encrypted.position());
+      }
+      call.bodyHasArrived();
+      Result<byte[]> encrypted = cipher.encrypt(call, start);
+      return Responses.octets(withVersion(encrypted.value()), encrypted.position());
+    } finally {
+      Crypto.wipe(start);
+    }
+  }
+
+  private static byte[] withVersion(byte[] encrypted) {
+    byte[] blob = new byte[1 + encrypted.length];
+    blob[0] = CipherFormat.VERSION;
+    System.arraycopy(encrypted, 0, blob, 1, encrypted.length);
+    return blob;
+  }
+
+  private HttpResponse decrypt(Call call, StreamingBody body) throws Exception {
+    body.atMost(maxBlob(), blobFault());
+    byte[] blob = body.readNBytes(SMALL + 1);
+    if (blob.length == 0) {
+      return Responses.refusal("crypto_failed_to_read_version", "the blob is empty");
+    }
+    if (!CipherFormat.isReadable(Byte.toUnsignedInt(blob[0]))) {
+      return Responses.refusal("crypto_unsupported_version", "the version byte of the blob is "
+          + Byte.toUnsignedInt(blob[0]) + ", neither " + CipherFormat.VERSION + " nor " + CipherFormat.VERSION_OF_0_8);
+    }
+    if (blob.length < CipherFormat.HEAD_BYTES) {
+      return Responses.refusal("crypto_failed_to_read_nonce", "the blob ends within its nonce");
+    }
+    if (blob.length > SMALL) {
+      Result<Optional<Blob>> opened = cipher.decrypt(call, all(blob, 1, body));
+      return opened.value()
+          .map(large -> Responses.octets(new HttpResponse.Streamed(large.length(), large.bytes()), opened.position()))
+          .orElseGet(CipherStreams::doesNotOpen);
+    }
+    call.bodyHasArrived();
+    Result<Optional<byte[]>> opened = cipher.decrypt(call, blob, 1);
+    return opened.value().map(plaintext -> Responses.octets(plaintext, opened.position()))
+        .orElseGet(CipherStreams::doesNotOpen);
+  }
+
+  private static HttpResponse doesNotOpen() {
+    return Responses.refusal("decryption failed", CipherRoutes.DOES_NOT_OPEN);
+  }
+
+  private static InputStream all(byte[] start, int offset, StreamingBody rest) {
+    rest.until(Instant.now().plus(ARRIVAL));
+    return new SequenceInputStream(new ByteArrayInputStream(start, offset, start.length - offset), rest);
+  }
+}

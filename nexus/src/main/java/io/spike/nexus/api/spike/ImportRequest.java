@@ -1,0 +1,101 @@
+package io.spike.nexus.api.spike;
+
+import io.spike.api.ImportSecretRequest;
+import io.spike.api.Limits;
+import io.spike.api.Validation;
+import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.ImportCodecs;
+import io.spike.api.wire.RawJson;
+import io.spike.api.wire.ValuesJson;
+import io.spike.nexus.secret.ImportedVersion;
+import io.spike.nexus.secret.SecretPaths;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.move.MovedSecret;
+import io.spike.store.secret.SecretCommand;
+import io.spike.store.tenant.TenantPath;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** An import as the server holds it: the values already in their stored form, wiped on close. */
+final class ImportRequest implements AutoCloseable {
+
+  private static final Instant END = Instant.parse("2262-01-01T00:00:00Z");
+  private static final int MAX_VERSIONS_KEPT = 10_000;
+
+  private final ImportSecretRequest sent;
+  private final @Nullable String faultOfNames;
+  private final byte[] value;
+
+  private ImportRequest(ImportSecretRequest sent, @Nullable String faultOfNames, byte[] value) {
+    this.sent = sent;
+    this.faultOfNames = faultOfNames;
+    this.value = value;
+  }
+
+  static ImportRequest parse(byte[] body) throws BadMessageException {
+    try (ImportSecretRequest sent = ImportCodecs.REQUEST.decode(body)) {
+      byte[] json = sent.json();
+      if (json != null) {
+        RawJson values = RawJson.parse(json);
+        if (!values.isObject() || sent.values() != null) {
+          throw new BadMessageException("field 'json' must be the text of an object, and go without 'values'");
+        }
+        return new ImportRequest(sent, null, values.bytes());
+      }
+      return new ImportRequest(sent, Validation.keyNames(sent.values()), ValuesJson.encode(sent.values()));
+    }
+  }
+
+  /** As sent. */
+  String path() {
+    return sent.path();
+  }
+
+  boolean dryRun() {
+    return sent.dryRun();
+  }
+
+  /** Of an acceptable request; good until this is closed. */
+  ImportedVersion version() {
+    return new ImportedVersion(TenantPath.parse(sent.path()), sent.version(), value, sent.createdTime(),
+        sent.secretCreatedTime(), (int) sent.maxVersions(),
+        sent.destroyed() ? MovedSecret.State.GONE : MovedSecret.State.LIVE, "");
+  }
+
+  /** Null when all of it is acceptable, else one sentence. */
+  @Nullable
+  String fault() {
+    String ofPath = SecretPaths.fault(sent.path());
+    if (ofPath != null || faultOfNames != null) {
+      return ofPath != null ? ofPath : faultOfNames;
+    }
+    if (sent.version() < 1) {
+      return "version must be at least 1, not " + sent.version();
+    }
+    if (sent.version() > SecretCommand.ImportSecret.MAX_VERSION) {
+      return "version must be at most " + SecretCommand.ImportSecret.MAX_VERSION + ", not " + sent.version();
+    }
+    if (sent.maxVersions() < 0 || sent.maxVersions() > MAX_VERSIONS_KEPT) {
+      return "maxVersions must be 1 to " + MAX_VERSIONS_KEPT + ", or 0, not " + sent.maxVersions();
+    }
+    if (!isTime(sent.createdTime()) || !isTime(sent.secretCreatedTime())) {
+      return (isTime(sent.createdTime()) ? "secretCreatedTime" : "createdTime")
+          + " must be a time after 1970-01-01 and before 2262-01-01";
+    }
+    if (sent.destroyed() && (sent.values() != null || sent.json() != null)) {
+      return "a destroyed version has no values";
+    }
+    return value.length > Limits.MAX_VALUE_BYTES
+        ? "values must be at most " + Limits.MAX_VALUE_BYTES + " bytes of JSON, not " + value.length
+        : null;
+  }
+
+  private static boolean isTime(Instant time) {
+    return time.isAfter(Instant.EPOCH) && time.isBefore(END);
+  }
+
+  @Override
+  public void close() {
+    Crypto.wipe(value);
+  }
+}

@@ -1,0 +1,74 @@
+package io.spike.nexus.api.spike;
+
+import io.spike.api.wire.Codec;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.util.List;
+
+/** A body of JSON objects, each a line, that are made as they are sent. For one thread. */
+abstract class Lines<T> extends InputStream {
+
+  private final AutoCloseable source;
+  private final Codec<T> codec;
+  private byte[] ready = {};
+  private int sent;
+
+  /** @param source closed with this */
+  Lines(AutoCloseable source, Codec<T> codec) {
+    this.source = source;
+    this.codec = codec;
+  }
+
+  /** Some more, once there are any; none at the end. */
+  abstract List<T> next() throws Exception;
+
+  @Override
+  public int read() throws IOException {
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+  }
+
+  @Override
+  public int read(byte[] into, int offset, int length) throws IOException {
+    if (sent == ready.length && !refill()) {
+      return -1;
+    }
+    int count = Math.min(length, ready.length - sent);
+    System.arraycopy(ready, sent, into, offset, count);
+    sent += count;
+    return count;
+  }
+
+  private boolean refill() throws IOException {
+    ByteArrayOutputStream lines = new ByteArrayOutputStream();
+    try {
+      for (T each : next()) {
+        lines.writeBytes(codec.encode(each));
+        lines.write('\n');
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the answer ends here");
+    } catch (IOException | RuntimeException e) {
+      throw e;
+    } catch (Exception e) {
+      throw new IOException("the answer ends here", e);
+    }
+    ready = lines.toByteArray();
+    sent = 0;
+    return ready.length > 0;
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      source.close();
+    } catch (IOException | RuntimeException e) {
+      throw e;
+    } catch (Exception e) {
+      throw new IOException("what was sent did not close", e);
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package io.spike.nexus.api.spike;
+
+import static io.spike.nexus.api.spike.SpikeRoute.empty;
+import static io.spike.nexus.api.spike.SpikeRoute.json;
+import static io.spike.nexus.api.spike.SpikeRoute.post;
+
+import io.spike.api.RecoverAnswer;
+import io.spike.api.RestoreAnswer;
+import io.spike.api.RestoreRequest;
+import io.spike.api.RotateAnswer;
+import io.spike.api.RotateRequest;
+import io.spike.api.Routes;
+import io.spike.api.VerifyAnswer;
+import io.spike.api.VerifyRequest;
+import io.spike.api.wire.KeeperCodecs;
+import io.spike.api.wire.OperatorCodecs;
+import io.spike.api.wire.RotateCodecs;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.api.Services;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.seal.KeyRotations;
+import io.spike.nexus.seal.RecoveryShards;
+import io.spike.nexus.seal.ShardReceipt;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.tenant.TenantPath;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** SPIKE's routes of operators and of Bootstrap, and ours: seal, unseal and rotate. */
+final class OperatorRoutes {
+
+  /** SPIKE's default for {@code SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE}. */
+  private static final int MAX_CIPHERTEXT = 65_536;
+  private static final byte[] NOTHING = {};
+
+  private final Services services;
+
+  private OperatorRoutes(Services services) {
+    this.services = services;
+  }
+
+  static List<SpikeRoute> of(Services services) {
+    OperatorRoutes routes = new OperatorRoutes(services);
+    return List.of(
+        post(Routes.OPERATOR_RECOVER,
+            empty(Operation.OPERATOR_RECOVER, Routes.OPERATOR_RECOVER, (call, _) -> routes.recover(call),
+                code -> OperatorCodecs.RECOVER_ANSWER.encode(new RecoverAnswer(null, code))).inEveryState()),
+        post(Routes.OPERATOR_RESTORE,
+            json(Operation.OPERATOR_RESTORE, OperatorCodecs.RESTORE_REQUEST::decode, _ -> Routes.OPERATOR_RESTORE,
+                routes::restore, code -> OperatorCodecs.RESTORE_ANSWER.encode(RestoreAnswer.failed(code)))
+                .checked(routes::fault).inEveryState()),
+        post(Routes.OPERATOR_SEAL,
+            empty(Operation.OPERATOR_SEAL, Routes.OPERATOR_SEAL,
+                (call, _) -> Responses.done(services.sealing().seal(call)), Responses::empty).inEveryState()),
+        post(Routes.OPERATOR_UNSEAL,
+            empty(Operation.OPERATOR_UNSEAL, Routes.OPERATOR_UNSEAL,
+                (call, _) -> Responses.done(services.sealing().unseal(call)), Responses::empty).inEveryState()),
+        post(Routes.OPERATOR_ROTATE,
+            json(Operation.OPERATOR_ROTATE, RotateCodecs.REQUEST::decode, _ -> Routes.OPERATOR_ROTATE, routes::rotate,
+                code -> RotateCodecs.ANSWER.encode(new RotateAnswer(0, null, code)))
+                .checked(OperatorRoutes::fault)),
+        post(Routes.BOOTSTRAP_VERIFY,
+            json(Operation.BOOTSTRAP_VERIFY, KeeperCodecs.VERIFY_REQUEST::decode, _ -> Routes.BOOTSTRAP_VERIFY,
+                routes::verify, code -> KeeperCodecs.VERIFY_ANSWER.encode(new VerifyAnswer("", code)))
+                .checked(OperatorRoutes::fault).inEveryState()));
+  }
+
+  private HttpResponse recover(Call call) throws Exception {
+    Result<RecoveryShards.Shards> given = services.recoveryShards().recover(call);
+    SortedMap<Integer, byte[]> copies = new TreeMap<>();
+    try (RecoveryShards.Shards shards = given.value(); RecoverAnswer answer = new RecoverAnswer(copies, null)) {
+      shards.all().forEach(shard -> copies.put(shard.index(), shard.value().copy()));
+      return Responses.json(OperatorCodecs.RECOVER_ANSWER.encode(answer), given.position());
+    }
+  }
+
+  private @Nullable String fault(RestoreRequest request) {
+    int maxIndex = services.recoveryShards().maxIndex();
+    if (request.id() < 1 || request.id() > maxIndex) {
+      return "id must be from 1 to " + maxIndex;
+    }
+    byte[] shard = request.shard();
+    int any = 0;
+    if (shard != null) {
+      for (byte b : shard) {
+        any |= b;
+      }
+    }
+    return any == 0 ? "shard must not be missing, null or zero" : null;
+  }
+
+  private HttpResponse restore(Call call, RestoreRequest request) throws Exception {
+    byte[] shard = request.shard();
+    Result<ShardReceipt> taken = services.recoveryShards().restore(call, Math.toIntExact(request.id()),
+        shard == null ? NOTHING : shard);
+    ShardReceipt receipt = taken.value();
+    return Responses.json(OperatorCodecs.RESTORE_ANSWER.encode(new RestoreAnswer(receipt.collected(),
+        receipt.remaining(), receipt.restored(), receipt.sentence().isEmpty() ? null : receipt.sentence(), null)),
+        taken.position());
+  }
+
+  private static @Nullable String fault(RotateRequest request) {
+    if (isOfTenant(request)) {
+      if (request.dropOldRecovery()) {
+        return "dropOldRecovery is for the root key alone";
+      }
+      return request.tenant().isEmpty() || TenantPath.NAME.matcher(request.tenant()).matches()
+          ? null
+          : "tenant must be [a-z0-9][a-z0-9-]{0,62}, or empty for the system tenant";
+    }
+    if (!request.key().equals(RotateRequest.ROOT)) {
+      return "key must be " + RotateRequest.ROOT + ", " + RotateRequest.TENANT + " or " + RotateRequest.CIPHER;
+    }
+    return request.tenant().isEmpty() ? null : "tenant is for the keys of a tenant alone";
+  }
+
+  private static boolean isOfTenant(RotateRequest request) {
+    return request.key().equals(RotateRequest.TENANT) || request.key().equals(RotateRequest.CIPHER);
+  }
+
+  private HttpResponse rotate(Call call, RotateRequest request) throws Exception {
+    KeyRotations keys = services.keyRotations();
+    if (request.key().equals(RotateRequest.TENANT)) {
+      return rotated(keys.rotateTenantKey(call, request.tenant()),
+          "what was written before is encrypted anew, some entries at a time");
+    }
+    if (request.key().equals(RotateRequest.CIPHER)) {
+      return rotated(keys.rotateCipherKey(call, request.tenant()), null);
+    }
+    Result<KeyRotations.RootKey> root = keys.rotateRootKey(call, request.dropOldRecovery());
+    return rotated(new Result<>(root.value().epoch(), root.position()), root.value().progress());
+  }
+
+  private static HttpResponse rotated(Result<Long> epoch, @Nullable String note) {
+    return Responses.json(RotateCodecs.ANSWER.encode(new RotateAnswer(epoch.value(), note, null)), epoch.position());
+  }
+
+  private static @Nullable String fault(VerifyRequest request) {
+    byte[] nonce = request.nonce();
+    byte[] ciphertext = request.ciphertext();
+    if (nonce == null || nonce.length != Crypto.NONCE) {
+      return "nonce must be " + Crypto.NONCE + " bytes long";
+    }
+    return ciphertext != null && ciphertext.length > MAX_CIPHERTEXT + Crypto.TAG
+        ? "ciphertext must be at most " + (MAX_CIPHERTEXT + Crypto.TAG) + " bytes long, not " + ciphertext.length
+        : null;
+  }
+
+  private HttpResponse verify(Call call, VerifyRequest request) throws Exception {
+    byte[] nonce = request.nonce() == null ? NOTHING : request.nonce();
+    byte[] ciphertext = request.ciphertext() == null ? NOTHING : request.ciphertext();
+    Result<String> hash = services.verification().verify(call,
+        ByteBuffer.allocate(nonce.length + ciphertext.length).put(nonce).put(ciphertext).array());
+    return Responses.json(KeeperCodecs.VERIFY_ANSWER.encode(new VerifyAnswer(hash.value(), null)), hash.position());
+  }
+}

@@ -1,0 +1,118 @@
+package io.spike.nexus.api.spike;
+
+import static io.spike.nexus.api.spike.SpikeRoute.json;
+import static io.spike.nexus.api.spike.SpikeRoute.post;
+
+import io.spike.api.ListPoliciesAnswer;
+import io.spike.api.ListPoliciesRequest;
+import io.spike.api.PolicyAnswer;
+import io.spike.api.PolicyDetails;
+import io.spike.api.PolicyHistoryAnswer;
+import io.spike.api.PolicyHistoryRequest;
+import io.spike.api.PolicyIdRequest;
+import io.spike.api.Position;
+import io.spike.api.PutPolicyRequest;
+import io.spike.api.Routes;
+import io.spike.api.Validation;
+import io.spike.api.wire.PolicyCodecs;
+import io.spike.api.wire.PolicyHistoryCodecs;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.policy.Policies;
+import io.spike.nexus.policy.PolicyDraft;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Permission;
+import io.spike.store.policy.ReservedPaths;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** SPIKE's routes of policies, and of ours what one version said, and who wrote and deleted them. */
+final class PolicyRoutes {
+
+  private final Policies policies;
+
+  private PolicyRoutes(Policies policies) {
+    this.policies = policies;
+  }
+
+  static List<SpikeRoute> of(Policies policies) {
+    PolicyRoutes routes = new PolicyRoutes(policies);
+    return List.of(
+        post(Routes.POLICIES,
+            json(Operation.POLICY_PUT, PolicyCodecs.PUT_REQUEST::decode, _ -> ReservedPaths.ACL, routes::put,
+                Responses::empty).checked(request -> draft(request).fault()).about(PutPolicyRequest::name)),
+        post(Routes.POLICIES, Routes.ACTION_GET,
+            json(Operation.POLICY_GET, PolicyCodecs.ID_REQUEST::decode, _ -> ReservedPaths.ACL, routes::get,
+                code -> PolicyCodecs.ANSWER.encode(new PolicyAnswer(null, code)))
+                .checked(PolicyRoutes::fault).about(PolicyIdRequest::id)),
+        post(Routes.POLICIES, Routes.ACTION_DELETE,
+            json(Operation.POLICY_DELETE, PolicyCodecs.ID_REQUEST::decode, _ -> ReservedPaths.ACL, routes::delete,
+                Responses::empty).checked(PolicyRoutes::fault).about(PolicyIdRequest::id)),
+        post(Routes.POLICIES, Routes.ACTION_LIST,
+            json(Operation.POLICY_LIST, PolicyCodecs.LIST_REQUEST::decode, _ -> ReservedPaths.ACL, routes::list,
+                code -> PolicyCodecs.LIST_ANSWER.encode(new ListPoliciesAnswer(null, code)))),
+        post(Routes.POLICY_HISTORY,
+            json(Operation.POLICY_HISTORY, PolicyHistoryCodecs.REQUEST::decode, _ -> ReservedPaths.ACL, routes::history,
+                Responses::empty).checked(PolicyRoutes::fault).about(PolicyHistoryRequest::name)));
+  }
+
+  /** What somebody wants a policy to be, as a service takes it. */
+  static PolicyDraft draft(PutPolicyRequest request) {
+    return new PolicyDraft(request.name(), request.spiffeIdPattern(), request.pathPattern(), request.permissions());
+  }
+
+  private static @Nullable String fault(PolicyIdRequest request) {
+    return Validation.policyName(request.id());
+  }
+
+  private static @Nullable String fault(PolicyHistoryRequest request) {
+    return request.from() < 0 ? "from must not be negative" : Validation.policyName(request.name());
+  }
+
+  private HttpResponse put(Call call, PutPolicyRequest request) throws Exception {
+    return Responses.done(policies.put(call, draft(request), request.cas()));
+  }
+
+  private HttpResponse delete(Call call, PolicyIdRequest request) throws Exception {
+    return Responses.done(policies.delete(call, request.id(), request.cas()));
+  }
+
+  private HttpResponse get(Call call, PolicyIdRequest request) throws Exception {
+    Result<ActivePolicy> policy = policies.get(call, request.id(), request.version());
+    return Responses.json(PolicyCodecs.ANSWER.encode(new PolicyAnswer(details(policy.value()), null)),
+        policy.position());
+  }
+
+  private HttpResponse list(Call call, ListPoliciesRequest request) throws Exception {
+    Result<List<ActivePolicy>> all = policies.list(call);
+    List<PolicyDetails> found = all.value().stream().filter(filter(request)).map(PolicyRoutes::details).toList();
+    return Responses.json(PolicyCodecs.LIST_ANSWER.encode(new ListPoliciesAnswer(found, null)), all.position());
+  }
+
+  private static Predicate<ActivePolicy> filter(ListPoliciesRequest request) {
+    return policy -> !request.spiffeIdPattern().isEmpty()
+        ? policy.text().spiffeIdPattern().equals(request.spiffeIdPattern())
+        : request.pathPattern().isEmpty() || policy.text().pathPattern().equals(request.pathPattern());
+  }
+
+  private static PolicyDetails details(ActivePolicy policy) {
+    return new PolicyDetails(policy.name(), policy.text().spiffeIdPattern(), policy.text().pathPattern(),
+        policy.text().permissions().stream().map(Permission::word).toList(), Clocks.instant(policy.created()),
+        Clocks.instant(policy.updated()), policy.version());
+  }
+
+  private HttpResponse history(Call call, PolicyHistoryRequest request) throws Exception {
+    Result<Policies.History> page = policies.history(call, request.name(), request.from());
+    long epoch = page.position().clusterEpoch();
+    List<PolicyHistoryAnswer.Change> changes = page.value().changes().stream()
+        .map(change -> new PolicyHistoryAnswer.Change(change.what().version(), change.what().deleted(),
+            new Position(epoch, change.what().sequence()), Clocks.instant(change.what().time()), change.actor()))
+        .toList();
+    return Responses.json(PolicyHistoryCodecs.ANSWER.encode(
+        new PolicyHistoryAnswer(changes, page.value().next(), null)), page.position());
+  }
+}

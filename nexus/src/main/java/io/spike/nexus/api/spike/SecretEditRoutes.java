@@ -1,0 +1,169 @@
+package io.spike.nexus.api.spike;
+
+import static io.spike.nexus.api.spike.SpikeRoute.json;
+import static io.spike.nexus.api.spike.SpikeRoute.post;
+
+import io.spike.api.Limits;
+import io.spike.api.RemoveVersionsAnswer;
+import io.spike.api.RemoveVersionsRequest;
+import io.spike.api.Routes;
+import io.spike.api.SecretValues;
+import io.spike.api.Validation;
+import io.spike.api.WriteSecretAnswer;
+import io.spike.api.WriteSecretRequest;
+import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.RawJson;
+import io.spike.api.wire.SecretWriteCodecs;
+import io.spike.api.wire.ValuesJson;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Route;
+import io.spike.nexus.secret.SecretEdits;
+import io.spike.nexus.secret.SecretEdits.Change;
+import io.spike.nexus.secret.SecretPaths;
+import io.spike.nexus.secret.SecretValue;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.tenant.TenantPath;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Our own routes that change secrets: patches, check-and-set, and answers that say what changed. */
+final class SecretEditRoutes {
+
+  private final SecretEdits edits;
+
+  private SecretEditRoutes(SecretEdits edits) {
+    this.edits = edits;
+  }
+
+  static List<SpikeRoute> of(SecretEdits edits) {
+    SecretEditRoutes routes = new SecretEditRoutes(edits);
+    return List.of(
+        post(Routes.SECRETS_WRITE,
+            json(Operation.SECRET_PUT, SecretWriteCodecs.WRITE_REQUEST::decode, WriteSecretRequest::path, routes::write,
+                code -> SecretWriteCodecs.WRITE_ANSWER.encode(WriteSecretAnswer.failed(code)))
+                .checked(SecretEditRoutes::fault)),
+        post(Routes.SECRETS_DELETE, routes.versions(Operation.SECRET_DELETE, Change.DELETE)),
+        post(Routes.SECRETS_UNDELETE, routes.versions(Operation.SECRET_UNDELETE, Change.UNDELETE)),
+        post(Routes.SECRETS_DESTROY, routes.versions(Operation.SECRET_DESTROY, Change.DESTROY)));
+  }
+
+  private Route<RemoveVersionsRequest> versions(Operation operation, Change change) {
+    return json(operation, SecretWriteCodecs.REMOVE_REQUEST::decode, RemoveVersionsRequest::path, (call, request) -> {
+      Result<Long> current = edits.change(call, TenantPath.parse(request.path()), change,
+          request.all() ? Optional.empty() : Optional.of(request.versions()), request.cas());
+      return Responses.json(SecretWriteCodecs.REMOVE_ANSWER.encode(new RemoveVersionsAnswer(current.value(), null)),
+          current.position());
+    }, code -> SecretWriteCodecs.REMOVE_ANSWER.encode(new RemoveVersionsAnswer(0, code)))
+        .checked(request -> SecretRoutes.fault(request.path(), request.versions()));
+  }
+
+  private static @Nullable String fault(WriteSecretRequest request) {
+    String path = SecretPaths.fault(request.path());
+    if (path != null) {
+      return path;
+    }
+    if (!request.patch() && !request.removedKeys().isEmpty()) {
+      return "removedKeys goes with a patch alone";
+    }
+    return Validation.keyNames(request.values());
+  }
+
+  private HttpResponse write(Call call, WriteSecretRequest request) throws Exception {
+    TenantPath place = TenantPath.parse(request.path());
+    Result<SecretEdits.Written> written = request.patch()
+        ? edits.patch(call, place, json -> patched(json, request), request.cas())
+        : whole(call, place, request);
+    try (SecretEdits.Written made = written.value()) {
+      Set<String> before = keys(made.before());
+      SecretValues now = request.values();
+      List<String> lost = request.patch() ? List.of() : without(before, now == null ? Set.of() : now.names());
+      List<String> missing = made.before() == null ? List.of() : without(request.removedKeys(), before);
+      return Responses.json(SecretWriteCodecs.WRITE_ANSWER.encode(
+          new WriteSecretAnswer(made.version(), lost, missing, made.neighbours(), null)), written.position());
+    }
+  }
+
+  private Result<SecretEdits.Written> whole(Call call, TenantPath place, WriteSecretRequest request) throws Exception {
+    byte[] json = limited(ValuesJson.encode(request.values()));
+    try {
+      return edits.write(call, place, json, request.cas());
+    } finally {
+      Crypto.wipe(json);
+    }
+  }
+
+  private static byte[] patched(byte[] json, WriteSecretRequest request) throws BadMessageException, Failure {
+    if (!ValuesJson.hasOnlyStrings(json)) {
+      return patchedAsItIs(json, request);
+    }
+    try (SecretValues old = ValuesJson.decode(json)) {
+      Map<String, byte[]> merged = new HashMap<>();
+      copy(old, merged);
+      request.removedKeys().forEach(merged::remove);
+      copy(request.values(), merged);
+      // Its arrays are those of the two others, which wipe them.
+      return limited(ValuesJson.encode(SecretValues.owning(merged)));
+    }
+  }
+
+  /** What the patch does not name stays what it is, strings or not. */
+  private static byte[] patchedAsItIs(byte[] json, WriteSecretRequest request) throws Failure {
+    SequencedMap<String, RawJson> merged = RawJson.of(json).members();
+    request.removedKeys().forEach(merged::remove);
+    byte[] changes = ValuesJson.encode(request.values());
+    try {
+      RawJson changed = RawJson.of(changes);
+      if (changed.isObject()) {
+        merged.putAll(changed.members());
+      }
+      return limited(RawJson.object(merged));
+    } finally {
+      Crypto.wipe(changes);
+    }
+  }
+
+  private static void copy(@Nullable SecretValues values, Map<String, byte[]> into) {
+    if (values == null) {
+      return;
+    }
+    for (String name : values.names()) {
+      byte[] value = values.utf8(name);
+      if (value != null) {
+        into.put(name, value);
+      }
+    }
+  }
+
+  private static byte[] limited(byte[] json) throws Failure {
+    if (json.length > Limits.MAX_VALUE_BYTES) {
+      Crypto.wipe(json);
+      throw Failure
+          // The length would tell about values that are there.
+          .badRequest("values must be at most " + Limits.MAX_VALUE_BYTES + " bytes of JSON");
+    }
+    return json;
+  }
+
+  private static Set<String> keys(@Nullable SecretValue value) throws BadMessageException {
+    if (value == null) {
+      return Set.of();
+    }
+    try (SecretValues values = ValuesJson.decode(value.json())) {
+      return values == null ? Set.of() : Set.copyOf(values.names());
+    }
+  }
+
+  private static List<String> without(Collection<String> all, Collection<String> some) {
+    return all.stream().filter(key -> !some.contains(key)).distinct().sorted().toList();
+  }
+}

@@ -1,0 +1,183 @@
+package io.spike.nexus.api.spike;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.api.Headers;
+import io.spike.api.Reason;
+import io.spike.api.Routes;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.api.Services;
+import io.spike.nexus.http.Api;
+import io.spike.nexus.http.HttpRequest;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Match;
+import io.spike.nexus.http.Origin;
+import io.spike.nexus.http.PathTable;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * SPIKE's own interface, answer for answer, and what we add to it in the same form. Its order: anything but a known method is 400,
+ * a node that is not ready answers 503 to every path, known or not, and only then is a path looked up.
+ */
+public final class SpikeApi implements Api {
+
+  private static final String POST = "POST";
+  private static final String OCTETS = "application/octet-stream";
+  /** How much of a method, path or action an answer repeats: enough to recognize it, whatever was sent. */
+  private static final int MAX_REPEATED = 100;
+
+  private final List<SpikeRoute> all;
+  private final PathTable<List<SpikeRoute>> table;
+
+  /** Serves these; refuses two at one place. */
+  public SpikeApi(List<SpikeRoute> routes) {
+    this.all = List.copyOf(routes);
+    Map<String, List<SpikeRoute>> byPath = new HashMap<>();
+    for (SpikeRoute route : all) {
+      List<SpikeRoute> there = byPath.computeIfAbsent(route.path(), _ -> new ArrayList<>());
+      if (there.stream().anyMatch(other -> serves(other, route.method(), route.action(), route.octets()))) {
+        throw new IllegalArgumentException(route.method() + " " + route.path() + " is routed twice");
+      }
+      there.add(route);
+    }
+    this.table = new PathTable<>(byPath);
+  }
+
+  /** Offers all of {@code services}; in lite mode, as in SPIKE, no secrets and no policies. */
+  public static SpikeApi of(Services services, boolean lite) {
+    List<SpikeRoute> routes = new ArrayList<>();
+    if (!lite) {
+      routes.addAll(SecretRoutes.of(services.secrets(), services.secretImport()));
+      routes.addAll(SecretEditRoutes.of(services.secretEdits()));
+      routes.addAll(SecretNameRoutes.of(services.secretNames(), services.secretVersions()));
+      routes.addAll(PolicyRoutes.of(services.policies()));
+      routes.addAll(PolicyCheckRoutes.of(services.policyChecks()));
+    }
+    routes.addAll(CipherRoutes.of(services.cipher(), services.cipherKeyImport()));
+    routes.addAll(AuditRoutes.of(services.entries(), services.proofs()));
+    routes.addAll(AuditTrailRoutes.of(services));
+    routes.addAll(ReportRoutes.of(services.reports()));
+    routes.addAll(WatchRoutes.of(services.watches()));
+    routes.addAll(ClusterRoutes.of(services.node(), services.cluster(), services.membership()));
+    routes.addAll(OperatorRoutes.of(services));
+    routes.addAll(BackupRoutes.of(services.backups()));
+    routes.addAll(TenantRoutes.of(services.tenantLife(), services.policies()));
+    routes.addAll(TenantGrantRoutes.of(services.grants()));
+    routes.addAll(TenantPartRoutes.of(services.partLimits()));
+    routes.addAll(TenantMoveRoutes.of(services.tenantRestore(), services.tenantExport(), services.tenantImport()));
+    routes.addAll(TenantKeyRoutes.of(services.tenantKeys(), services.tenantLife()));
+    return new SpikeApi(routes);
+  }
+
+  /** All of them, in no order. */
+  public List<SpikeRoute> routes() {
+    return all;
+  }
+
+  /** What its paths begin with behind {@code /v1/}, up to the next slash. */
+  public Set<String> roots() {
+    return all.stream().map(route -> route.path().split("/")).filter(parts -> parts.length > 2)
+        .map(parts -> parts[2]).collect(Collectors.toSet());
+  }
+
+  @Override
+  public boolean takes(String path) {
+    return true;
+  }
+
+  @Override
+  public Match<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure {
+    Match<?> match = match(request);
+    if (match != null && match.route().always()) {
+      return match;
+    }
+    if (match == null && !POST.equals(request.method())) {
+      throw Failure.badRequest(named(request) + " is no route: the method is not POST");
+    }
+    if (notReady.isPresent()) {
+      throw notReady.get();
+    }
+    if (match == null) {
+      throw Failure.badRequest("there is no route " + named(request));
+    }
+    return match;
+  }
+
+  private @Nullable Match<?> match(HttpRequest request) throws Failure {
+    Optional<PathTable.Found<List<SpikeRoute>>> there = table.find(request.path());
+    if (there.isEmpty()) {
+      return null;
+    }
+    // As SPIKE compares: the very words, without parameters.
+    boolean octets = request.header("Content-Type").filter(OCTETS::equals).isPresent();
+    String action = action(request);
+    Match<?> match = null;
+    for (SpikeRoute route : there.get().value()) {
+      // Most routes care for no type of the body.
+      if (serves(route, request.method(), action, octets)) {
+        return route.match();
+      }
+      match = serves(route, request.method(), action, false) ? route.match() : match;
+    }
+    return match;
+  }
+
+  private static boolean serves(SpikeRoute route, String method, String action, boolean octets) {
+    return route.octets() == octets && route.action().equals(action) && route.method().equals(method);
+  }
+
+  private static String action(HttpRequest request) {
+    return request.query(Routes.ACTION).orElse("");
+  }
+
+  private String named(HttpRequest request) {
+    return start(request.method()) + " " + target(request);
+  }
+
+  @Override
+  public String target(HttpRequest request) {
+    return Routes.withAction(start(request.path()), start(action(request)));
+  }
+
+  private static String start(String text) {
+    return text.length() <= MAX_REPEATED ? text : text.substring(0, MAX_REPEATED) + "...";
+  }
+
+  @Override
+  public HttpResponse failed(Failure failure) {
+    return Responses.failed(failure);
+  }
+
+  @Override
+  public void headers(HttpResponse response, Origin origin, BiConsumer<String, String> add) {
+    add.accept(Headers.NODE, origin.node());
+    add.accept(Headers.REQUEST_ID, origin.requestId());
+    origin.leader().ifPresent(leader -> add.accept(Headers.LEADER, leader.toString()));
+    if (!origin.members().isEmpty()) {
+      add.accept(Headers.MEMBERS, origin.members());
+    }
+    add.accept(Headers.POSITION, origin.position().toString());
+    Reason reason = response.reason();
+    if (reason != null) {
+      add.accept(Headers.REASON, reason.wire());
+    }
+    String message = response.message();
+    if (message != null) {
+      add.accept(Headers.MESSAGE, message);
+    }
+    Failure failure = response.failure();
+    if (failure != null) {
+      failure.currentVersion().ifPresent(version -> add.accept(Headers.CURRENT_VERSION, Long.toString(version)));
+      failure.neighbour().ifPresent(path -> add.accept(Headers.NEIGHBOUR, URLEncoder.encode(path, UTF_8)));
+    }
+  }
+}

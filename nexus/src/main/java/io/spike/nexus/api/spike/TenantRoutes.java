@@ -1,0 +1,229 @@
+package io.spike.nexus.api.spike;
+
+import static io.spike.nexus.api.spike.SpikeRoute.json;
+import static io.spike.nexus.api.spike.SpikeRoute.post;
+
+import io.spike.api.PutPolicyRequest;
+import io.spike.nexus.policy.Policies;
+import io.spike.store.entry.Use;
+import io.spike.api.ErrorCode;
+import io.spike.api.Routes;
+import io.spike.api.TenantAnswer;
+import io.spike.api.TenantDetails;
+import io.spike.api.TenantLimit;
+import io.spike.api.TenantRequest;
+import io.spike.api.wire.TenantCodecs;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Route;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.tenant.OperatorClosure;
+import io.spike.nexus.tenant.TenantChange;
+import io.spike.nexus.tenant.TenantLifecycle;
+import io.spike.nexus.tenant.TenantView;
+import io.spike.store.log.LogPosition;
+import io.spike.store.tenant.TenantPath;
+import io.spike.store.tenant.TenantSetting;
+import io.spike.store.tenant.TenantSettings;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Our routes of tenants. */
+final class TenantRoutes {
+
+  private static final int MAX_LABELS = 100;
+  private static final int LONGEST_TEXT = 250;
+
+  private final TenantLifecycle life;
+
+  private final Policies policies;
+
+  private TenantRoutes(TenantLifecycle life, Policies policies) {
+    this.life = life;
+    this.policies = policies;
+  }
+
+  /** What is done with one tenant, which is told as it is then. */
+  @FunctionalInterface
+  private interface Act {
+    Result<TenantView> on(Call call, TenantRequest request) throws Exception;
+  }
+
+  static List<SpikeRoute> of(TenantLifecycle life, Policies policies) {
+    TenantRoutes routes = new TenantRoutes(life, policies);
+    return List.of(
+        routes.one(Routes.ACTION_NONE, Operation.TENANT_CREATE, routes::create),
+        routes.one(Routes.ACTION_GET, Operation.TENANT_GET, (call, request) -> life.get(call, request.name())),
+        routes.one(Routes.ACTION_UPDATE, Operation.TENANT_UPDATE, routes::update),
+        routes.one(Routes.ACTION_SUSPEND, Operation.TENANT_SUSPEND,
+            (call, request) -> life.set(call, request.name(), TenantSetting.SUSPENDED, true)),
+        routes.one(Routes.ACTION_RESUME, Operation.TENANT_RESUME,
+            (call, request) -> life.set(call, request.name(), TenantSetting.SUSPENDED, false)),
+        routes.one(Routes.ACTION_CLOSE, Operation.TENANT_CLOSE,
+            (call, request) -> life.close(call, request.name(), true)),
+        routes.one(Routes.ACTION_OPEN, Operation.TENANT_OPEN,
+            (call, request) -> life.close(call, request.name(), false)),
+        routes.one(Routes.ACTION_SEAL, Operation.TENANT_SEAL,
+            (call, request) -> life.seal(call, request.name())),
+        routes.one(Routes.ACTION_UNSEAL, Operation.TENANT_UNSEAL,
+            (call, request) -> life.unseal(call, request.name())),
+        routes.one(Routes.ACTION_ERASE, Operation.TENANT_ERASE,
+            (call, request) -> life.erase(call, request.name(), request.confirm())),
+        post(Routes.TENANTS, Routes.ACTION_LIST, SpikeRoute.empty(Operation.TENANT_LIST, Routes.TENANTS,
+            (call, _) -> routes.list(call), TenantRoutes::failed)));
+  }
+
+  private SpikeRoute one(String action, Operation operation, Act act) {
+    Route<TenantRequest> route = json(operation, TenantCodecs.REQUEST::decode, _ -> Routes.TENANTS,
+        (call, request) -> {
+          Result<TenantView> tenant = act.on(call, request);
+          return answer(List.of(tenant.value()), tenant.position());
+        }, TenantRoutes::failed);
+    return post(Routes.TENANTS, action, route.checked(TenantRoutes::fault).about(TenantRequest::name));
+  }
+
+  private Result<TenantView> create(Call call, TenantRequest request) throws Exception {
+    if (Boolean.TRUE.equals(request.closedToOperator()) && !request.policies().isEmpty()) {
+      throw Failure.badRequest(OperatorClosure.NO_POLICIES + ". Create the tenant without policies,"
+          + " or create it open and let its pilot review them and close it");
+    }
+    Result<TenantView> tenant = life.create(call, request.name(), change(request));
+    for (PutPolicyRequest policy : request.policies()) {
+      policies.give(call, request.name(), PolicyRoutes.draft(policy), OptionalLong.empty());
+    }
+    return request.policies().isEmpty() ? tenant : life.get(call, request.name());
+  }
+
+  private Result<TenantView> update(Call call, TenantRequest request) throws Exception {
+    if (!request.policies().isEmpty()) {
+      throw Failure.badRequest("policies can be given only when a tenant is created; its pilot changes them with"
+          + " 'spike policy apply'");
+    }
+    return life.change(call, request.name(), change(request));
+  }
+
+  private HttpResponse list(Call call) throws Exception {
+    Result<List<TenantView>> all = life.list(call);
+    return answer(all.value(), all.position());
+  }
+
+  static byte[] failed(ErrorCode code) {
+    return TenantCodecs.ANSWER.encode(new TenantAnswer(List.of(), code));
+  }
+
+  static HttpResponse answer(List<TenantView> tenants, LogPosition position) {
+    return Responses.json(TenantCodecs.ANSWER.encode(
+        new TenantAnswer(tenants.stream().map(TenantRoutes::details).toList(), null)), position);
+  }
+
+  private static @Nullable String fault(TenantRequest request) {
+    if (!TenantPath.NAME.matcher(request.name()).matches()) {
+      return "name must be 1 to 63 small letters, digits and hyphens, and begin with no hyphen";
+    }
+    Map<String, String> labels = request.labels();
+    String tenantClass = request.tenantClass();
+    if (labels != null && labels.size() > MAX_LABELS) {
+      return "labels must be at most " + MAX_LABELS + ", not " + labels.size();
+    }
+    if (tenantClass != null && tenantClass.length() > LONGEST_TEXT || labels != null && labels.entrySet().stream()
+        .anyMatch(label -> label.getKey().isEmpty() || label.getKey().length() > LONGEST_TEXT
+            || label.getValue().length() > LONGEST_TEXT)) {
+      return "class, names of labels and their values must be at most " + LONGEST_TEXT
+          + " characters long, and no label's name empty";
+    }
+    String limits = fault(request.limits());
+    if (limits != null) {
+      return limits;
+    }
+    return request.policies().stream().map(policy -> {
+      String fault = PolicyRoutes.draft(policy).fault();
+      return fault == null ? "" : "policy '" + policy.name() + "': " + fault;
+    }).filter(fault -> !fault.isEmpty()).findFirst().orElse(null);
+  }
+
+  /** Null where these are limits that something can have. */
+  static @Nullable String fault(Map<String, Long> limits) {
+    for (Map.Entry<String, Long> limit : limits.entrySet()) {
+      try {
+        if (limit.getValue() < 0) {
+          return "limit " + TenantLimit.fromWire(limit.getKey()).wire() + " must not be negative";
+        }
+        setting(limit.getKey());
+      } catch (IllegalArgumentException e) {
+        return e.getMessage();
+      }
+    }
+    return null;
+  }
+
+  /** Limits by their names, as the log has them. */
+  static TenantSettings settings(Map<String, Long> limits) {
+    Map<TenantSetting, Long> settings = new EnumMap<>(TenantSetting.class);
+    limits.forEach((name, value) -> settings.put(setting(name), value));
+    return new TenantSettings(settings);
+  }
+
+  private static TenantChange change(TenantRequest request) {
+    Map<TenantSetting, Long> settings = new HashMap<>(settings(request.limits()).values());
+    Boolean closed = request.closedToOperator();
+    if (closed != null) {
+      settings.put(TenantSetting.CLOSED_TO_OPERATOR, closed ? 1L : 0L);
+    }
+    return new TenantChange(new TenantSettings(settings), request.tenantClass(), request.labels());
+  }
+
+  private static TenantSetting setting(String limit) {
+    return setting(TenantLimit.fromWire(limit));
+  }
+
+  static TenantSetting setting(TenantLimit limit) {
+    return switch (limit) {
+      case SECRETS -> TenantSetting.MAX_SECRETS;
+      case VERSIONS -> TenantSetting.MAX_VERSIONS;
+      case BYTES -> TenantSetting.MAX_BYTES;
+      case POLICIES -> TenantSetting.MAX_POLICIES;
+      case VALUE_BYTES -> TenantSetting.MAX_VALUE_BYTES;
+      case REQUESTS -> TenantSetting.MAX_REQUESTS;
+    };
+  }
+
+  private static TenantDetails details(TenantView tenant) {
+    TenantSettings settings = tenant.record().settings();
+    return new TenantDetails(tenant.name(), Integer.toUnsignedLong(tenant.record().number()),
+        tenant.record().state().name().toLowerCase(Locale.ROOT), Clocks.instant(tenant.record().created()),
+        tenant.description().tenantClass(), tenant.description().labels(), limits(settings),
+        use(tenant.use(), List.of(TenantLimit.values())),
+        settings.is(TenantSetting.CLOSED_TO_OPERATOR), tenant.record().life().holders().shares(),
+        tenant.record().life().holders().threshold(), tenant.record().life().certified());
+  }
+
+  /** Those that are set, by their names. */
+  static Map<String, Long> limits(TenantSettings settings) {
+    Map<String, Long> limits = new TreeMap<>();
+    for (TenantLimit limit : TenantLimit.values()) {
+      long value = settings.get(setting(limit));
+      if (value != 0) {
+        limits.put(limit.wire(), value);
+      }
+    }
+    return limits;
+  }
+
+  /** What is used of these limits, by their names; those of which nothing is counted are missing. */
+  static Map<String, Long> use(Use use, List<TenantLimit> limits) {
+    Map<String, Long> used = new TreeMap<>(
+        Map.of(TenantLimit.SECRETS.wire(), use.secrets(), TenantLimit.VERSIONS.wire(), use.versions(),
+            TenantLimit.BYTES.wire(), use.bytes(), TenantLimit.POLICIES.wire(), use.policies()));
+    used.keySet().retainAll(limits.stream().map(TenantLimit::wire).toList());
+    return used;
+  }
+}

@@ -1,0 +1,236 @@
+package io.spike.nexus.api.vault;
+
+import static io.spike.nexus.api.vault.TokenParameters.seconds;
+
+import io.spike.api.wire.JsonOutput;
+import io.spike.api.wire.RawJson;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.DeniedException;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Route;
+import io.spike.nexus.token.Token;
+import io.spike.nexus.token.Tokens;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/** Logins by certificate and by JWT-SVID, and what becomes of the tokens that they give. */
+final class LoginRoutes {
+
+  /** Those of methods that are not here, too; a secret may have this name as well. */
+  private static final Pattern LOGIN = Pattern.compile("auth/[^/]+/login(/.*)?");
+
+  private final Credentials credentials;
+  private final Tokens tokens;
+
+  private LoginRoutes(Credentials credentials) {
+    this.credentials = credentials;
+    this.tokens = credentials.tokens();
+  }
+
+  /** Who logs in, already proven. */
+  private record Login(VaultRequest asked, SpiffeId id, String tenant) implements AutoCloseable {
+    @Override
+    public void close() {
+      asked.close();
+    }
+  }
+
+  /** The routes, by path and method. */
+  static Map<String, Map<String, Route<?>>> of(Credentials credentials) {
+    LoginRoutes routes = new LoginRoutes(credentials);
+    Route<?> byCertificate = routes.login(routes::byCertificate);
+    Route<?> lookup = VaultRequest.anybody(Operation.OFFER_READ,
+        (call, asked) -> routes.lookup(call, asked, named(asked).or(() -> own(asked))));
+    Route<?> lookupSelf = VaultRequest.anybody(Operation.OFFER_READ,
+        (call, asked) -> routes.lookup(call, asked, own(asked)));
+    Route<?> renew = VaultRequest.anybody(Operation.TOKEN_CHANGE,
+        (call, asked) -> routes.renew(call, asked, required(asked)));
+    Route<?> renewSelf = VaultRequest.anybody(Operation.TOKEN_CHANGE, (call, asked) -> routes.renew(call, asked,
+        own(asked).orElseThrow(() -> Failure.badRequest("lease is not renewable"))));
+    Route<?> revoke = VaultRequest.anybody(Operation.TOKEN_CHANGE,
+        (call, asked) -> routes.revoke(call, asked, Optional.of(required(asked))));
+    Route<?> revokeSelf = VaultRequest.anybody(Operation.TOKEN_CHANGE,
+        (call, asked) -> routes.revoke(call, asked, own(asked)));
+    Route<?> create = VaultRequest.anybody(Operation.LOGIN, routes::create);
+    return Map.ofEntries(
+        Map.entry("auth/cert/login", Map.of("POST", byCertificate)),
+        Map.entry("auth/spiffe/login", Map.of("POST", byCertificate)),
+        Map.entry("auth/jwt/login", Map.of("POST", routes.login(routes::byJwt))),
+        Map.entry("auth/token/lookup-self", Map.of("GET", lookupSelf, "POST", lookupSelf)),
+        Map.entry("auth/token/lookup", Map.of("GET", lookup, "POST", lookup)),
+        Map.entry("auth/token/renew-self", Map.of("POST", renewSelf)),
+        Map.entry("auth/token/renew", Map.of("POST", renew)),
+        Map.entry("auth/token/revoke-self", Map.of("POST", revokeSelf)),
+        Map.entry("auth/token/revoke", Map.of("POST", revoke)),
+        // No token is revoked with the one that it comes from: all are orphans.
+        Map.entry("auth/token/revoke-orphan", Map.of("POST", revoke)),
+        Map.entry("auth/token/create-orphan", Map.of("POST", create)),
+        Map.entry("auth/token/create", Map.of("POST", create)));
+  }
+
+  /** Whether a path is for those who are nobody yet. */
+  static boolean isLogin(String path) {
+    return LOGIN.matcher(path).matches();
+  }
+
+  /** Proves who logs in. */
+  private interface Proof {
+    Login of(VaultRequest asked) throws Exception;
+  }
+
+  private Route<Login> login(Proof proof) {
+    return new Route<Login>(Operation.LOGIN, (in, variables) -> {
+      VaultRequest asked = VaultRequest.read(in, variables);
+      try {
+        return proof.of(asked);
+      } catch (Exception e) {
+        asked.close();
+        throw e;
+      }
+    }, login -> login.id().toString(),
+        (call, login) -> auth(call, login.asked(),
+            tokens.issue(login.id(), login.tenant(), TokenParameters.ofLogin(login.asked()), Long.MAX_VALUE)));
+  }
+
+  private Login byCertificate(VaultRequest asked) throws Failure {
+    Optional<SpiffeId> peer = Credentials.certified(asked.in());
+    if (peer.isPresent()) {
+      return new Login(asked, peer.get(), "");
+    }
+    String sent = Credentials.sent(asked.in()).orElseThrow(() -> Failure.badRequest("no client certificate found"));
+    return new Login(asked, credentials.authenticator().verify(sent), credentials.authenticator().tenant());
+  }
+
+  private Login byJwt(VaultRequest asked) throws Failure {
+    RawJson svid = asked.field("jwt").orElseThrow(() -> Failure.badRequest("missing token"));
+    return new Login(asked, credentials.authenticator().verify(svid.text()), credentials.authenticator().tenant());
+  }
+
+  private static HttpResponse auth(Call call, VaultRequest asked, Tokens.Issued issued) {
+    Token token = issued.token();
+    return Envelope.auth(call, asked, out -> {
+      out.name("client_token").string(issued.text()).name("accessor").string("");
+      policies(out, "policies");
+      policies(out, "token_policies");
+      out.name("identity_policies").nullValue().name("metadata").beginObject().name("spiffe_id")
+          .string(token.id().toString()).endObject().name("lease_duration").number(seconds(token.until() - now()))
+          .name("renewable").bool(token.renewable()).name("entity_id").string("").name("token_type").string(type(token))
+          .name("orphan").bool(true).name("mfa_requirement").nullValue().name("num_uses").number(0);
+    });
+  }
+
+  private static void policies(JsonOutput out, String name) {
+    out.name(name).beginArray().string("default").endArray();
+  }
+
+  private static long now() {
+    return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+  }
+
+  private static String type(Token token) {
+    return token.type() == Token.Type.BATCH ? "batch" : "service";
+  }
+
+  /** The token that a request names in its body. */
+  private static Optional<String> named(VaultRequest asked) {
+    return asked.text("token");
+  }
+
+  private static String required(VaultRequest asked) throws Failure {
+    return named(asked).orElseThrow(() -> Failure.badRequest("missing token ID"));
+  }
+
+  /** The token that a request is sent with; empty for a caller who needs none. */
+  private static Optional<String> own(VaultRequest asked) {
+    return Credentials.sent(asked.in()).filter(Tokens::isOne);
+  }
+
+  /** A token that turned out not to be valid may be the caller's own, revoked through another node a moment ago. */
+  private void denyIfOwn(Call call, VaultRequest asked, String text) throws DeniedException {
+    if (own(asked).filter(text::equals).isPresent()) {
+      throw call.rights().invalidToken(tokens.whyInvalid(text));
+    }
+  }
+
+  private HttpResponse lookup(Call call, VaultRequest asked, Optional<String> text) throws Exception {
+    if (text.isEmpty()) {
+      // A certificate with each request is a login that never needs to be renewed.
+      return Envelope.data(call, asked, null,
+          out -> lookedUp(out, "", call.principal().toString(), "batch", 3600, 3600, "", false)
+              .name("explicit_max_ttl").number(0));
+    }
+    Optional<Token> found = tokens.find(text.get());
+    if (found.isEmpty()) {
+      denyIfOwn(call, asked, text.get());
+      return VaultFailures.told(403, "access_unauthorized", "bad token");
+    }
+    Token token = found.get();
+    long creationTtl = seconds(tokens.creationTtl(text.get()));
+    return Envelope.data(call, asked, null, out -> {
+      lookedUp(out, text.get(), token.id().toString(), type(token), seconds(token.until() - now()), creationTtl,
+          SecretRoutes.time(token.until()), token.renewable());
+      out.name("explicit_max_ttl").number(seconds(token.latest() - token.issued()));
+      out.name("creation_time").number(token.issued() / TimeUnit.SECONDS.toNanos(1)).name("issue_time")
+          .string(SecretRoutes.time(token.issued()));
+      if (token.type() == Token.Type.PERIODIC) {
+        out.name("period").number(creationTtl);
+      }
+    });
+  }
+
+  private static JsonOutput lookedUp(JsonOutput out, String id, String who, String type, long left, long life,
+      String until, boolean renewable) {
+    out.name("id").string(id).name("accessor").string("");
+    policies(out, "policies");
+    out.name("ttl").number(left).name("creation_ttl").number(life).name("expire_time");
+    if (until.isEmpty()) {
+      out.nullValue();
+    } else {
+      out.string(until);
+    }
+    return out.name("type").string(type).name("renewable").bool(renewable).name("num_uses").number(0)
+        .name("orphan").bool(true).name("path").string("auth/cert/login").name("meta").beginObject().name("spiffe_id")
+        .string(who).endObject().name("display_name").string(who).name("entity_id").string("");
+  }
+
+  private HttpResponse renew(Call call, VaultRequest asked, String text) throws Exception {
+    long increment = TokenParameters.duration(asked, "increment");
+    long before = now();
+    Optional<Token> renewed = tokens.renew(call, text, increment);
+    if (renewed.isEmpty()) {
+      denyIfOwn(call, asked, text);
+      throw Failure.badRequest("token not found");
+    }
+    Token token = renewed.get();
+    boolean periodic = token.type() == Token.Type.PERIODIC;
+    long creationTtl = tokens.creationTtl(text);
+    if (periodic && increment != 0 && increment != creationTtl) {
+      asked.warn("increment is ignored: a periodic token is renewed for its period");
+    }
+    TokenParameters.warnIfCapped(asked, "TTL", periodic || increment == 0 ? creationTtl : increment,
+        Math.min(token.until() - before, tokens.length(0)));
+    return auth(call, asked, new Tokens.Issued(text, token));
+  }
+
+  private HttpResponse revoke(Call call, VaultRequest asked, Optional<String> text) throws Exception {
+    if (text.isPresent()) {
+      tokens.revoke(call, text.get());
+    }
+    return Envelope.done(call, asked, null);
+  }
+
+  /** Another one for the same identity, within the same bounds. */
+  private HttpResponse create(Call call, VaultRequest asked) throws Exception {
+    Tokens.Lifetime wanted = TokenParameters.ofCreate(asked, tokens);
+    long latest = own(asked).flatMap(tokens::read).map(Token::latest).orElse(Long.MAX_VALUE);
+    Tokens.Issued issued = tokens.issue(SpiffeId.parse(call.principal().toString()),
+        credentials.confinedTo(asked.in()), wanted, latest);
+    TokenParameters.warnIfShorter(asked, wanted, issued.token());
+    return auth(call, asked, issued);
+  }
+}

@@ -1,0 +1,206 @@
+package io.spike.nexus.api.vault;
+
+import io.spike.api.wire.JsonOutput;
+import io.spike.api.wire.RawJson;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Route;
+import io.spike.nexus.kv.KvNames;
+import io.spike.nexus.kv.KvSecret;
+import io.spike.nexus.kv.KvSecrets;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.secret.Secret;
+import io.spike.store.secret.SecretCommand;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What is said of secrets, and their names: metadata, the mount's configuration, lists. */
+final class MetadataRoutes {
+
+  private static final long NEVER = -1;
+  private static final String MANDATED = "\"cas_required\" set to false, but is mandated by backend config. "
+      + "This value will be ignored.";
+  private static final String OMITTED = "Secrets whose path has an empty, '.' or '..' segment are not listed, because Vault's "
+      + "clients cannot address them. See them with 'spike secret list'.";
+
+  private final KvSecrets secrets;
+  private final KvNames names;
+
+  private MetadataRoutes(KvSecrets secrets, KvNames names) {
+    this.secrets = secrets;
+    this.names = names;
+  }
+
+  /** The routes, by path below the mount and by method. */
+  static Map<String, Map<String, Route<?>>> of(KvSecrets secrets, KvNames names, Index index) {
+    MetadataRoutes routes = new MetadataRoutes(secrets, names);
+    Route<?> list = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::full,
+        index.reached((call, asked) -> routes.list(call, asked, false)));
+    Route<?> scan = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::full,
+        index.reached((call, asked) -> routes.list(call, asked, true)));
+    return Map.of(
+        "metadata/{path...}", Map.of(
+            "GET", VaultRequest.secret(Operation.SECRET_METADATA, index.reached(routes::read)),
+            "POST", VaultRequest.secret(Operation.SECRET_TERMS, routes::write),
+            "PATCH", VaultRequest.secret(Operation.SECRET_TERMS, routes::patch),
+            "DELETE", VaultRequest.secret(Operation.SECRET_DESTROY,
+                (call, asked) -> Envelope.done(call, asked, secrets.remove(call, asked.place()))),
+            "LIST", list,
+            "SCAN", scan),
+        "metadata", Map.of("LIST", list, "SCAN", scan),
+        "metadata/", Map.of("LIST", list, "SCAN", scan),
+        "config", Map.of(
+            "GET", VaultRequest.anybody(Operation.OFFER_READ, index.reached(routes::readConfig)),
+            "POST", VaultRequest.tenant(Operation.TENANT_TERMS, routes::writeConfig)));
+  }
+
+  private HttpResponse read(Call call, VaultRequest asked) throws Exception {
+    Result<KvSecret> found = secrets.describe(call, asked.place());
+    KvSecret secret = found.value();
+    MetadataFields own = secret.own();
+    List<KvSecret.Version> versions = secret.versions();
+    Optional<Secret> written = Optional.ofNullable(secret.secret()).filter(_ -> secret.newest() != 0);
+    long first = versions.isEmpty() ? 0 : versions.getFirst().number();
+    return Envelope.data(call, asked, found.position(), out -> {
+      out.name("cas_required").bool(own.casRequired()).name("created_time")
+          .string(SecretRoutes.time(written.map(Secret::created).orElse(own.created())))
+          .name("current_version").number(secret.newest()).name("custom_metadata");
+      SecretRoutes.labels(out, own.labels());
+      out.name("delete_version_after").string(Durations.format(own.lifetime(Long.MAX_VALUE)))
+          .name("max_versions").number(own.maxVersions())
+          .name("oldest_version").number(first > 1 ? first : 0).name("updated_time")
+          .string(SecretRoutes.time(versions.isEmpty() ? own.updated() : versions.getLast().state().created()))
+          .name("versions").beginObject();
+      for (KvSecret.Version version : versions) {
+        out.name(Long.toString(version.number())).beginObject()
+            .name("created_time").string(SecretRoutes.time(version.state().created()))
+            .name("deletion_time").string(SecretRoutes.time(version.ends()))
+            .name("destroyed").bool(version.destroyed()).endObject();
+      }
+      out.endObject();
+    });
+  }
+
+  private HttpResponse write(Call call, VaultRequest asked) throws Exception {
+    KvSecrets.Change change = change(asked, false);
+    if (asked.unreadFields().size() == asked.fields().size()) {
+      return Envelope.done(call, asked, null);
+    }
+    return changed(call, asked, change);
+  }
+
+  private HttpResponse patch(Call call, VaultRequest asked) throws Exception {
+    SecretRoutes.requireMergePatch(asked);
+    KvSecrets.Change change = change(asked, true);
+    secrets.describe(call, asked.place());
+    return changed(call, asked, change);
+  }
+
+  /** Who lets writes go without check-and-set is told where all secrets need it. */
+  private HttpResponse changed(Call call, VaultRequest asked, KvSecrets.Change change) throws Exception {
+    boolean mandated = !asked.truth("cas_required").orElse(true)
+        && secrets.termsOfAll(call, asked.namespace()).value().casRequired();
+    if (mandated) {
+      asked.warn(MANDATED);
+    }
+    return Envelope.done(call, asked, secrets.change(call, asked.place(), change));
+  }
+
+  /** What the fields that were sent make of a secret's terms; a patch takes null for the usual. */
+  private static KvSecrets.Change change(VaultRequest asked, boolean patch) throws Failure {
+    requireNoVersions(asked);
+    OptionalLong most = versions(asked, patch);
+    Optional<Boolean> cas = patch && isNull(asked, "cas_required") ? Optional.of(false) : asked.truth("cas_required");
+    OptionalLong length = patch && isNull(asked, "delete_version_after")
+        ? OptionalLong.of(0)
+        : asked.duration("delete_version_after");
+    if (length.orElse(0) < 0) {
+      throw VaultRequest.invalid("delete_version_after", "it must not be negative");
+    }
+    RawJson labels = asked.fieldOrNull("custom_metadata").orElse(null);
+    if (labels != null && !labels.isNull() && !labels.isObject()) {
+      throw VaultRequest.invalid("custom_metadata", "it is no object of strings");
+    }
+    long now = System.currentTimeMillis() * 1_000_000;
+    return old -> {
+      MetadataFields next = most.isPresent() ? old.withMaxVersions((int) most.getAsLong()) : old;
+      next = cas.isPresent() ? next.withCasRequired(cas.get()) : next;
+      next = length.isPresent() ? next.withLifetime(now, length.getAsLong()) : next;
+      return labels == null ? next : next.withLabels(Labels.changed(old.labels(), labels, patch));
+    };
+  }
+
+  /** Who expects a version of the metadata must not believe that it was compared. */
+  private static void requireNoVersions(VaultRequest asked) throws Failure {
+    if (asked.field("metadata_cas").isPresent() || asked.truth("metadata_cas_required").orElse(false)) {
+      throw Failure.badRequest("metadata has no versions here: leave metadata_cas and metadata_cas_required out");
+    }
+  }
+
+  private static boolean isNull(VaultRequest asked, String name) {
+    return asked.fieldOrNull(name).filter(RawJson::isNull).isPresent();
+  }
+
+  private static OptionalLong versions(VaultRequest asked, boolean patch) throws Failure {
+    OptionalLong most = patch && isNull(asked, "max_versions")
+        ? OptionalLong.of(0)
+        : asked.number("max_versions");
+    if (most.orElse(0) < 0 || most.orElse(0) > SecretCommand.MAX_VERSIONS_KEPT) {
+      throw VaultRequest.invalid("max_versions", "it must be 0 to " + SecretCommand.MAX_VERSIONS_KEPT);
+    }
+    return most;
+  }
+
+  private HttpResponse readConfig(Call call, VaultRequest asked) throws Exception {
+    Result<MetadataFields> found = secrets.termsOfAll(call, asked.namespace());
+    MetadataFields all = found.value();
+    return Envelope.data(call, asked, found.position(),
+        out -> out.name("cas_required").bool(all.casRequired()).name("delete_version_after")
+            .string(all.lifetime(Long.MAX_VALUE) < 0 ? "-1s" : Durations.format(all.lifetime(Long.MAX_VALUE)))
+            .name("max_versions").number(all.maxVersions()));
+  }
+
+  private HttpResponse writeConfig(Call call, VaultRequest asked) throws Exception {
+    requireNoVersions(asked);
+    OptionalLong most = versions(asked, false);
+    Optional<Boolean> cas = asked.truth("cas_required");
+    OptionalLong length = asked.duration("delete_version_after");
+    if (most.isEmpty() && cas.isEmpty() && length.isEmpty()) {
+      return Envelope.done(call, asked, null);
+    }
+    long now = System.currentTimeMillis() * 1_000_000;
+    return Envelope.done(call, asked, secrets.changeAll(call, asked.namespace(), old -> {
+      MetadataFields next = most.isPresent() ? old.withMaxVersions((int) most.getAsLong()) : old;
+      next = cas.isPresent() ? next.withCasRequired(cas.get()) : next;
+      return length.isPresent() ? next.withLifetime(now, Math.max(length.getAsLong(), NEVER)) : next;
+    }));
+  }
+
+  private HttpResponse list(Call call, VaultRequest asked, boolean deep) throws Exception {
+    String below = asked.path().isEmpty() || asked.path().endsWith("/") ? asked.path() : asked.path() + "/";
+    Result<KvNames.Listing> found = names.list(call, new KvNames.Wanted(asked.namespace(), below, deep,
+        asked.queryText("after"), Math.clamp(asked.query("limit"), 0, Integer.MAX_VALUE)));
+    KvNames.Listing listing = found.value();
+    if (listing.omitted()) {
+      asked.warn(OMITTED);
+    }
+    if (listing.names().isEmpty()) {
+      if (listing.omitted()) {
+        return Envelope.warnings(404, call, found.position(), asked.warnings());
+      }
+      throw Failure.notFound("there are no secrets below this path");
+    }
+    return Envelope.data(call, asked, found.position(), out -> keys(out, listing.names()));
+  }
+
+  static void keys(JsonOutput out, List<String> keys) {
+    out.name("keys").beginArray();
+    keys.forEach(out::string);
+    out.endArray();
+  }
+}

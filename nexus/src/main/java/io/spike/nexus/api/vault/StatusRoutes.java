@@ -1,0 +1,111 @@
+package io.spike.nexus.api.vault;
+
+import io.spike.api.NodeRole;
+import io.spike.api.SealState;
+import io.spike.api.wire.JsonOutput;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.cluster.Health;
+import io.spike.nexus.cluster.NodeState;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Route;
+import io.spike.store.cluster.Cluster;
+import java.util.HexFormat;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** How the node is, for load balancers, probes and commands, in every state. */
+final class StatusRoutes {
+
+  /** Clients compare it, and use what Vault had by then. */
+  private static final String VAULT = "1.18.0+spike.";
+
+  private final NodeState node;
+
+  private StatusRoutes(NodeState node) {
+    this.node = node;
+  }
+
+  /** The routes, by path and method. */
+  static Map<String, Map<String, Route<?>>> of(NodeState node) {
+    StatusRoutes routes = new StatusRoutes(node);
+    Route<?> health = always((_, asked) -> routes.health(asked));
+    return Map.of(
+        "sys/health", Map.of("GET", health, "HEAD", health),
+        "sys/seal-status", Map.of("GET", always((_, _) -> Envelope.bare(200, routes::seal))),
+        "sys/leader", Map.of("GET", always((_, _) -> Envelope.bare(200, routes::leader))),
+        "sys/init", Map.of("GET",
+            always((_, _) -> Envelope.bare(200, out -> out.name("initialized").bool(routes.isInitialized()))),
+            "POST", always((_, _) -> VaultFailures.told(400, "api_bad_request",
+                "a cluster is initialized by 'spike bootstrap'"))));
+  }
+
+  private static Route<VaultRequest> always(Route.Handler<VaultRequest> handler) {
+    return VaultRequest.anybody(Operation.HEALTH_READ, handler).inEveryState();
+  }
+
+  private boolean isInitialized() {
+    return node.seal() != SealState.UNINITIALIZED;
+  }
+
+  private HttpResponse health(VaultRequest asked) throws Failure {
+    int status = Health.status(node);
+    boolean standby = node.role() != NodeRole.LEADER;
+    return Envelope.bare(wanted(asked, status), out -> out.name("initialized").bool(isInitialized()).name("sealed")
+        .bool(node.seal() != SealState.UNSEALED).name("standby").bool(standby).name("performance_standby").bool(false)
+        .name("replication_performance_mode").string("disabled").name("replication_dr_mode").string("disabled")
+        .name("server_time_utc").number(System.currentTimeMillis() / 1000).name("version").string(version())
+        .name("cluster_name").string("spike").name("cluster_id").string(clusterId()));
+  }
+
+  /** Whoever asks can have another code for each state. */
+  private static int wanted(VaultRequest asked, int status) throws Failure {
+    // Sent without a value, it is true.
+    boolean standbyOk = asked.in().query("standbyok").filter(String::isEmpty).isPresent()
+        || VaultKvApi.truth(asked.in(), "standbyok");
+    String name = switch (status) {
+      case 200 -> "activecode";
+      case 429 -> standbyOk ? "activecode" : "standbycode";
+      case 501 -> "uninitcode";
+      default -> "sealedcode";
+    };
+    long code = asked.query(name);
+    if (code != 0 && (code < 200 || code > 599)) {
+      throw VaultRequest.invalid(name, "it is no status");
+    }
+    return code != 0 ? (int) code : name.equals("activecode") ? 200 : status;
+  }
+
+  private void seal(JsonOutput out) {
+    @Nullable
+    Cluster cluster = node.state().cluster();
+    out.name("type").string("shamir").name("initialized").bool(isInitialized()).name("sealed")
+        .bool(node.seal() != SealState.UNSEALED).name("t").number(cluster == null ? 0 : cluster.root().threshold())
+        .name("n").number(cluster == null ? 0 : cluster.root().shares()).name("progress").number(0).name("nonce")
+        .string("").name("version").string(version()).name("build_date").string("2026-01-01T00:00:00Z")
+        .name("migration").bool(false).name("cluster_name").string("spike").name("cluster_id").string(clusterId())
+        .name("recovery_seal").bool(false).name("storage_type").string("raft");
+  }
+
+  private void leader(JsonOutput out) {
+    String address = node.leader().map(Object::toString).orElse("");
+    out.name("ha_enabled").bool(true).name("is_self").bool(node.role() == NodeRole.LEADER).name("active_time")
+        .string("0001-01-01T00:00:00Z").name("leader_address").string(address).name("leader_cluster_address")
+        .string(address).name("performance_standby").bool(false).name("performance_standby_last_remote_wal").number(0)
+        .name("raft_committed_index").number(node.state().sequence()).name("raft_applied_index")
+        .number(node.state().sequence());
+  }
+
+  private String version() {
+    return VAULT + node.version().replaceAll("[^0-9A-Za-z.-]", "-");
+  }
+
+  private String clusterId() {
+    @Nullable
+    Cluster cluster = node.state().cluster();
+    return cluster == null
+        ? ""
+        : HexFormat.of().formatHex(cluster.clusterId())
+            .replaceFirst("(.{8})(.{4})(.{4})(.{4})(.{12})", "$1-$2-$3-$4-$5");
+  }
+}

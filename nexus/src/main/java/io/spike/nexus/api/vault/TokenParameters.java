@@ -1,0 +1,126 @@
+package io.spike.nexus.api.vault;
+
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.token.Token;
+import io.spike.nexus.token.Tokens;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The parameters of logins and of {@code auth/token/create}: each is honoured, rejected, or named in a warning. */
+final class TokenParameters {
+
+  /** Vault sets the type per auth role. There are no roles here, and most clients can add a header but no field to a login. */
+  private static final String TYPE_HEADER = "X-Spike-Token-Type";
+
+  private TokenParameters() {}
+
+  static Tokens.Lifetime ofLogin(VaultRequest asked) throws Failure {
+    for (String role : List.of("role", "name")) {
+      warnIfSet(asked, role, "there are no auth roles, and a token has the permissions of its SPIFFE ID");
+    }
+    return new Tokens.Lifetime(type(TYPE_HEADER, asked.in().header(TYPE_HEADER).orElse("")), 0, 0);
+  }
+
+  /** Fewer permissions are rejected: the token would have them all. */
+  static Tokens.Lifetime ofCreate(VaultRequest asked, Tokens tokens) throws Failure {
+    rejectIfSet(asked, "policies", "a token may do what its SPIFFE ID may");
+    rejectIfSet(asked, "id", "a token's ID cannot be chosen");
+    rejectIfSet(asked, "entity_alias", "there are no entities");
+    if (asked.number("num_uses").orElse(0) != 0) {
+      throw Failure.badRequest("a token counts for a time, not for a number of uses: leave num_uses out");
+    }
+    warnIfSet(asked, "meta", "tokens store no metadata");
+    warnIfSet(asked, "display_name", "a token's display name is its SPIFFE ID");
+    if (asked.truth("no_default_policy").orElse(false)) {
+      asked.warn("no_default_policy is ignored: a token has the permissions of its SPIFFE ID");
+    }
+    // Every token is an orphan, and the response says so.
+    var _ = asked.truth("no_parent");
+
+    Token.Type type = type("type", asked.text("type").orElse(""));
+    long period = duration(asked, "period");
+    long ttl = duration(asked, "ttl");
+    long lease = duration(asked, "lease");
+    long maxTtl = duration(asked, "explicit_max_ttl");
+    ttl = ttl == 0 ? lease : ttl;
+    if (period != 0) {
+      if (type == Token.Type.BATCH) {
+        throw Failure.badRequest("batch tokens cannot have a period");
+      }
+      if (ttl != 0 && ttl != period) {
+        asked.warn("ttl is ignored: the TTL of a periodic token is its period");
+      }
+      type = Token.Type.PERIODIC;
+      ttl = period;
+    }
+    if (!asked.truth("renewable").orElse(true)) {
+      maxTtl = maxTtl == 0 ? tokens.length(ttl) : Math.min(maxTtl, tokens.length(ttl));
+    }
+    return new Tokens.Lifetime(type, ttl, maxTtl);
+  }
+
+  /** Warns where a new token is not valid for as long as was requested. */
+  static void warnIfShorter(VaultRequest asked, Tokens.Lifetime wanted, Token token) {
+    boolean periodic = wanted.type() == Token.Type.PERIODIC;
+    long maxTtl = token.latest() - token.issued();
+    warnIfCapped(asked, periodic ? "period" : "TTL", wanted.ttl(), token.until() - token.issued());
+    if (wanted.maxTtl() > wanted.ttl() && wanted.type() != Token.Type.BATCH) {
+      warnIfCapped(asked, "explicit_max_ttl", wanted.maxTtl(), maxTtl);
+    }
+    if (periodic && wanted.maxTtl() == 0) {
+      asked.warn("this periodic token expires after " + format(maxTtl) + ", however often it is renewed");
+    }
+  }
+
+  /** In Vault's words. Durations are nanoseconds. */
+  static void warnIfCapped(VaultRequest asked, String what, long wanted, long granted) {
+    if (seconds(wanted) > seconds(granted)) {
+      asked.warn(what + " of \"" + format(wanted) + "\" exceeded the effective max_ttl of \"" + format(granted) + "\"; "
+          + what + " value is capped accordingly");
+    }
+  }
+
+  /** Nanoseconds; 0 if it is not set. */
+  static long duration(VaultRequest asked, String name) throws Failure {
+    long nanos = asked.duration(name).orElse(0);
+    if (nanos < 0) {
+      throw Failure.badRequest(name + " must be positive");
+    }
+    return nanos;
+  }
+
+  /** Rounded, since a moment has passed. */
+  static long seconds(long nanos) {
+    return Math.max(0, (nanos + TimeUnit.MILLISECONDS.toNanos(500)) / TimeUnit.SECONDS.toNanos(1));
+  }
+
+  private static String format(long nanos) {
+    return Durations.format(TimeUnit.SECONDS.toNanos(seconds(nanos)));
+  }
+
+  private static Token.Type type(String name, String sent) throws Failure {
+    return switch (sent) {
+      case "", "service" -> Token.Type.SERVICE;
+      case "batch" -> Token.Type.BATCH;
+      default -> throw Failure.badRequest(name + " must be service or batch");
+    };
+  }
+
+  private static boolean isSet(VaultRequest asked, String name) {
+    return asked.field(name).filter(value -> value.isArray()
+        ? !value.elements().isEmpty()
+        : value.isObject() ? !value.members().isEmpty() : !value.text().isEmpty()).isPresent();
+  }
+
+  private static void rejectIfSet(VaultRequest asked, String name, String why) throws Failure {
+    if (isSet(asked, name)) {
+      throw Failure.badRequest(why + ": leave " + name + " out");
+    }
+  }
+
+  private static void warnIfSet(VaultRequest asked, String name, String why) {
+    if (isSet(asked, name)) {
+      asked.warn(name + " is ignored: " + why);
+    }
+  }
+}

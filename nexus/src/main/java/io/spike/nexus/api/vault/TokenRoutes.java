@@ -1,0 +1,97 @@
+package io.spike.nexus.api.vault;
+
+import io.spike.api.wire.RawJson;
+import io.spike.identity.Role;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.cluster.NodeState;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Route;
+import io.spike.store.log.LogState;
+import io.spike.store.policy.ReservedPaths;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/** What callers learn of themselves. */
+final class TokenRoutes {
+
+  private final NodeState node;
+
+  private TokenRoutes(NodeState node) {
+    this.node = node;
+  }
+
+  /** The routes, by path and method. */
+  static Map<String, Map<String, Route<?>>> of(NodeState node) {
+    TokenRoutes routes = new TokenRoutes(node);
+    return Map.of(
+        "sys/capabilities-self", Map.of("POST", VaultRequest.anybody(Operation.OFFER_READ, routes::capabilities)));
+  }
+
+  private HttpResponse capabilities(Call call, VaultRequest asked) throws Failure {
+    RawJson sent = asked.field("paths").or(() -> asked.field("path")).orElse(RawJson.NULL);
+    List<String> paths = sent.isArray()
+        ? sent.elements().stream().map(RawJson::text).toList()
+        : sent.isNull() ? List.of() : Stream.of(sent.text().split(",")).map(String::strip).toList();
+    if (paths.isEmpty()) {
+      throw Failure.badRequest("paths must be supplied");
+    }
+    SequencedMap<String, List<String>> found = new LinkedHashMap<>();
+    paths.forEach(path -> found.put(path, capabilities(call, asked.namespace(), path)));
+    return Envelope.twice(call, asked, out -> {
+      found.forEach((path, can) -> {
+        out.name(path).beginArray();
+        can.forEach(out::string);
+        out.endArray();
+      });
+      if (found.size() == 1) {
+        out.name("capabilities").beginArray();
+        found.firstEntry().getValue().forEach(out::string);
+        out.endArray();
+      }
+    });
+  }
+
+  /** In Vault's words, by our rights. */
+  private List<String> capabilities(Call call, String namespace, String path) {
+    if (call.principal().has(Role.SUPERUSER)) {
+      return List.of("root");
+    }
+    String[] parts = path.startsWith(MountRoutes.MOUNT)
+        ? path.substring(MountRoutes.MOUNT.length()).split("/", 2)
+        : new String[0];
+    if (parts.length < 2) {
+      return List.of("deny");
+    }
+    String secret = namespace.isEmpty() ? parts[1] : "tenants/" + namespace + "/" + parts[1];
+    LogState state = node.state();
+    boolean reads = call.rights().allow(
+        parts[0].equals("metadata") ? Operation.SECRET_METADATA : Operation.SECRET_GET, secret, state);
+    boolean writes = call.rights().allow(Operation.SECRET_PUT, secret, state);
+    List<String> can = new ArrayList<>();
+    switch (parts[0]) {
+      case "data" -> add(can, reads, writes, "create", "delete", "patch", "read", "update");
+      case "metadata" -> {
+        add(can, reads, writes, "create", "delete", "patch", "read", "update");
+        if (call.rights().allow(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
+            || call.rights().allow(Operation.SECRET_LIST, secret, state)) {
+          can.add("list");
+        }
+      }
+      case "subkeys" -> add(can, reads, false, "read");
+      case "delete", "undelete", "destroy" -> add(can, false, writes, "update");
+      default -> {
+      }
+    }
+    return can.isEmpty() ? List.of("deny") : can.stream().sorted().toList();
+  }
+
+  private static void add(List<String> can, boolean reads, boolean writes, String... words) {
+    Stream.of(words).filter(word -> word.equals("read") ? reads : writes).forEach(can::add);
+  }
+}

@@ -1,0 +1,95 @@
+package io.spike.nexus.api.vault;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.api.ErrorCode;
+import io.spike.api.Reason;
+import io.spike.api.wire.JsonOutput;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.kv.KvSecrets;
+import io.spike.nexus.tenant.Tenants;
+import java.util.List;
+
+/** How failures look to Vault's clients, several of which go by the very words. */
+@SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
+final class VaultFailures {
+
+  /** Rendered as 405. */
+  static final Failure UNSUPPORTED = Failure.badRequest("unsupported operation");
+  /** Rendered as 405, with its message. */
+  static final Failure NO_PUSH = Failure.badRequest(
+      "the webhook is read-only: for a PushSecret, use a SecretStore with the Vault provider");
+  /** Rendered as 413. */
+  static final Failure TOO_LARGE = Failure.badRequest("put failed due to value being too large: 1 MiB at most");
+  /** Rendered as 412: the client has seen more than this node, or another cluster. */
+  static final Failure NO_INDEX = Failure.notReady(Reason.LAGGING, "required index state not present");
+  /** Rendered as 404 with its sentence. */
+  static final Failure NO_NAMESPACE = Failure.notFound("namespace not found");
+  /** Neither a token nor a certificate was sent. */
+  static final Failure NO_CREDENTIALS = Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
+
+  private static final String JSON = "application/json";
+  private static final String NO_PATCH = "PATCH requires Content-Type of application/merge-patch+json, provided ";
+
+  private VaultFailures() {}
+
+  /** Rendered as 415: a patch came as {@code type}, which is printable ASCII. */
+  static Failure noPatch(String type) {
+    return Failure.badRequest(NO_PATCH + type);
+  }
+
+  static HttpResponse render(Failure failure) {
+    String sentence = failure.sentence() == null ? "internal error" : failure.sentence();
+    if (failure == UNSUPPORTED || failure == NO_PUSH) {
+      return errors(405, several(sentence));
+    }
+    if (sentence.startsWith(NO_PATCH)) {
+      return errors(415, sentence);
+    }
+    if (failure == TOO_LARGE) {
+      return errors(413, sentence);
+    }
+    if (failure == Failure.INVALID_TOKEN) {
+      // Vault Agent logs in again only when it finds these words.
+      return errors(403, several("permission denied", "invalid token"));
+    }
+    if (failure == NO_INDEX) {
+      return errors(412, sentence);
+    }
+    return switch (failure.code()) {
+      case ACCESS_UNAUTHORIZED -> errors(403, failure == NO_CREDENTIALS ? sentence : several("permission denied"));
+      case API_NOT_FOUND -> failure == NO_NAMESPACE || sentence.equals(Tenants.UNKNOWN)
+          ? errors(404, "namespace not found")
+          : errors(404);
+      case ENTITY_EXISTS -> errors(400, KvSecrets.MISMATCH);
+      case TENANT_SUSPENDED ->
+        errors(503, "API access to this namespace has been locked by an administrator: " + sentence);
+      case TENANT_SEALED -> errors(503, "namespace is sealed");
+      case TENANT_ERASED -> errors(404, "namespace not found");
+      case POSITION_LOST -> errors(412, sentence);
+      case STATE_NOT_READY ->
+        errors(503, failure.reason() == Reason.SEALED ? "Vault is sealed: " + sentence : sentence);
+      case TENANT_RATE_REACHED -> errors(429, sentence);
+      case API_BAD_REQUEST, DATA_READ_FAILURE, VALUE_ERASED, TENANT_LIMIT_REACHED -> errors(400, sentence);
+      case API_INTERNAL_ERROR, GEN_GENERAL_FAILURE -> errors(500, several("internal error"));
+    };
+  }
+
+  /** As Go writes an error that stands for several. */
+  static String several(String... sentences) {
+    return (sentences.length == 1 ? "1 error" : sentences.length + " errors") + " occurred:\n\t* "
+        + String.join("\n\t* ", sentences) + "\n\n";
+  }
+
+  static HttpResponse errors(int status, String... sentences) {
+    JsonOutput out = new JsonOutput().beginObject().name("errors").beginArray();
+    List.of(sentences).forEach(out::string);
+    return new HttpResponse(status, JSON, out.endArray().endObject().finish(), null);
+  }
+
+  /** A failure of a status that none of ours has, with the sentence on record. */
+  static HttpResponse told(int status, String code, String sentence) {
+    return errors(status, sentence).because(code, new String(sentence.getBytes(UTF_8), UTF_8));
+  }
+}

@@ -1,0 +1,248 @@
+package io.spike.nexus.api.vault;
+
+import io.spike.api.Headers;
+import io.spike.api.Position;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.ReadMode;
+import io.spike.nexus.api.Services;
+import io.spike.nexus.http.Api;
+import io.spike.nexus.http.HttpRequest;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Match;
+import io.spike.nexus.http.Origin;
+import io.spike.nexus.http.PathTable;
+import io.spike.nexus.http.RejectedCredentialException;
+import io.spike.nexus.http.Route;
+import io.spike.store.tenant.TenantPath;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+
+/**
+ * The interface of Vault's KV version 2, for its clients as they are. A namespace is a tenant, {@code secret/} the one mount.
+ * What comes first: the node, the namespace, the path, the method; then who calls, as in all faces.
+ */
+public final class VaultKvApi implements Api {
+
+  private static final String ROOT = "/v1/";
+  /** SPIKE's SDK names it, and expects the answer to an unknown route. */
+  private static final String SPIKES = "/v1/auth/initialization";
+  private static final Set<String> MOUNTS = Set.of("secret", "sys", "auth");
+  private static final Set<String> OPEN = Set.of("sys/health", "sys/seal-status", "sys/leader", "sys/init");
+  private static final String NAMESPACE = "X-Vault-Namespace";
+  private static final String WRAP = "X-Vault-Wrap-TTL";
+  private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
+  private static final Set<String> FALSE = Set.of("0", "f", "F", "FALSE", "false", "False", "");
+
+  private final PathTable<Map<String, Route<?>>> routes;
+  private final Credentials credentials;
+  private final Webhook webhook;
+  private final Set<String> others;
+
+  /**
+   * Offers what {@code services} have for secrets.
+   *
+   * @param others first segments below {@code /v1/} that another face has
+   */
+  public VaultKvApi(Services services, Set<String> others) {
+    Index index = new Index(services.node(), services.tokens());
+    Map<String, Map<String, Route<?>>> all = new HashMap<>();
+    SecretRoutes.of(services.kvSecrets(), index).forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
+    MetadataRoutes.of(services.kvSecrets(), services.kvNames(), index)
+        .forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
+    all.putAll(MountRoutes.of());
+    all.putAll(StatusRoutes.of(services.node()));
+    all.putAll(TokenRoutes.of(services.node()));
+    this.credentials = new Credentials(services.tokens(), services.jwtDoor(), new VerifiedJwts(InstantSource.system()));
+    all.putAll(LoginRoutes.of(credentials));
+    this.routes = new PathTable<>(all);
+    this.webhook = new Webhook(services.secrets(), index);
+    this.others = Set.copyOf(others);
+  }
+
+  /** All with two segments that no other face has: clients of Vault may ask for engines that are not here. */
+  @Override
+  public boolean takes(String path) {
+    if (!path.startsWith(ROOT) || path.equals(SPIKES)) {
+      return Webhook.takes(path);
+    }
+    int slash = path.indexOf('/', ROOT.length());
+    return slash > 0 && !others.contains(path.substring(ROOT.length(), slash));
+  }
+
+  @Override
+  public Match<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure {
+    Address address = address(request, notReady.isEmpty());
+    String path = address.path;
+    String namespace = address.namespace;
+    if (!namespace.isEmpty() && !TenantPath.NAME.matcher(namespace).matches()) {
+      throw VaultFailures.NO_NAMESPACE;
+    }
+    if (Arrays.stream(path.replaceAll("(?i)%2e", ".").split("/", -1)).anyMatch(part -> part.matches("\\.\\.?"))) {
+      throw Failure.badRequest("relative paths not supported");
+    }
+    if (request.header(WRAP).isPresent()) {
+      throw Failure.badRequest("response wrapping is not supported: leave " + WRAP + " out");
+    }
+    if (Webhook.takes(request.path())) {
+      notReadyFirst(notReady);
+      return webhook.find(request, namespace);
+    }
+    Optional<PathTable.Found<Map<String, Route<?>>>> there = isFolder(path) && method(request).equals("GET")
+        ? Optional.empty()
+        : routes.find(path);
+    Route<?> route = there.isEmpty() ? null : there.get().value().get(method(request));
+    if (there.isEmpty() || route == null) {
+      notReadyFirst(notReady);
+      if (there.isPresent() && !InvalidPaths.isRoot(path)) {
+        throw VaultFailures.UNSUPPORTED;
+      }
+      Route<?> none = path.startsWith(MountRoutes.MOUNT)
+          ? InvalidPaths.route(request, path)
+          : UnsupportedRoutes.route(path);
+      return new Match<>(none, Map.of());
+    }
+    Map<String, String> variables = new HashMap<>(there.get().variables());
+    variables.put(VaultRequest.NAMESPACE, namespace);
+    return new Match<>(route, variables);
+  }
+
+  /** No secret is there, and clients expect 404 from reading one. */
+  private static boolean isFolder(String path) {
+    return path.startsWith(MountRoutes.MOUNT + "data/") && path.endsWith("/");
+  }
+
+  /** What a request is about, and in which namespace. */
+  private record Address(String namespace, String path) {
+
+    /** Whether it is asked by those who are nobody yet, or need not be anybody. */
+    boolean isForAnybody() {
+      return OPEN.contains(path) || LoginRoutes.isLogin(path);
+    }
+  }
+
+  /**
+   * Who is confined to a tenant need not name it.
+   *
+   * @param readable whether this node has the keys to see that
+   */
+  private Address address(HttpRequest request, boolean readable) throws Failure {
+    boolean isWebhook = Webhook.takes(request.path());
+    String path = request.path().startsWith(ROOT) ? request.path().substring(ROOT.length()) : request.path();
+    String namespace = isWebhook ? Webhook.tenant(request) : trimmed(request.header(NAMESPACE).orElse(""));
+    String first = first(path);
+    if (!isWebhook && !MOUNTS.contains(first)
+        && MOUNTS.contains(first(path.substring(Math.min(path.length(), first.length() + 1))))) {
+      path = path.substring(first.length() + 1);
+      namespace = namespace.isEmpty() ? first : namespace + "/" + first;
+    }
+    return new Address(namespace.isEmpty() && readable ? credentials.confinedTo(request) : namespace, path);
+  }
+
+  @Override
+  public SpiffeId caller(HttpRequest request) throws Exception {
+    Address address = address(request, true);
+    if (address.isForAnybody()) {
+      return Credentials.anybody(request);
+    }
+    SpiffeId caller = credentials.caller(request);
+    String confined = credentials.confinedTo(request);
+    if (!confined.isEmpty() && !confined.equals(address.namespace)) {
+      throw RejectedCredentialException.outOfScope(caller, "the token is confined to another tenant");
+    }
+    return caller;
+  }
+
+  @Override
+  public Optional<SpiffeId> certificate(HttpRequest request) {
+    return Credentials.sent(request).flatMap(_ -> Credentials.certified(request));
+  }
+
+  /** Vault's request IDs are UUIDs. */
+  @Override
+  public String newRequestId() {
+    return UUID.randomUUID().toString();
+  }
+
+  /** A sealed node says so before anything else. */
+  private static void notReadyFirst(Optional<Failure> notReady) throws Failure {
+    if (notReady.isPresent()) {
+      throw notReady.get();
+    }
+  }
+
+  private static String first(String path) {
+    int slash = path.indexOf('/');
+    return slash < 0 ? path : path.substring(0, slash);
+  }
+
+  private static String trimmed(String namespace) {
+    String name = namespace.strip().replaceAll("^/+|/+$", "");
+    return name.equals("root") ? "" : name;
+  }
+
+  /** PUT and POST are one, and a list may be asked for in the query. */
+  private static String method(HttpRequest request) throws Failure {
+    String method = request.method().toUpperCase(Locale.ROOT);
+    if (method.equals("PUT")) {
+      return "POST";
+    }
+    if (!method.equals("GET")) {
+      return method;
+    }
+    boolean list = truth(request, "list");
+    boolean scan = truth(request, "scan");
+    if (list && scan) {
+      throw Failure.badRequest("list and scan are two things");
+    }
+    return list ? "LIST" : scan ? "SCAN" : method;
+  }
+
+  /** A boolean in the query, as Go reads it; false if absent or empty. */
+  static boolean truth(HttpRequest request, String name) throws Failure {
+    String sent = request.query(name).orElse("");
+    if (!TRUE.contains(sent) && !FALSE.contains(sent)) {
+      throw Failure.badRequest(name + " must be true or false");
+    }
+    return TRUE.contains(sent);
+  }
+
+  /** Reads are always current, whatever headers of another face say; see {@link Index}. */
+  @Override
+  public ReadMode mode(Operation operation, HttpRequest request) {
+    return ReadMode.DEFAULT;
+  }
+
+  @Override
+  public HttpResponse failed(Failure failure) {
+    return VaultFailures.render(failure);
+  }
+
+  /** Without names of secrets. */
+  @Override
+  public String target(HttpRequest request) {
+    if (Webhook.takes(request.path())) {
+      return "/secrets";
+    }
+    String[] parts = request.path().split("/", 5);
+    return String.join("/", Arrays.copyOf(parts, Math.min(parts.length, 4)));
+  }
+
+  @Override
+  public void headers(HttpResponse response, Origin origin, BiConsumer<String, String> add) {
+    add.accept(Index.HEADER, new Position(origin.position().clusterEpoch(), origin.position().sequence()).toString());
+    add.accept(Headers.REQUEST_ID, origin.requestId());
+    add.accept("Strict-Transport-Security", "max-age=31536000; includeSubDomains");
+    if (response.status() == 503) {
+      add.accept("Retry-After", "1");
+    }
+  }
+}

@@ -1,0 +1,224 @@
+package io.spike.nexus.api.vault;
+
+import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.RawJson;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.http.HttpRequest;
+import io.spike.nexus.http.Route;
+import io.spike.nexus.secret.SecretPaths;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.policy.ReservedPaths;
+import io.spike.store.tenant.TenantPath;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request in Vault's form. Fields have no strict types: a number may be a string, and a list a single value. It tracks which
+ * parameters its handler has read, so that the response warns about every other one. For one thread.
+ *
+ * @param namespace the tenant's name, empty for the system tenant
+ * @param path of a secret, or what else the route's path ends with; as sent, decoded once
+ * @param unreadFields names in the body that the handler has not read
+ * @param unreadQuery the same for the query
+ * @param notices warnings that the handler has added
+ */
+record VaultRequest(HttpRequest in, String namespace, String path, RawJson body, Set<String> unreadFields,
+    Set<String> unreadQuery, List<String> notices) implements AutoCloseable {
+
+  /** The variable of the namespace in what a face found. */
+  static final String NAMESPACE = "namespace";
+  /** The variable of what follows a route's own part of the path. */
+  static final String PATH = "path";
+
+  private static final Set<String> WRITES = Set.of("POST", "PUT", "PATCH");
+
+  /** Reads the body, where the method has one. */
+  static VaultRequest read(HttpRequest in, Map<String, String> variables) throws Exception {
+    RawJson body = WRITES.contains(in.method()) ? parsed(in.body()) : RawJson.NULL;
+    try {
+      if (!body.isObject() && !body.isNull()) {
+        throw Failure.badRequest("failed to decode JSON input: the body must be an object");
+      }
+      Set<String> query = new HashSet<>(in.queryParameters().keySet());
+      // They choose the route.
+      query.removeAll(Set.of("list", "scan"));
+      return new VaultRequest(in, variables.getOrDefault(NAMESPACE, ""), variables.getOrDefault(PATH, ""), body,
+          new HashSet<>(body.isObject() ? body.members().keySet() : Set.of()), query, new ArrayList<>());
+    } catch (Failure e) {
+      body.close();
+      throw e;
+    }
+  }
+
+  private static RawJson parsed(byte[] body) throws Failure {
+    try {
+      return body.length == 0 ? RawJson.NULL : RawJson.parse(body);
+    } catch (BadMessageException e) {
+      throw Failure.badRequest("failed to decode JSON input: " + e.getMessage());
+    } finally {
+      Crypto.wipe(body);
+    }
+  }
+
+  /** A route about one secret. */
+  static Route<VaultRequest> secret(Operation operation, Route.Handler<VaultRequest> handler) {
+    return new Route<>(operation, VaultRequest::read, VaultRequest::full, handler).checked(VaultRequest::fault);
+  }
+
+  /** A route about all secrets of a tenant. */
+  static Route<VaultRequest> tenant(Operation operation, Route.Handler<VaultRequest> handler) {
+    return new Route<>(operation, VaultRequest::read, VaultRequest::reserved, handler);
+  }
+
+  /** A route that is for anybody. */
+  static Route<VaultRequest> anybody(Operation operation, Route.Handler<VaultRequest> handler) {
+    return new Route<>(operation, VaultRequest::read, _ -> operation.word(), handler);
+  }
+
+  /** The SPIKE path of the secret. */
+  String full() {
+    return namespace.isEmpty() ? path : "tenants/" + namespace + "/" + path;
+  }
+
+  private String reserved() {
+    return namespace.isEmpty() ? ReservedPaths.SECRETS : "tenants/" + namespace + "/" + ReservedPaths.SECRETS;
+  }
+
+  private @Nullable String fault() {
+    return path.endsWith("/") ? "cannot write to a path ending in '/'" : SecretPaths.fault(full());
+  }
+
+  /** Where the secret is. */
+  TenantPath place() {
+    return TenantPath.parse(full());
+  }
+
+  // ---- fields
+
+  /** A field of the body; empty where it is not there or null. */
+  Optional<RawJson> field(String name) {
+    return fieldOrNull(name).filter(value -> !value.isNull());
+  }
+
+  /** A field of the body, which may be JSON null; empty where it is not there. */
+  Optional<RawJson> fieldOrNull(String name) {
+    unreadFields.remove(name);
+    return Optional.ofNullable(fields().get(name));
+  }
+
+  /** A field as text; empty where it is not there, null or the empty string. */
+  Optional<String> text(String name) {
+    return field(name).map(RawJson::text).filter(text -> !text.isEmpty());
+  }
+
+  /** A query parameter; the empty string where it is not there. */
+  String queryText(String name) {
+    unreadQuery.remove(name);
+    return in.query(name).orElse("");
+  }
+
+  /** All fields of the body; none counts as read. */
+  SequencedMap<String, RawJson> fields() {
+    return body.isObject() ? body.members() : new java.util.LinkedHashMap<>();
+  }
+
+  /** A number in the query; empty where it is not there, or has no value. */
+  long query(String name) throws Failure {
+    String sent = queryText(name);
+    return sent.isEmpty() ? 0 : number(name, sent);
+  }
+
+  /** A number in a field. */
+  OptionalLong number(String name) throws Failure {
+    Optional<RawJson> sent = field(name);
+    return sent.isEmpty() ? OptionalLong.empty() : OptionalLong.of(number(name, sent.get().text()));
+  }
+
+  static long number(String name, String text) throws Failure {
+    try {
+      return Long.parseLong(text.trim());
+    } catch (NumberFormatException _) {
+      throw invalid(name, "it is no whole number");
+    }
+  }
+
+  /** A truth in a field. */
+  Optional<Boolean> truth(String name) throws Failure {
+    Optional<RawJson> sent = field(name);
+    if (sent.isEmpty()) {
+      return Optional.empty();
+    }
+    return switch (sent.get().text().toLowerCase(Locale.ROOT)) {
+      case "true", "t", "1" -> Optional.of(true);
+      case "false", "f", "0", "" -> Optional.of(false);
+      default -> throw invalid(name, "it is neither true nor false");
+    };
+  }
+
+  /** A duration in a field, nanoseconds. */
+  OptionalLong duration(String name) throws Failure {
+    Optional<RawJson> sent = field(name);
+    try {
+      return sent.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Durations.parse(sent.get().text()));
+    } catch (IllegalArgumentException _) {
+      throw invalid(name, "it is no duration such as 90, 30s or 1h30m");
+    }
+  }
+
+  /** The versions that are named, as numbers, strings, or one string with commas. */
+  List<Long> versions() throws Failure {
+    Optional<RawJson> sent = field("versions");
+    List<Long> versions = new ArrayList<>();
+    if (sent.isPresent()) {
+      List<RawJson> each = sent.get().isArray() ? sent.get().elements() : List.of(sent.get());
+      for (RawJson value : each) {
+        for (String text : value.text().split(",")) {
+          versions.add(number("versions", text));
+        }
+      }
+    }
+    return versions;
+  }
+
+  /** Adds a warning to the response. */
+  void warn(String warning) {
+    notices.add(warning);
+  }
+
+  /** The handler's warnings, then Vault's about the parameters that it has not read. */
+  List<String> warnings() {
+    if (unreadFields.isEmpty() && unreadQuery.isEmpty()) {
+      return notices;
+    }
+    TreeSet<String> unread = new TreeSet<>(unreadFields);
+    unread.addAll(unreadQuery);
+    List<String> all = new ArrayList<>(notices);
+    all.add("Endpoint ignored these unrecognized parameters: [" + String.join(" ", unread) + "]");
+    return all;
+  }
+
+  static Failure invalid(String name, String why) {
+    return Failure.badRequest("Field validation failed: error converting input for field \"" + name + "\": " + why);
+  }
+
+  @Override
+  public void close() {
+    body.close();
+  }
+
+  /** Neither path nor body. */
+  @Override
+  public String toString() {
+    return "Asked[" + in.method() + "]";
+  }
+}

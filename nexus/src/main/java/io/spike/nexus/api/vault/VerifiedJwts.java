@@ -1,0 +1,60 @@
+package io.spike.nexus.api.vault;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.identity.SpiffeId;
+import io.spike.store.crypto.Crypto;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * JWT-SVIDs that the Workload API accepted a moment ago, by their hash: each call there costs a workload attestation. Thread-safe,
+ * bounded.
+ */
+final class VerifiedJwts {
+
+  /** How long a JWT-SVID may still be accepted after its signing key has left the bundle. */
+  static final Duration MAX_AGE = Duration.ofSeconds(10);
+  static final int MAX_ENTRIES = 10_000;
+
+  private final InstantSource clock;
+  private final SequencedMap<String, Verified> verified = new LinkedHashMap<>();
+
+  private record Verified(SpiffeId id, Instant from, Instant until) {}
+
+  VerifiedJwts(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  Optional<SpiffeId> find(String svid) {
+    String hash = hash(svid);
+    Instant now = clock.instant();
+    synchronized (verified) {
+      return Optional.ofNullable(verified.get(hash))
+          .filter(entry -> !now.isBefore(entry.from) && now.isBefore(entry.until)).map(Verified::id);
+    }
+  }
+
+  /** Remembers a JWT-SVID that was just verified, never past its expiry. */
+  void add(String svid, SpiffeId id) {
+    Instant now = clock.instant();
+    Instant oldest = now.plus(MAX_AGE);
+    Instant expiry = JwtExpiry.of(svid).orElse(now);
+    String hash = hash(svid);
+    synchronized (verified) {
+      verified.putLast(hash, new Verified(id, now, expiry.isBefore(oldest) ? expiry : oldest));
+      if (verified.size() > MAX_ENTRIES) {
+        verified.pollFirstEntry();
+      }
+    }
+  }
+
+  private static String hash(String svid) {
+    return HexFormat.of().formatHex(Crypto.sha256(svid.getBytes(UTF_8)));
+  }
+}

@@ -1,0 +1,126 @@
+package io.spike.nexus.api.vault;
+
+import io.spike.api.wire.RawJson;
+import io.spike.api.wire.ValuesJson;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.http.HttpRequest;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Match;
+import io.spike.nexus.http.Route;
+import io.spike.nexus.secret.SecretValue;
+import io.spike.nexus.secret.Secrets;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.tenant.TenantPath;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the webhook provider of External Secrets Operator asks: {@code GET /secrets/NAME}, with tenant, cluster and namespace in headers.
+ * It shows no certificate, escapes names as those in a query, reads numbers as doubles, and takes 404 for "delete your copy". So values are
+ * strings here, and 404 says only that the secret is not there.
+ */
+final class Webhook {
+
+  private static final String ROOT = "/secrets/";
+
+  private final Secrets secrets;
+  private final Route<?> route;
+
+  Webhook(Secrets secrets, Index index) {
+    this.secrets = secrets;
+    this.route = VaultRequest.secret(Operation.SECRET_GET, index.reached(this::read));
+  }
+
+  /** Whether a path, as sent, is the webhook's. */
+  static boolean takes(String path) {
+    return path.startsWith(ROOT);
+  }
+
+  /** The tenant that a request names; empty for none. */
+  static String tenant(HttpRequest request) throws Failure {
+    String tenant = header(request, "X-Tenant");
+    if (!tenant.isEmpty() && !TenantPath.NAME.matcher(tenant).matches()) {
+      throw Failure.badRequest("X-Tenant is no name of a tenant");
+    }
+    return tenant;
+  }
+
+  Match<?> find(HttpRequest request, String tenant) throws Failure {
+    if (!request.method().equals("GET")) {
+      throw VaultFailures.NO_PUSH;
+    }
+    return new Match<>(route,
+        Map.of(VaultRequest.NAMESPACE, tenant, VaultRequest.PATH, folder(request) + name(request.path())));
+  }
+
+  /** Where secrets of a cluster, or of a namespace of it, are in their tenant. */
+  private static String folder(HttpRequest request) throws Failure {
+    String cluster = header(request, "X-Cluster");
+    String namespace = header(request, "X-Namespace");
+    if (cluster.isEmpty() && !namespace.isEmpty()) {
+      throw Failure.badRequest("X-Namespace needs X-Cluster");
+    }
+    return cluster.isEmpty()
+        ? ""
+        : "clusters/" + cluster + (namespace.isEmpty() ? "/global_secrets/" : "/namespaces/" + namespace + "/secrets/");
+  }
+
+  /** One segment of a path, or nothing. */
+  private static String header(HttpRequest request, String name) throws Failure {
+    String value = request.header(name).orElse("").strip();
+    if (value.contains("/")) {
+      throw Failure.badRequest(name + " must not contain a slash");
+    }
+    return value;
+  }
+
+  private static String name(String path) throws Failure {
+    try {
+      return URLDecoder.decode(path.substring(ROOT.length()), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException _) {
+      throw Failure.badRequest("the path is not percent-encoded as it should be");
+    }
+  }
+
+  private HttpResponse read(Call call, VaultRequest asked) throws Exception {
+    boolean unwrap = asked.queryText("unwrap").isEmpty() || VaultKvApi.truth(asked.in(), "unwrap");
+    Result<SecretValue> found = secrets.get(call, asked.place(), asked.query("version"));
+    try (SecretValue value = found.value()) {
+      byte[] strings = ValuesJson.strings(value.json());
+      try {
+        RawJson chosen = chosen(RawJson.of(strings), asked.queryText("property"), unwrap);
+        return Envelope.bare(200, out -> {
+          out.name("value").raw(chosen);
+          List<String> warnings = asked.warnings();
+          if (!warnings.isEmpty()) {
+            out.name("warnings").beginArray();
+            warnings.forEach(out::string);
+            out.endArray();
+          }
+        });
+      } finally {
+        Crypto.wipe(strings);
+      }
+    }
+  }
+
+  /**
+   * The value of a key; without one, all keys.
+   *
+   * @param unwrap whether a secret whose only key is {@code value} gives just that, which {@code dataFrom.extract} cannot read
+   */
+  private static RawJson chosen(RawJson all, String property, boolean unwrap) throws Failure {
+    Map<String, RawJson> members = all.isObject() ? all.members() : Map.of();
+    if (property.isEmpty()) {
+      return unwrap && members.size() == 1 ? members.getOrDefault("value", all) : all;
+    }
+    return Optional.ofNullable(members.get(property))
+        .orElseThrow(() -> Failure.badRequest("the secret has no key of the name that 'property' gives"));
+  }
+}

@@ -1,0 +1,87 @@
+package io.spike.nexus.audit;
+
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.task.RunCondition;
+import io.spike.nexus.log.Await;
+import io.spike.nexus.log.Clocks;
+import io.spike.raft.RaftNode;
+import io.spike.store.EventStore;
+import io.spike.store.checkpoint.CheckpointDecider;
+import io.spike.store.checkpoint.LogHead;
+import io.spike.store.entry.Entry;
+import io.spike.store.entry.Subject;
+import io.spike.store.log.LogState;
+import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * While this node leads and is unsealed: has the head of the log signed and recorded, at most once a second and only when
+ * something new is in it. Runs from construction to {@link #close()}.
+ */
+public final class CheckpointTask implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CheckpointTask.class);
+  private static final Duration TICK = Duration.ofMillis(200);
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+  private static final Duration RECORD = Duration.ofSeconds(5);
+
+  private final EventStore store;
+  private final RaftNode raft;
+  private final InstantSource clock;
+  private final Caller self;
+  private final RunningTask running;
+
+  /**
+   * Starts at once.
+   *
+   * @param self this node's SPIFFE ID
+   */
+  public CheckpointTask(EventStore store, RaftNode raft, InstantSource clock, String self) {
+    this.store = store;
+    this.raft = raft;
+    this.clock = clock;
+    this.self = new Caller(self, "the log has grown", "");
+    this.running = PeriodicTask.of("checkpoints", TICK, this::look).when(RunCondition.ofLeaderWithKeys(store, raft))
+        .afterFailure(AFTER_FAILURE).start();
+  }
+
+  private Duration look() throws Exception {
+    LogState state = store.state();
+    LogHead head = store.log().head();
+    if (!CheckpointDecider.coversMore(head.size(), state.sequence(), this::isOfLogItself)) {
+      return TICK;
+    }
+    long early = head.time() + CheckpointDecider.INTERVAL - Math.max(Clocks.nanos(clock), state.logTime());
+    if (head.size() > 0 && early > 0) {
+      return Duration.ofNanos(Math.min(early, CheckpointDecider.INTERVAL));
+    }
+    record();
+    return TICK;
+  }
+
+  private boolean isOfLogItself(long sequence) {
+    return store.log().entry(sequence).map(Entry::event).filter(e -> e.kind().subject() == Subject.LOG).isPresent();
+  }
+
+  private void record() throws Exception {
+    Instant deadline = Instant.now().plus(RECORD);
+    switch (Outcome.decode(Await.on(raft.submit(store.control().checkpoint(self), deadline), deadline))) {
+      case Outcome.Accepted accepted -> {
+        LOG.debug("the log is signed, position {}.{}", accepted.clusterEpoch(), accepted.sequence());
+        Await.on(store.await(accepted.sequence()), deadline);
+      }
+      case Outcome.Refused refused -> LOG.debug("a checkpoint was not taken: {}", refused.refusal());
+    }
+  }
+
+  @Override
+  public void close() {
+    running.stop();
+  }
+}

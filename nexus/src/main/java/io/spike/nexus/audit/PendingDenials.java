@@ -1,0 +1,142 @@
+package io.spike.nexus.audit;
+
+import io.spike.store.Accesses;
+import io.spike.store.crypto.UnopenableException;
+import io.spike.store.files.FileTrees;
+import io.spike.store.proposal.Caller;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Denials that wait for this node's keys, on its disk, encrypted so that it can read them once it has those again: one file for
+ * each start of the node, written anew with each change. One thread's.
+ */
+final class PendingDenials {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PendingDenials.class);
+  private static final String SUFFIX = ".denials";
+
+  private final Accesses accesses;
+  private final Path own;
+  private final Deque<Path> left = new ArrayDeque<>();
+  private List<Denial> kept = List.of();
+
+  /** In {@code directory}, which is made if need be. */
+  PendingDenials(Path directory, Accesses accesses) throws IOException {
+    this.accesses = accesses;
+    this.own = directory.resolve(UUID.randomUUID() + SUFFIX);
+    Files.createDirectories(directory);
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "*" + SUFFIX + "*")) {
+      for (Path file : found) {
+        if (file.toString().endsWith(SUFFIX)) {
+          left.add(file);
+        } else {
+          // Half written when its process ended; what it was to replace is there.
+          Files.delete(file);
+        }
+      }
+    }
+  }
+
+  /** Whether any of this start are on disk. */
+  boolean any() {
+    return !kept.isEmpty();
+  }
+
+  /** Has the disk hold these, and no others of this start. */
+  void keep(List<Denial> denials) throws IOException {
+    if (denials.equals(kept)) {
+      return;
+    }
+    if (denials.isEmpty()) {
+      Files.delete(own);
+    } else {
+      write(own, denials);
+    }
+    kept = denials;
+  }
+
+  /**
+   * Has those of earlier starts recorded; from the first one on for which {@code recorded} says no, they stay for the next
+   * time. The store must be unsealed.
+   */
+  void bringLeft(Predicate<Denial> recorded) throws IOException {
+    while (!left.isEmpty()) {
+      Path file = left.getFirst();
+      List<Denial> denials = read(file);
+      int done = 0;
+      while (done < denials.size() && recorded.test(denials.get(done))) {
+        done++;
+      }
+      if (done < denials.size()) {
+        if (done > 0) {
+          write(file, denials.subList(done, denials.size()));
+        }
+        return;
+      }
+      Files.delete(file);
+      left.removeFirst();
+    }
+  }
+
+  private void write(Path file, List<Denial> denials) throws IOException {
+    FileTrees.write(file, accesses.encryptToSealTimeKey(encoded(denials)));
+  }
+
+  private List<Denial> read(Path file) throws IOException {
+    try {
+      return decoded(accesses.decryptBySealTimeKey(Files.readAllBytes(file)));
+    } catch (UnopenableException e) {
+      LOG.error("the denials in {} are missing in the log: {}", file, e.getMessage());
+      return List.of();
+    }
+  }
+
+  private static byte[] encoded(List<Denial> denials) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(bytes);
+    out.writeInt(denials.size());
+    for (Denial denial : denials) {
+      Caller caller = denial.caller();
+      for (String text : List.of(denial.request(), caller.spiffeId(), caller.policy(), caller.address(),
+          denial.operation(), denial.resource())) {
+        out.writeUTF(text);
+      }
+      out.writeInt(denial.count());
+      out.writeLong(denial.first());
+      out.writeLong(denial.last());
+    }
+    // At the end, where earlier versions stop reading.
+    for (Denial denial : denials) {
+      out.writeUTF(denial.caller().presenter());
+    }
+    return bytes.toByteArray();
+  }
+
+  private static List<Denial> decoded(byte[] bytes) throws IOException {
+    DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+    List<Denial> denials = new ArrayList<>();
+    for (int n = in.readInt(); n > 0; n--) {
+      denials.add(new Denial(in.readUTF(), new Caller(in.readUTF(), in.readUTF(), in.readUTF()), in.readUTF(),
+          in.readUTF(), in.readInt(), in.readLong(), in.readLong()));
+    }
+    for (int i = 0; i < denials.size() && in.available() > 0; i++) {
+      denials.set(i, denials.get(i).presentedBy(in.readUTF()));
+    }
+    return denials;
+  }
+}

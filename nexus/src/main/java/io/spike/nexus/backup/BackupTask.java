@@ -1,0 +1,150 @@
+package io.spike.nexus.backup;
+
+import io.spike.api.SealState;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.cluster.NodeStatus;
+import io.spike.nexus.config.NexusConfig;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.task.RunCondition;
+import io.spike.nexus.log.Await;
+import io.spike.raft.PeerReport;
+import io.spike.raft.RaftNode;
+import io.spike.raft.Role;
+import io.spike.store.EventStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has backups made by schedule: one node makes them, a follower where there is one. What it has brought to the target it reads back and
+ * restores into a store that is thrown away; only then the backup counts, and a mark beside it says so to all nodes. A backup is
+ * due after the interval, and as soon as a rotation of the root key completes. Tries that fail come more and more rarely. Nothing waits for the target. Runs from construction to {@link #close()}.
+ */
+public final class BackupTask implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+  /** How soon a completed rotation, or another node's backup after it, is noticed. */
+  private static final Duration POLL = Duration.ofSeconds(5);
+  /** After many failures: what was repaired is used again within this time. */
+  private static final Duration LONGEST_REST = Duration.ofHours(1);
+  /** The backup, what came back from the target, and the store that is made of it. */
+  private static final int COPIES = 3;
+  private static final Duration ASK_PEERS = Duration.ofSeconds(1);
+
+  private final EventStore store;
+  private final RaftNode raft;
+  private final BackupSpool spool;
+  private final NexusConfig.Backups settings;
+  private final Optional<BackupTarget> target;
+  private final Duration pause;
+  private final RetrySchedule tries;
+  private final RunningTask running;
+  private volatile ProvenBackups backups = ProvenBackups.NONE;
+  private long nextListing = System.nanoTime();
+  private volatile String trouble = "";
+
+  /** Starts at once, and does nothing where no target is configured. */
+  public BackupTask(EventStore store, RaftNode raft, BackupSpool spool, NexusConfig.Backups settings) {
+    this.store = store;
+    this.raft = raft;
+    this.spool = spool;
+    this.settings = settings;
+    this.target = target(settings);
+    this.pause = atMost(LONGEST_PAUSE, settings.interval());
+    this.tries = new RetrySchedule(pause, atMost(LONGEST_REST, settings.interval()), System::nanoTime);
+    Duration first = target.isEmpty() ? PeriodicTask.FOR_EVER : atMost(POLL, pause);
+    this.running = PeriodicTask.of("backups", first, this::look).when(RunCondition.withKeys(store)).afterFailure(pause)
+        .asHeavy()
+        .start();
+  }
+
+  private static Duration atMost(Duration most, Duration given) {
+    return given.compareTo(most) < 0 ? given : most;
+  }
+
+  private static Optional<BackupTarget> target(NexusConfig.Backups settings) {
+    String place = settings.target();
+    if (place.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(place.startsWith("/")
+        ? new DirectoryTarget(Path.of(place))
+        : new BucketTarget(settings));
+  }
+
+  /** When the newest proven backup was made that valid recovery shards open; empty for none, or where no target is configured. Never blocks. */
+  public Optional<Instant> proven() {
+    return backups.newestRestorable(store.state().cluster());
+  }
+
+  /** How it stands with backups, one clause; empty where no target is configured. Never blocks. */
+  public Optional<String> status() {
+    String told = trouble;
+    return target.map(_ -> backups.describe(store.state().cluster())
+        + (told.isEmpty() ? "" : "; " + told));
+  }
+
+  private Duration look() throws Exception {
+    if (target.isEmpty()) {
+      return PeriodicTask.FOR_EVER;
+    }
+    try {
+      if (proven().isEmpty() || System.nanoTime() - nextListing >= 0) {
+        nextListing = System.nanoTime() + pause.toNanos();
+        look(target.get());
+        trouble = "";
+      }
+      return atMost(POLL, pause);
+    } catch (IOException | IllegalStateException | Failure e) {
+      trouble = String.valueOf(e.getMessage());
+      throw e;
+    }
+  }
+
+  private void look(BackupTarget place) throws Exception {
+    String prefix = HexFormat.of().formatHex(store.state().initialized().clusterId()).substring(0, 8) + "-";
+    BackupCatalog kept = new BackupCatalog(place, prefix, settings.keep());
+    backups = kept.list(Instant.now());
+    Instant due = proven().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
+    if (Instant.now().isBefore(due) || !store.backups().possible() || !isMine()) {
+      return;
+    }
+    tries.run(() -> make(kept));
+    backups = kept.list(Instant.now());
+  }
+
+  private void make(BackupCatalog kept) throws Exception {
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    try (BackupSpool.Spooled made = spool.make(COPIES)) {
+      String name = kept.add(now, made.backup().position(), made.file(), spool.empty(), copy -> {
+        try (BackupSpool.Spooled back = spool.take(copy, made.backup())) {
+          spool.rehearse(back);
+        }
+      });
+      LOG.info("backup {} is proven", name);
+    }
+  }
+
+  /** The follower that comes first by name among those that have their keys; the leader where there is none. */
+  private boolean isMine() throws Exception {
+    List<PeerReport> able = Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS)).stream()
+        .filter(peer -> peer.reachable() && NodeStatus.decode(peer.facts()).seal() == SealState.UNSEALED).toList();
+    return able.stream().min(Comparator.comparing((PeerReport peer) -> peer.role() == Role.LEADER)
+        .thenComparing(PeerReport::id)).filter(peer -> peer.id().equals(raft.status().self())).isPresent();
+  }
+
+  @Override
+  public void close() {
+    running.stop();
+  }
+}

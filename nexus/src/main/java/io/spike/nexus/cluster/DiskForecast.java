@@ -1,0 +1,97 @@
+package io.spike.nexus.cluster;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The one forecast of when a disk is full. It uses the faster of two rates: the measured loss of free space, which includes other
+ * writers, and the store's growth, which is known right after a start. For one thread.
+ */
+final class DiskForecast {
+
+  /** Below this part of the disk it is said. */
+  private static final double LITTLE = 0.15;
+  /** Below this part another node shall lead. */
+  private static final double TOO_LITTLE = 0.05;
+  /** Ends of what is looked back at: less says nothing of the pace, more is another time. */
+  private static final Duration MIN = Duration.ofMinutes(30);
+  private static final Duration MAX = Duration.ofDays(2);
+  private static final Duration SOON = Duration.ofDays(14);
+  private static final long MINUTE = 60;
+  private static final long DAYS_PER_YEAR = 365;
+  private static final double GIB = 1L << 30;
+
+  private record Sample(long second, long free) {}
+
+  /** One a minute, and the newest. */
+  private final List<Sample> samples = new ArrayList<>();
+  private long size = 1;
+  private long storeBytesPerDay;
+
+  /** Records the current {@link StoreGrowth#daily}. */
+  void noteStoreGrowth(long bytesPerDay) {
+    storeBytesPerDay = bytesPerDay;
+  }
+
+  /** Takes note of what is free now. */
+  void note(long second, long free, long all) {
+    size = Math.max(1, all);
+    int count = samples.size();
+    if (count > 1 && samples.get(count - 1).second - samples.get(count - 2).second < MINUTE) {
+      samples.removeLast();
+    }
+    samples.add(new Sample(second, free));
+    while (samples.getFirst().second < second - MAX.toSeconds()) {
+      samples.removeFirst();
+    }
+  }
+
+  private double part() {
+    return samples.isEmpty() ? 1 : (double) samples.getLast().free / size;
+  }
+
+  /** Whether the disk may be full before anybody has seen the warning. */
+  boolean isNearlyFull() {
+    return part() < TOO_LITTLE;
+  }
+
+  /** The time until the disk is full; empty while neither rate is known to be positive. */
+  Optional<Duration> left() {
+    if (samples.isEmpty()) {
+      return Optional.empty();
+    }
+    Sample first = samples.getFirst();
+    Sample last = samples.getLast();
+    long seconds = last.second - first.second;
+    double measured = seconds < MIN.toSeconds() ? 0 : (double) (first.free - last.free) / seconds;
+    double bytesPerSecond = Math.max(measured, (double) storeBytesPerDay / Duration.ofDays(1).toSeconds());
+    return bytesPerSecond <= 0
+        ? Optional.empty()
+        : Optional.of(Duration.ofSeconds((long) (last.free / bytesPerSecond)));
+  }
+
+  /** What an operator must know, one clause; empty while there is room for long. */
+  Optional<String> warning() {
+    Optional<Duration> left = left();
+    if (part() >= LITTLE && left.filter(time -> time.compareTo(SOON) < 0).isEmpty()) {
+      return Optional.empty();
+    }
+    double free = samples.isEmpty() ? 0 : samples.getLast().free / GIB;
+    return Optional.of(String.format(Locale.ROOT, "its disk has %.1f GiB left, %d %%", free, (int) (100 * part()))
+        + left.map(time -> ", and " + forecast(time)).orElse(""));
+  }
+
+  /** The clause for a time that {@link #left} gave. */
+  static String forecast(Duration left) {
+    long days = left.toDays();
+    if (days >= 100 * DAYS_PER_YEAR) {
+      return "will not be full for more than 100 years";
+    }
+    return "will be full in about " + (days >= 2 * DAYS_PER_YEAR
+        ? days / DAYS_PER_YEAR + " years"
+        : days >= 2 ? days + " days" : left.toHours() >= 2 ? left.toHours() + " hours" : left.toMinutes() + " min");
+  }
+}

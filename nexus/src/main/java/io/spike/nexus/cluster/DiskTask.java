@@ -1,0 +1,111 @@
+package io.spike.nexus.cluster;
+
+import io.spike.api.SealState;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.log.Await;
+import io.spike.raft.TransferCandidates;
+import io.spike.raft.PeerReport;
+import io.spike.raft.RaftNode;
+import io.spike.raft.Role;
+import io.spike.store.log.LogStore;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Says before a disk is full that it will be, and lets no node lead whose disk nearly is, where another one has room. Runs from construction
+ * to {@link #close()}.
+ */
+public final class DiskTask implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DiskTask.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
+  private static final Duration ASK = Duration.ofSeconds(1);
+  private static final Duration TRANSFER = Duration.ofSeconds(3);
+
+  private final RaftNode raft;
+  private final TransferCandidates candidates;
+  private final File disk;
+  private final Supplier<Optional<StoreGrowth>> growth;
+  private final DiskForecast room = new DiskForecast();
+  private final RunningTask running;
+  private volatile Optional<String> warning = Optional.empty();
+  private volatile long free = -1;
+  private volatile long secondsUntilFull = -1;
+
+  /** Starts at once, and forecasts from free space alone. */
+  public DiskTask(RaftNode raft, TransferCandidates candidates, Path data) {
+    this(raft, candidates, data, Optional::empty);
+  }
+
+  /** Starts at once, and also forecasts from the growth of {@code log}. */
+  public DiskTask(RaftNode raft, TransferCandidates candidates, Path data, LogStore log) {
+    this(raft, candidates, data, () -> StoreGrowth.of(log, Instant.now()));
+  }
+
+  private DiskTask(RaftNode raft, TransferCandidates candidates, Path data, Supplier<Optional<StoreGrowth>> growth) {
+    this.growth = growth;
+    this.raft = raft;
+    this.candidates = candidates;
+    this.disk = data.toFile();
+    this.running = PeriodicTask.every("disk", INTERVAL, this::look).start();
+  }
+
+  /** What an operator must know of this node's disk, one clause; empty while there is room for long. Never blocks. */
+  public Optional<String> warning() {
+    return warning;
+  }
+
+  /** Bytes that this node may still write; -1 before the first look. Never blocks. */
+  public long free() {
+    return free;
+  }
+
+  /** The forecast that {@link #warning} uses; -1 if there is none. Never blocks. */
+  public long secondsUntilFull() {
+    return secondsUntilFull;
+  }
+
+  private void look() throws Exception {
+    free = disk.getUsableSpace();
+    room.note(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime()), free, disk.getTotalSpace());
+    growth.get().ifPresent(store -> room.noteStoreGrowth(store.daily()));
+    secondsUntilFull = room.left().map(Duration::toSeconds).orElse(-1L);
+    Optional<String> now = room.warning();
+    if (now.isPresent() && warning.isEmpty()) {
+      LOG.warn("{}: {}", disk, now.get());
+    }
+    warning = now;
+    if (room.isNearlyFull() && raft.status().role() == Role.LEADER) {
+      transferLeadership();
+    }
+  }
+
+  /** To a node that has nothing to complain of. */
+  private void transferLeadership() throws Exception {
+    String self = raft.status().self();
+    List<PeerReport> sound = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK)).stream()
+        .filter(peer -> peer.reachable() && !peer.id().equals(self)).filter(peer -> {
+          NodeStatus facts = NodeStatus.decode(peer.facts());
+          return facts.seal() == SealState.UNSEALED && facts.reason().isEmpty();
+        }).toList();
+    Optional<PeerReport> candidate = candidates.best(sound);
+    if (candidate.isPresent()) {
+      LOG.warn("{} is nearly full, so {} shall lead", disk, candidate.get().id());
+      Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER), Instant.now().plus(TRANSFER).plus(ASK));
+    }
+  }
+
+  @Override
+  public void close() {
+    running.stop();
+  }
+}

@@ -1,0 +1,77 @@
+package io.spike.nexus.cluster;
+
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.task.RunCondition;
+import io.spike.nexus.log.Await;
+import io.spike.raft.PeerReport;
+import io.spike.raft.RaftNode;
+import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * While this node leads and is unsealed: raises the log's feature level once every member says that its version knows the
+ * next one. A member that cannot be asked holds it back. Runs from construction to {@link #close()}.
+ */
+public final class FeatureLevelTask implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(FeatureLevelTask.class);
+  private static final Duration TICK = Duration.ofSeconds(1);
+  private static final Duration ASK_PEERS = Duration.ofSeconds(1);
+  private static final Duration RECORD = Duration.ofSeconds(5);
+
+  private final EventStore store;
+  private final RaftNode raft;
+  private final Caller self;
+  private final RunningTask running;
+
+  /**
+   * Starts at once.
+   *
+   * @param self this node's SPIFFE ID
+   */
+  public FeatureLevelTask(EventStore store, RaftNode raft, String self) {
+    this.store = store;
+    this.raft = raft;
+    this.self = new Caller(self, "every member knows this feature level", "");
+    this.running = PeriodicTask.every("feature-level", TICK, this::look)
+        .when(RunCondition.ofLeaderWithKeys(store, raft)).start();
+  }
+
+  private void look() throws Exception {
+    int level = store.state().initialized().featureLevel();
+    if (level < FeatureLevel.NEWEST && allKnow(level + 1)) {
+      raise(Instant.now().plus(RECORD));
+    }
+  }
+
+  private boolean allKnow(int level) throws Exception {
+    List<PeerReport> reports = Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS));
+    return reports.stream().map(PeerReport::id).collect(Collectors.toSet()).containsAll(raft.members())
+        && reports.stream()
+            .allMatch(peer -> peer.reachable() && NodeStatus.decode(peer.facts()).featureLevel() >= level);
+  }
+
+  private void raise(Instant deadline) throws Exception {
+    switch (Outcome.decode(Await.on(raft.submit(store.control().featureLevel(self), deadline), deadline))) {
+      case Outcome.Accepted accepted -> {
+        Await.on(store.await(accepted.sequence()), deadline);
+        LOG.info("the log has a new feature level, position {}.{}", accepted.clusterEpoch(), accepted.sequence());
+      }
+      case Outcome.Refused refused -> LOG.debug("the feature level was raised by another: {}", refused.refusal());
+    }
+  }
+
+  @Override
+  public void close() {
+    running.stop();
+  }
+}

@@ -1,0 +1,101 @@
+package io.spike.nexus.cluster;
+
+import io.spike.api.KeeperState;
+import io.spike.api.SealState;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a node tells its peers about itself. Immutable. New fields go to the end: a reader takes what it knows.
+ *
+ * @param seal whether it can read
+ * @param address where clients reach it
+ * @param version of the software
+ * @param reason why it is not serving, one sentence; empty when it is
+ * @param keepers the states of the Keepers' shards as it knows them, index 1 first; empty where it does not look
+ * @param holdsKey whether it holds the root key, though it may not serve yet
+ * @param featureLevel the highest that its version knows; 0 where it does not say so
+ * @param zone where it stands; empty where it does not say so
+ * @param free bytes that it may still write to its disk; -1 where it does not say so
+ * @param secondsUntilFull its forecast for that disk; -1 if it has none
+ */
+public record NodeStatus(SealState seal, String address, String version, String reason, List<KeeperState> keepers,
+    boolean holdsKey, int featureLevel, String zone, long free, long secondsUntilFull) {
+
+  /** Of a node that says nothing, or nothing that can be read. */
+  public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);
+
+  /** Copies the list. */
+  public NodeStatus {
+    keepers = List.copyOf(keepers);
+  }
+
+  /** Without a disk forecast. */
+  public NodeStatus(SealState seal, String address, String version, String reason, List<KeeperState> keepers,
+      boolean holdsKey, int featureLevel, String zone, long free) {
+    this(seal, address, version, reason, keepers, holdsKey, featureLevel, zone, free, -1);
+  }
+
+  /**
+   * How well it would lead, as {@link io.spike.raft.TransferCandidates} have it.
+   *
+   * @param leading the zone whose nodes shall lead; empty for none
+   */
+  public int fitness(String leading) {
+    if (seal != SealState.UNSEALED) {
+      return 0;
+    }
+    if (!reason.isEmpty()) {
+      return 1;
+    }
+    return leading.isEmpty() || zone.equals(leading) ? 3 : 2;
+  }
+
+  /** The bytes for peers. */
+  public byte[] encode() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      out.writeUTF(seal.wire());
+      out.writeUTF(address);
+      out.writeUTF(version);
+      out.writeUTF(reason);
+      out.writeByte(keepers.size());
+      for (KeeperState state : keepers) {
+        out.writeUTF(state.wire());
+      }
+      out.writeBoolean(holdsKey);
+      out.writeShort(featureLevel);
+      out.writeUTF(zone);
+      out.writeLong(free);
+      out.writeLong(secondsUntilFull);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  /** Reads {@link #encode}; {@link #UNKNOWN} for anything else. */
+  public static NodeStatus decode(byte[] bytes) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+      SealState seal = SealState.fromWire(in.readUTF());
+      String address = in.readUTF();
+      String version = in.readUTF();
+      String reason = in.readUTF();
+      List<KeeperState> keepers = new ArrayList<>();
+      for (int n = in.readUnsignedByte(); n > 0; n--) {
+        keepers.add(KeeperState.fromWire(in.readUTF()));
+      }
+      return new NodeStatus(seal, address, version, reason, keepers, in.available() > 0 && in.readBoolean(),
+          in.available() > 0 ? in.readUnsignedShort() : 0, in.available() > 0 ? in.readUTF() : "",
+          in.available() > 0 ? in.readLong() : -1, in.available() > 0 ? in.readLong() : -1);
+    } catch (IOException _) {
+      return UNKNOWN;
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.spike.nexus.cluster;
+
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.log.Await;
+import io.spike.raft.PeerReport;
+import io.spike.raft.RaftNode;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * What the members last said of themselves, for answers that must not wait to ask them. Asks every two seconds, from construction to
+ * {@link #close()}. Thread-safe.
+ */
+public final class PeerStatusCache implements AutoCloseable {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(2);
+  private static final Duration ASK = Duration.ofSeconds(1);
+
+  private final RaftNode raft;
+  private final Map<String, NodeStatus> said = new ConcurrentHashMap<>();
+  /** Each answer names the leader's. */
+  private final Map<String, URI> places = new ConcurrentHashMap<>();
+  private final RunningTask running;
+  private volatile String addresses = "";
+
+  /** Starts at once. */
+  public PeerStatusCache(RaftNode raft) {
+    this.raft = raft;
+    this.running = PeriodicTask.of("neighbours", INTERVAL, this::look).start();
+  }
+
+  private Duration look() throws Exception {
+    List<PeerReport> peers = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK));
+    for (PeerReport peer : peers) {
+      NodeStatus facts = NodeStatus.decode(peer.facts());
+      if (peer.reachable() && !facts.address().isEmpty()) {
+        said.put(peer.id(), facts);
+        places.put(peer.id(), URI.create(facts.address()));
+      }
+    }
+    addresses = peers.stream().map(peer -> said.get(peer.id())).filter(Objects::nonNull)
+        .map(facts -> facts.zone().isEmpty() ? facts.address() : facts.address() + ";zone=" + facts.zone())
+        .collect(Collectors.joining(","));
+    return INTERVAL;
+  }
+
+  /** Where clients reach the node of this name; empty where it did not say so yet. */
+  public Optional<URI> address(String name) {
+    return Optional.ofNullable(places.get(name));
+  }
+
+  /** Where clients reach all members that said so, with their zones, as {@link io.spike.api.Headers#MEMBERS} has them. */
+  public String addresses() {
+    return addresses;
+  }
+
+  /** What the node of this name said last, however long ago; empty where it said nothing yet. */
+  public Optional<NodeStatus> facts(String name) {
+    return Optional.ofNullable(said.get(name));
+  }
+
+  @Override
+  public void close() {
+    running.stop();
+  }
+}

@@ -1,0 +1,98 @@
+package io.spike.nexus.cluster;
+
+import io.spike.api.SealState;
+import io.spike.nexus.config.NexusConfig.Zones;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.task.RunCondition;
+import io.spike.nexus.log.Await;
+import io.spike.raft.PeerReport;
+import io.spike.raft.RaftNode;
+import io.spike.store.EventStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * While this node leads: looks whether the loss of a zone can be borne, and hands leadership to a node of the zone that shall lead, once
+ * one there serves and has caught up. Runs from construction to {@link #close()}.
+ */
+public final class ZoneTask implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ZoneTask.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Duration ASK = Duration.ofSeconds(1);
+  private static final Duration TRANSFER = Duration.ofSeconds(3);
+  /** After a transfer that failed; members may be changing. */
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
+  /** Raft entries that an heir may lack: it gets them before it leads. */
+  private static final long CAUGHT_UP = 100;
+
+  private final RaftNode raft;
+  private final Zones zones;
+  private final int threshold;
+  private final RunCondition leading;
+  private final RunningTask running;
+  private volatile Optional<String> warning = Optional.empty();
+
+  /**
+   * Starts at once.
+   *
+   * @param threshold how many Keepers' shards open the store
+   */
+  public ZoneTask(EventStore store, RaftNode raft, Zones zones, int threshold) {
+    this.raft = raft;
+    this.zones = zones;
+    this.threshold = threshold;
+    this.leading = RunCondition.ofLeaderWithKeys(store, raft);
+    this.running = PeriodicTask.every("zones", INTERVAL, this::look).afterFailure(AFTER_FAILURE).start();
+  }
+
+  /** What the loss of a zone would cost, one clause; empty where it can be borne, and on nodes that do not lead. Never blocks. */
+  public Optional<String> warning() {
+    return leading.isMine() ? warning : Optional.empty();
+  }
+
+  private void look() throws Exception {
+    if (!leading.isMine()) {
+      return;
+    }
+    List<PeerReport> peers = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK));
+    if (peers.stream().allMatch(PeerReport::reachable)) {
+      // What a zone that is away would say of itself is not known: what was found before holds on.
+      warning = Stream
+          .of(ZoneSpread.ofVoters(peers.stream().map(peer -> NodeStatus.decode(peer.facts()).zone()).toList()),
+              ZoneSpread.ofKeepers(zones.keepers(), threshold))
+          .flatMap(Optional::stream)
+          .collect(Collectors.collectingAndThen(Collectors.joining("; "),
+              text -> Optional.of(text).filter(told -> !told.isEmpty())));
+    }
+    if (!zones.leading().isEmpty() && !zones.leading().equals(zones.own())) {
+      Optional<PeerReport> candidate = candidate(peers);
+      if (candidate.isPresent()) {
+        LOG.info("{} shall lead, which is in zone {}", candidate.get().id(), zones.leading());
+        Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER), Instant.now().plus(TRANSFER).plus(ASK));
+      }
+    }
+  }
+
+  private Optional<PeerReport> candidate(List<PeerReport> peers) {
+    long applied = raft.status().applied();
+    return peers.stream().filter(PeerReport::reachable).filter(peer -> peer.applied() + CAUGHT_UP >= applied)
+        .filter(peer -> {
+          NodeStatus facts = NodeStatus.decode(peer.facts());
+          return facts.zone().equals(zones.leading()) && facts.seal() == SealState.UNSEALED && facts.reason().isEmpty();
+        }).max(Comparator.comparingLong(PeerReport::applied));
+  }
+
+  @Override
+  public void close() {
+    running.stop();
+  }
+}

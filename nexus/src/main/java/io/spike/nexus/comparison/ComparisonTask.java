@@ -1,0 +1,183 @@
+package io.spike.nexus.comparison;
+
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.task.RunCondition;
+import io.spike.nexus.log.Await;
+import io.spike.nexus.log.Clocks;
+import io.spike.raft.RaftNode;
+import io.spike.store.EventStore;
+import io.spike.store.checkpoint.CheckpointDecider;
+import io.spike.store.checkpoint.StateRootHead;
+import io.spike.store.entry.Entry;
+import io.spike.store.entry.ScrubRange;
+import io.spike.store.entry.Subject;
+import io.spike.store.log.ComparisonPoint;
+import io.spike.store.log.FrozenRows;
+import io.spike.store.log.LogState;
+import io.spike.store.proposal.Outcome;
+import io.spike.store.scrub.Pace;
+import io.spike.store.scrub.Scrub;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has nodes compare what they hold. As leader, sealed or not, it names the places in the log; on every node it asks the others
+ * what they found there, and fences this node when a majority of all members found something else. Rows are read by a thread
+ * of their own, slowly. From construction to {@link #close()}.
+ */
+public final class ComparisonTask implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ComparisonTask.class);
+  private static final Duration TICK = Duration.ofMillis(500);
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
+  private static final Duration ASK = Duration.ofSeconds(1);
+  private static final Duration RECORD = Duration.ofSeconds(5);
+  /** Of reading at the full rate: so long are rows held, and what was removed since with them. */
+  private static final int SECONDS_PER_RANGE = 8;
+  /** A range that takes longer is given up: a slow disk must not hold rows for ever. */
+  private static final int LONGEST_READ_SECONDS = 60;
+
+  private final EventStore store;
+  private final RaftNode raft;
+  private final Comparisons comparisons;
+  private final InstantSource clock;
+  private final Settings settings;
+  private final RunCondition leading;
+  private final RunningTask comparing;
+  private final RunningTask reading;
+
+  /**
+   * How often and how fast.
+   *
+   * @param interval the least time between two places at which nodes compare
+   * @param scrubInterval the least time between the starts of two passes over all rows
+   * @param scrubBytesPerSecond how fast rows are read
+   */
+  public record Settings(Duration interval, Duration scrubInterval, int scrubBytesPerSecond) {}
+
+  /**
+   * Starts at once.
+   *
+   * @param comparisons which the store tells of the places it has come to
+   */
+  public ComparisonTask(EventStore store, RaftNode raft, Comparisons comparisons, InstantSource clock,
+      Settings settings) {
+    this.store = store;
+    this.raft = raft;
+    this.comparisons = comparisons;
+    this.clock = clock;
+    this.settings = settings;
+    raft.answerOthers(comparisons::answer);
+    this.leading = RunCondition.ofLeader(store, raft);
+    this.comparing = PeriodicTask.of("comparison", TICK, this::compare).afterFailure(AFTER_FAILURE).start();
+    this.reading = PeriodicTask.of("scrub", TICK, this::read).afterFailure(AFTER_FAILURE).asHeavy().start();
+  }
+
+  // ---- comparing
+
+  private Duration compare() throws Exception {
+    ask();
+    Optional<String> fence = comparisons.authorize();
+    if (fence.isPresent()) {
+      raft.fence(fence.get());
+      return PeriodicTask.FOR_EVER;
+    }
+    if (leading.isMine()) {
+      lead();
+    }
+    return TICK;
+  }
+
+  private void ask() throws Exception {
+    Optional<Report> question = comparisons.question();
+    if (question.isEmpty()) {
+      return;
+    }
+    for (byte[] answer : Await.on(raft.askOthers(question.get().encode(), ASK), Instant.now().plus(ASK).plus(ASK))) {
+      comparisons.answered(question.get(), answer);
+    }
+  }
+
+  private void lead() throws Exception {
+    LogState state = store.state();
+    StateRootHead head = store.log().stateRootHead();
+    long now = Math.max(Clocks.nanos(clock), state.logTime());
+    if (head.last() > 0 && now - head.time() < settings.interval.toNanos()) {
+      return;
+    }
+    Optional<ScrubRange> range = rangeDue(head, now);
+    if (range.isPresent()
+        || CheckpointDecider.coversMore(head.last(), state.sequence(), this::isOfLogItself)) {
+      propose(range);
+    }
+  }
+
+  /** Goes on where the log says that the pass is; a range that this node did not see itself is read again. */
+  private Optional<ScrubRange> rangeDue(StateRootHead head, long now) {
+    int limit = (int) Math.min(ScrubRange.MAX_LIMIT, (long) settings.scrubBytesPerSecond * SECONDS_PER_RANGE);
+    Optional<ScrubRange> newest = head.scrub();
+    if (newest.isEmpty()) {
+      return Optional.of(ScrubRange.first(limit));
+    }
+    Optional<Scrubbed> own = comparisons.scrubbed().filter(scrubbed -> scrubbed.isOf(newest.get()));
+    if (own.isEmpty()) {
+      return Optional.of(new ScrubRange(newest.get().family(), newest.get().from(), limit));
+    }
+    boolean again = own.get().isLast() && now - head.began() >= settings.scrubInterval.toNanos();
+    return again ? Optional.of(ScrubRange.first(limit)) : own.get().following(limit);
+  }
+
+  private boolean isOfLogItself(long sequence) {
+    return store.log().entry(sequence).map(Entry::event).filter(e -> e.kind().subject() == Subject.LOG).isPresent();
+  }
+
+  private void propose(Optional<ScrubRange> range) throws Exception {
+    Instant deadline = Instant.now().plus(RECORD);
+    switch (Outcome.decode(Await.on(raft.submit(store.control().stateRoot(range), deadline), deadline))) {
+      case Outcome.Accepted accepted -> {
+        Await.on(store.await(accepted.sequence()), deadline);
+        LOG.debug("nodes compare, position {}.{}", accepted.clusterEpoch(), accepted.sequence());
+      }
+      case Outcome.Refused refused -> LOG.debug("nothing to compare: {}", refused.refusal());
+    }
+  }
+
+  // ---- reading
+
+  private Duration read() throws InterruptedException {
+    ComparisonPoint point = comparisons.awaitRows();
+    if (point.rows().isPresent() && point.scrub().isPresent()) {
+      try (FrozenRows rows = point.rows().get()) {
+        read(point, rows, point.scrub().get());
+      }
+    }
+    return Duration.ZERO;
+  }
+
+  private void read(ComparisonPoint point, FrozenRows rows, ScrubRange range) throws InterruptedException {
+    try {
+      Scrub.hash(rows, range, new Pace(settings.scrubBytesPerSecond, LONGEST_READ_SECONDS)).ifPresentOrElse(
+          digest -> comparisons.read(point, digest), () -> {
+            LOG.warn("{} were not read within {} s and are read again later", range, LONGEST_READ_SECONDS);
+            comparisons.notRead(point);
+          });
+    } catch (UncheckedIOException e) {
+      comparisons.unreadable(point, String.valueOf(e.getMessage()));
+    } catch (IllegalStateException e) {
+      LOG.debug("the store was closed or replaced meanwhile", e);
+      comparisons.notRead(point);
+    }
+  }
+
+  @Override
+  public void close() {
+    comparing.stop();
+    reading.stop();
+  }
+}

@@ -1,5 +1,0 @@
-/** What a node does by itself, again and again: what a duty says of itself, and the one loop that runs them all. */
-@NullMarked
-package io.spike.nexus.duty;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,25 @@
+package io.spike.nexus.erasure;
+
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.store.index.AuditIndex;
+import java.time.Duration;
+
+/** Gets expired and erased audit records out of the files of this node's index. Runs from construction to {@link #close()}. */
+public final class IndexCompactionTask implements AutoCloseable {
+
+  private static final Duration SHORTEST = Duration.ofSeconds(1);
+
+  private final RunningTask running;
+
+  /** Compacts at most once an {@code interval}. */
+  public IndexCompactionTask(AuditIndex index, Duration interval) {
+    this.running = PeriodicTask.every("index-compaction", interval.compareTo(SHORTEST) < 0 ? SHORTEST : interval,
+        index::dropRemoved).asHeavy().start();
+  }
+
+  @Override
+  public void close() {
+    running.stop();
+  }
+}

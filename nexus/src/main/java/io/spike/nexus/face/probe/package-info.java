@@ -1,5 +1,0 @@
-/** The plain connector, for probes and Prometheus: no identity, and nothing that needs one. */
-@NullMarked
-package io.spike.nexus.face.probe;
-
-import org.jspecify.annotations.NullMarked;

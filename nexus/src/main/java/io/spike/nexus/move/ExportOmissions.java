@@ -1,0 +1,45 @@
+package io.spike.nexus.move;
+
+import io.spike.nexus.move.TenantImport.Loss;
+import io.spike.store.tenant.Tenant;
+import io.spike.store.tenant.TenantSetting;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What an export does not contain, and what to do about it. */
+final class ExportOmissions {
+
+  static final Loss HELD_KEY = new Loss("tenant-held key", "the new cluster's root key alone protects the tenant until"
+      + " its pilot runs 'spike tenant hold-key' there");
+
+  private ExportOmissions() {}
+
+  /** Without a default branch, so that a new setting does not compile until it is decided here. */
+  static boolean isCarried(TenantSetting setting) {
+    return switch (setting) {
+      case CLOSED_TO_OPERATOR, MAX_SECRETS, MAX_VERSIONS, MAX_BYTES, MAX_POLICIES, MAX_VALUE_BYTES, MAX_REQUESTS,
+          RECORDING ->
+        true;
+      case SUSPENDED, SEALED, GRANTED_UNTIL -> false;
+    };
+  }
+
+  /** @param logTime nanoseconds since 1970 */
+  static List<Loss> of(Tenant tenant, long logTime) {
+    List<Loss> losses = new ArrayList<>();
+    if (tenant.isHeld()) {
+      losses.add(HELD_KEY);
+    }
+    if (tenant.settings().is(TenantSetting.SUSPENDED)) {
+      losses.add(new Loss("suspension", "the imported tenant is active"));
+    }
+    if (tenant.settings().get(TenantSetting.GRANTED_UNTIL) > logTime) {
+      losses.add(new Loss("break-glass grant", "it applies to this cluster only"));
+    }
+    losses
+        .add(new Loss("cipher keys", "decrypt what 'spike cipher encrypt' produced before you erase the tenant here"));
+    losses.add(new Loss("tokens", "clients must log in to the new cluster"));
+    losses.add(new Loss("system policies", "apply those that cover the tenant's paths in the new cluster"));
+    return losses;
+  }
+}

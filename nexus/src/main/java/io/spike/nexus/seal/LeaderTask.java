@@ -1,0 +1,218 @@
+package io.spike.nexus.seal;
+
+import io.spike.keeper.ShardReconciler;
+import io.spike.keeper.KeeperClient;
+import io.spike.keeper.KeeperReport;
+import io.spike.nexus.cluster.NodeStatus;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.log.Await;
+import io.spike.raft.PeerReport;
+import io.spike.raft.RaftNode;
+import io.spike.raft.RaftStatus;
+import io.spike.raft.Role;
+import io.spike.store.EventStore;
+import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.RootEpoch;
+import io.spike.store.cluster.Rotation;
+import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What only the leader does: give each Keeper its shard after initialization, look after the Keepers from then on, take the
+ * steps of rotations of keys, and hand leadership over while this node is sealed and another is not. Runs from construction to
+ * {@link #close()}.
+ */
+public final class LeaderTask implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderTask.class);
+  private static final Duration TICK = Duration.ofMillis(200);
+  private static final Duration ASK_PEERS = Duration.ofMillis(500);
+  private static final Duration TRANSFER = Duration.ofSeconds(3);
+  private static final Duration RECORD = Duration.ofSeconds(5);
+  private static final Duration HAND_OUT_AGAIN = Duration.ofSeconds(1);
+
+  private final EventStore store;
+  private final RaftNode raft;
+  private final KeeperClient keepers;
+  private final RootRotations rotations;
+  private final TenantRotations tenantRotations;
+  private final Duration again;
+  private final Caller self;
+  private final RunningTask running;
+  private @Nullable CaredFor caredFor;
+  private volatile @Nullable ShardReconciler care;
+
+  /**
+   * What a care is bound to.
+   *
+   * @param rootEpoch the current one
+   * @param rotating whether another opens the cluster beside it
+   * @param distributed whether all Keepers held their shard of the current deal
+   */
+  private record CaredFor(int rootEpoch, boolean rotating, boolean distributed) {
+
+    static CaredFor of(Cluster cluster) {
+      Rotation rotation = cluster.rotation();
+      return new CaredFor(cluster.rootEpoch(), rotation != null,
+          rotation == null ? cluster.distributed() : rotation.distributed());
+    }
+  }
+
+  /**
+   * Starts at once.
+   *
+   * @param keepers stays with the caller
+   * @param again how often every Keeper is given its shard whatever it holds
+   * @param self this node's SPIFFE ID
+   */
+  public LeaderTask(EventStore store, RaftNode raft, KeeperClient keepers, RootRotations rotations,
+      TenantRotations tenantRotations, Duration again, String self) {
+    this.store = store;
+    this.raft = raft;
+    this.keepers = keepers;
+    this.rotations = rotations;
+    this.tenantRotations = tenantRotations;
+    this.again = again;
+    this.self = new Caller(self, "all Keepers gave their shard back", "");
+    this.running = PeriodicTask.of("leader-duty", TICK, this::look).afterFailure(HAND_OUT_AGAIN).start();
+  }
+
+  /** What this node knows of the Keepers as their keeper; empty while it does not look after them. Never blocks. */
+  public Optional<List<KeeperReport>> keepers() {
+    return Optional.ofNullable(care).map(ShardReconciler::status);
+  }
+
+  /** Which Keepers returned a wrong shard while this node looked after them, one clause; empty for none. Never blocks. */
+  public Optional<String> wrongShards() {
+    return Optional.ofNullable(care).map(ShardReconciler::wrongShards).filter(told -> !told.isEmpty())
+        .map(told -> String.join("; ", told));
+  }
+
+  private Duration look() throws InterruptedException {
+    RaftStatus status = raft.status();
+    Cluster cluster = store.state().cluster();
+    if (status.role() != Role.LEADER || !status.ready() || cluster == null) {
+      retire();
+      return TICK;
+    }
+    if (!store.isUnsealed()) {
+      retire();
+      // Sealed by an operator, nobody is any better off, and a restore would start over with each leader.
+      if (!cluster.sealed()) {
+        transferLeadership(status);
+      }
+      return TICK;
+    }
+    if (rotations.dealsAnew(cluster)) {
+      return TICK;
+    }
+    ShardReconciler now = careFor(cluster);
+    if (cluster.distributed()) {
+      tenantRotations.step();
+    }
+    if (CaredFor.of(cluster).distributed()) {
+      now.start();
+      rotations.step(cluster);
+      return TICK;
+    }
+    // Pushed even where it is right already: a Keeper that has its shard from Nexus refuses a forced bootstrap.
+    if (!now.distribute()) {
+      return HAND_OUT_AGAIN;
+    }
+    recordDistributed(cluster.rootEpoch());
+    return TICK;
+  }
+
+  /** Shards are bound to the deal: another deal, another care. */
+  private ShardReconciler careFor(Cluster cluster) throws InterruptedException {
+    CaredFor now = CaredFor.of(cluster);
+    CaredFor before = caredFor;
+    ShardReconciler current = care;
+    if (current != null && now.equals(before)) {
+      return current;
+    }
+    retire();
+    Rotation rotation = cluster.rotation();
+    ShardReconciler.Dealt newest = dealt(cluster, cluster.root());
+    // Restored from a backup, a cluster may have other Keepers than the old deal was for.
+    ShardReconciler fresh = rotation == null || now.distributed() || rotation.from().shares() != keepers.size()
+        ? new ShardReconciler(keepers, List.of(newest), rotation == null ? 0 : rotation.from().number(), again)
+        : new ShardReconciler(keepers, List.of(dealt(cluster, rotation.from()), newest), 0, again);
+    if (current != null) {
+      fresh.countOnFrom(current);
+    }
+    caredFor = now;
+    care = fresh;
+    if (before != null && before.rotating && !now.rotating) {
+      // Has the Keepers drop their old shard now instead of the next time that all are given theirs.
+      fresh.distribute();
+    }
+    return fresh;
+  }
+
+  private ShardReconciler.Dealt dealt(Cluster cluster, RootEpoch epoch) {
+    return new ShardReconciler.Dealt(ShareSets.commitments(cluster, epoch), () -> ShareSets.shards(store, epoch));
+  }
+
+  private void retire() {
+    ShardReconciler current = care;
+    care = null;
+    caredFor = null;
+    if (current != null) {
+      current.close();
+    }
+  }
+
+  private void recordDistributed(int rootEpoch) throws InterruptedException {
+    Instant deadline = Instant.now().plus(RECORD);
+    try {
+      Outcome outcome = Outcome
+          .decode(Await.on(raft.submit(store.control().distributed(self, rootEpoch), deadline), deadline));
+      switch (outcome) {
+        case Outcome.Accepted accepted -> {
+          LOG.info("all Keepers hold their shard, position {}.{}", accepted.clusterEpoch(), accepted.sequence());
+          Await.on(store.await(accepted.sequence()), deadline);
+        }
+        case Outcome.Refused refused -> LOG.debug("not recorded again: {}", refused.refusal());
+      }
+    } catch (InterruptedException e) {
+      throw e;
+    } catch (Exception e) {
+      LOG.warn("that all Keepers hold their shard is not on record yet: {}", e.getMessage());
+    }
+  }
+
+  private void transferLeadership(RaftStatus status) throws InterruptedException {
+    try {
+      Optional<PeerReport> candidate = Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS))
+          .stream()
+          .filter(peer -> peer.reachable() && !peer.id().equals(status.self()))
+          // Not "unsealed", which no node is before a leader with the key has given the Keepers their shards.
+          .filter(peer -> NodeStatus.decode(peer.facts()).holdsKey())
+          .max(Comparator.comparingLong(PeerReport::applied));
+      if (candidate.isPresent()) {
+        LOG.info("sealed, so {} shall lead", candidate.get().id());
+        Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER), Instant.now().plus(TRANSFER).plus(TICK));
+      }
+    } catch (InterruptedException e) {
+      throw e;
+    } catch (Exception e) {
+      LOG.warn("leadership could not be handed over: {}", e.getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    running.stop();
+    retire();
+  }
+}

@@ -1,0 +1,201 @@
+package io.spike.nexus.tenant;
+
+import io.spike.api.ErrorCode;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.log.Await;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.RefusedException;
+import io.spike.nexus.log.Writer;
+import io.spike.store.EventStore;
+import io.spike.store.log.LogPosition;
+import io.spike.store.log.LogState;
+import io.spike.store.proposal.Outcome;
+import io.spike.store.proposal.Refusal;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.tenant.Tenant;
+import io.spike.store.tenant.TenantDescription;
+import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantSetting;
+import io.spike.store.tenant.TenantSettings;
+import io.spike.store.tenant.TenantMutation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Tenants from their first day to their last: each change is an entry of the log. Whatever sets a state may be repeated: a tenant that
+ * has it already is answered as one that has just got it. Thread-safe.
+ */
+public final class TenantLifecycle {
+
+  private static final int SYSTEM = 0;
+
+  private final EventStore store;
+  private final Tenants tenants;
+  private final Reader reader;
+  private final Writer writer;
+
+  /** Of this store. */
+  public TenantLifecycle(EventStore store, Tenants tenants, Reader reader, Writer writer) {
+    this.store = store;
+    this.tenants = tenants;
+    this.reader = reader;
+    this.writer = writer;
+  }
+
+  /** Creates a tenant, with what is said of it, in one step. */
+  public Result<TenantView> create(Call call, String name, TenantChange first) throws Exception {
+    List<Mutation> mutations = new ArrayList<>();
+    mutations.add(new TenantMutation.CreateTenant(name));
+    if (!first.settings().values().isEmpty() || first.describes()) {
+      mutations.add(mutation(TenantEvent.TenantChanged.NEW, name, TenantDescription.NONE, first));
+    }
+    try {
+      return written(call, name, mutations);
+    } catch (RefusedException e) {
+      throw e.refusal() instanceof Refusal.TenantNameTaken
+          ? Failure.of(ErrorCode.ENTITY_EXISTS, "there is a tenant of this name, or there was one")
+          : e;
+    }
+  }
+
+  /** One tenant; 404 where there is none, and nobody is told of a tenant that is not in their scope. */
+  public Result<TenantView> get(Call call, String name) throws Exception {
+    // Whoever may see the whole tenant may see any secret in it.
+    call.rights().requireWithin("tenants/" + name + "/-");
+    return reader.read(call, view -> view(view.state(), name));
+  }
+
+  /** All but the system tenant, by name. */
+  public Result<List<TenantView>> list(Call call) throws Exception {
+    return reader.read(call, view -> {
+      List<TenantView> all = new ArrayList<>();
+      for (Tenant tenant : view.state().tenants().values()) {
+        String name = store.tenantName(tenant.number()).orElse("");
+        if (!name.isEmpty()) {
+          all.add(view(name, tenant));
+        }
+      }
+      all.sort(Comparator.comparing(TenantView::name));
+      return all;
+    });
+  }
+
+  /** Changes what is set for a tenant and said of it. */
+  public Result<TenantView> change(Call call, String name, TenantChange change) throws Exception {
+    reader.confirm(call.deadline());
+    int number = tenants.known(name);
+    LogState state = store.state();
+    TenantChange allowed = new TenantChange(OperatorClosure.allowed(call, store, state, number, change.settings()),
+        change.tenantClass(), change.labels());
+    if (!allowed.equals(change) && allowed.settings().values().isEmpty() && !allowed.describes()) {
+      return new Result<>(view(state, name), state.position());
+    }
+    return written(call, name, List.of(mutation(number, name, store.describe(record(state, number)), allowed)));
+  }
+
+  /** Closes the tenant's values to operators, or opens them, which its own pilot alone does. */
+  public Result<TenantView> close(Call call, String name, boolean closed) throws Exception {
+    // Whoever may see the whole tenant may see any secret in it.
+    call.rights().requireWithin("tenants/" + name + "/-");
+    if (!closed) {
+      OperatorGrants.requireOwn(call);
+    }
+    return set(call, name, TenantSetting.CLOSED_TO_OPERATOR, closed);
+  }
+
+  /** Has all nodes wipe the tenant's keys; its own pilot does it only where its holders can open it again. */
+  public Result<TenantView> seal(Call call, String name) throws Exception {
+    // Whoever may see the whole tenant may see any secret in it.
+    call.rights().requireWithin("tenants/" + name + "/-");
+    if (call.principal().scope().isPresent() && !isHeld(call, name)) {
+      throw Failure
+          .badRequest("an operator alone seals a tenant whose holders have no key: they could not open it again");
+    }
+    return set(call, name, TenantSetting.SEALED, true);
+  }
+
+  /** Has all nodes open them again, where that takes no shards. */
+  public Result<TenantView> unseal(Call call, String name) throws Exception {
+    if (isHeld(call, name)) {
+      Tenant tenant = record(store.state(), tenants.known(name));
+      if (tenant.state() == Tenant.State.SEALED) {
+        throw Failure.of(ErrorCode.TENANT_SEALED, "it takes " + tenant.life().holders().threshold()
+            + " shards of the tenant's holders: 'spike tenant unseal' asks for them");
+      }
+    }
+    return set(call, name, TenantSetting.SEALED, false);
+  }
+
+  private boolean isHeld(Call call, String name) throws Exception {
+    reader.confirm(call.deadline());
+    return record(store.state(), tenants.known(name)).isHeld();
+  }
+
+  /** Sets a state, unless the tenant has it. */
+  public Result<TenantView> set(Call call, String name, TenantSetting state, boolean holds) throws Exception {
+    reader.confirm(call.deadline());
+    call.rights().on(store.state());
+    Tenant now = record(store.state(), tenants.known(name));
+    if (now.state() == Tenant.State.ERASED) {
+      throw Failure.of(ErrorCode.TENANT_ERASED, "the tenant was erased");
+    }
+    return now.settings().is(state) == holds
+        ? new Result<>(view(name, now), store.state().position())
+        : change(call, name, TenantChange.of(TenantSettings.of(state, holds ? 1 : 0)));
+  }
+
+  /**
+   * Ends a tenant for good, keys and values; its entries stay. What is in files of nodes goes behind this.
+   *
+   * @param confirm the name again
+   */
+  public Result<TenantView> erase(Call call, String name, String confirm) throws Exception {
+    if (!name.equals(confirm)) {
+      throw Failure.badRequest("confirm must be the name of the tenant again: nothing brings it back");
+    }
+    reader.confirm(call.deadline());
+    call.rights().on(store.state());
+    TenantView now = view(store.state(), name);
+    return now.record().state() == Tenant.State.ERASED
+        ? new Result<>(now, store.state().position())
+        : written(call, name, List.of(Mutation.of(name, new TenantEvent.TenantErased(now.record().number()))));
+  }
+
+  private static Mutation mutation(int number, String name, TenantDescription old, TenantChange change) {
+    TenantEvent.TenantChanged changed = new TenantEvent.TenantChanged(number, change.settings());
+    return change.describes()
+        ? Mutation.of(name, changed,
+            new TenantDescription(Objects.requireNonNullElse(change.tenantClass(), old.tenantClass()),
+                Objects.requireNonNullElse(change.labels(), old.labels())).encode())
+        : Mutation.of(name, changed);
+  }
+
+  private Result<TenantView> written(Call call, String name, List<Mutation> mutations) throws Exception {
+    Outcome.Accepted accepted = writer.write(call.requestId(), mutations, call.deadline(),
+        view -> new Writer.Authorized(SYSTEM, call.rights().on(view)));
+    call.isDoneByEntry();
+    long last = accepted.sequence() + mutations.size() - 1;
+    Await.on(store.await(last), call.deadline());
+    return new Result<>(view(store.state(), name), new LogPosition(accepted.clusterEpoch(), last));
+  }
+
+  private TenantView view(LogState state, String name) throws Failure {
+    return view(name, record(state, tenants.known(name)));
+  }
+
+  private TenantView view(String name, Tenant tenant) {
+    return new TenantView(name, tenant, store.describe(tenant), store.metadataLimits().use(tenant.number()));
+  }
+
+  private static Tenant record(LogState state, int number) throws Failure {
+    Tenant tenant = state.tenants().get(number);
+    if (tenant == null || number == SYSTEM) {
+      throw Tenants.unknown();
+    }
+    return tenant;
+  }
+}

@@ -1,0 +1,129 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.api.ErrorCode;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.http.Api;
+import io.spike.nexus.http.HttpRequest;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Match;
+import io.spike.nexus.http.Origin;
+import io.spike.nexus.http.PathTable;
+import io.spike.nexus.http.Route;
+import io.spike.nexus.secret.SecretPaths;
+import io.spike.nexus.secret.SecretValue;
+import io.spike.nexus.secret.Secrets;
+import io.spike.store.tenant.TenantPath;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * A small face as unlike SPIKE's as can be: the method says what to do, the path on what, a header in which tenant, another who
+ * calls; what is not there is 404 with an empty list of errors.
+ */
+final class KvApi implements Api {
+
+  static final String TOKEN = "X-Kv-Token";
+  static final String NAMESPACE = "X-Kv-Namespace";
+
+  private static final String ROOT = "/v1/kv/";
+  private static final String JSON = "application/json";
+  /** Rendered as a status that none of our codes has. */
+  private static final Failure UNSUPPORTED = Failure.badRequest("unsupported operation");
+
+  private final Map<String, SpiffeId> tokens;
+  private final PathTable<Map<String, Route<?>>> routes;
+
+  KvApi(Secrets secrets, Map<String, SpiffeId> tokens) {
+    this.tokens = tokens;
+    this.routes = new PathTable<>(Map.of(ROOT + "data/{path...}", Map.of(
+        "GET", new Route<>(Operation.SECRET_GET, KvApi::place, TenantPath::full, (call, at) -> get(secrets, call, at)),
+        "PUT", new Route<>(Operation.SECRET_PUT, KvApi::written, Written::full, (call, written) -> {
+          Result<Long> version = secrets.put(call, written.at, written.json);
+          return new HttpResponse(200, JSON, ("{\"version\":" + version.value() + "}").getBytes(UTF_8),
+              version.position());
+        }).checked(written -> SecretPaths.fault(written.full())),
+        "DELETE", new Route<>(Operation.SECRET_DELETE, KvApi::place, TenantPath::full,
+            (call, at) -> new HttpResponse(204, "", new byte[0], secrets.delete(call, at, List.of()))))));
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Written(TenantPath at, byte[] json) {
+    private String full() {
+      return at.full();
+    }
+  }
+
+  private static TenantPath place(HttpRequest request, Map<String, String> variables) {
+    return new TenantPath(request.header(NAMESPACE).orElse(""), variables.getOrDefault("path", ""));
+  }
+
+  private static Written written(HttpRequest request, Map<String, String> variables) throws Exception {
+    return new Written(place(request, variables), request.body());
+  }
+
+  private static HttpResponse get(Secrets secrets, Call call, TenantPath at) throws Exception {
+    Result<SecretValue> found = secrets.get(call, at, 0);
+    try (SecretValue value = found.value()) {
+      return new HttpResponse(200, JSON, Arrays.copyOf(value.json(), value.json().length), found.position());
+    }
+  }
+
+  @Override
+  public boolean takes(String path) {
+    return path.startsWith(ROOT);
+  }
+
+  @Override
+  public Match<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure {
+    PathTable.Found<Map<String, Route<?>>> there = routes.find(request.path())
+        .orElseThrow(() -> Failure.notFound("no handler for this path"));
+    Route<?> route = there.value().get(request.method());
+    if (route == null) {
+      throw UNSUPPORTED;
+    }
+    return new Match<>(route, there.variables());
+  }
+
+  @Override
+  public SpiffeId caller(HttpRequest request) throws Exception {
+    Optional<String> token = request.header(TOKEN);
+    if (token.isEmpty()) {
+      return request.peer();
+    }
+    SpiffeId known = tokens.get(token.get());
+    if (known == null) {
+      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "bad token");
+    }
+    return known;
+  }
+
+  @Override
+  public HttpResponse failed(Failure failure) {
+    int status = failure == UNSUPPORTED
+        ? 405
+        : failure.code() == ErrorCode.ACCESS_UNAUTHORIZED ? 403 : failure.code().status();
+    String sentence = failure.code() == ErrorCode.API_NOT_FOUND || failure.sentence() == null
+        ? ""
+        : "\"" + failure.sentence() + "\"";
+    return new HttpResponse(status, JSON, ("{\"errors\":[" + sentence + "]}").getBytes(UTF_8), null);
+  }
+
+  @Override
+  public String target(HttpRequest request) {
+    return ROOT;
+  }
+
+  @Override
+  public void headers(HttpResponse response, Origin origin, BiConsumer<String, String> add) {
+    add.accept("X-Kv-Index", origin.position().toString());
+  }
+}

@@ -1,0 +1,120 @@
+package io.spike.nexus.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.store.log.LogPosition;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupCatalogTest {
+
+  private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+  @TempDir
+  Path directory;
+  private Path target;
+  private Path file;
+  private BackupCatalog kept;
+
+  @BeforeEach
+  void prepare() throws IOException {
+    target = Files.createDirectory(directory.resolve("target"));
+    file = Files.writeString(directory.resolve("file"), "backup");
+    kept = new BackupCatalog(new DirectoryTarget(target), "ab-", 2);
+  }
+
+  @Test
+  void triesThatCannotBeProvenLeaveOneFileAndAllProvenOnes() throws Exception {
+    add(1, InputStream::close);
+    add(2, InputStream::close);
+    for (int second = 3; second < 6; second++) {
+      fail(second);
+    }
+    assertThat(names()).containsExactly("ab-20260101T000001Z-1.1.backup", "ab-20260101T000001Z-1.1.backup.proven",
+        "ab-20260101T000002Z-1.2.backup", "ab-20260101T000002Z-1.2.backup.proven", "ab-20260101T000005Z-1.5.backup");
+    assertThat(newest()).contains(START.plusSeconds(2));
+    add(6, InputStream::close);
+    assertThat(names()).containsExactly("ab-20260101T000002Z-1.2.backup", "ab-20260101T000002Z-1.2.backup.proven",
+        "ab-20260101T000006Z-1.6.backup", "ab-20260101T000006Z-1.6.backup.proven");
+  }
+
+  @Test
+  void whereNothingIsProvenTheLastTryStaysUntilTheNextHasCome() throws Exception {
+    fail(1);
+    Path missing = directory.resolve("missing");
+    assertThatThrownBy(
+        () -> kept.add(START.plusSeconds(2), new LogPosition(1, 2), missing, missing, InputStream::close))
+        .isInstanceOf(IOException.class);
+    assertThat(names()).containsExactly("ab-20260101T000001Z-1.1.backup");
+    fail(3);
+    assertThat(names()).containsExactly("ab-20260101T000003Z-1.3.backup");
+    assertThat(newest()).isEmpty();
+  }
+
+  /** As it is where two nodes made one at a time. */
+  @Test
+  void aMarkWithoutItsBackupProvesNothing() throws Exception {
+    Files.createFile(target.resolve("ab-20260101T000009Z-1.9.backup.proven"));
+    assertThat(newest()).isEmpty();
+    add(10, InputStream::close);
+    assertThat(names()).hasSize(2);
+  }
+
+  @Test
+  void aBackupOfAClockThatWasAheadNeitherCountsNorDisplacesALaterOne() throws Exception {
+    kept = new BackupCatalog(new DirectoryTarget(target), "ab-", 1);
+    add(1, 5, InputStream::close);
+    add(100, 5, InputStream::close);
+    assertThat(names()).containsExactly("ab-20260101T000140Z-1.5.backup", "ab-20260101T000140Z-1.5.backup.proven");
+    assertThat(newest()).isEmpty();
+    add(60, 5, InputStream::close);
+    assertThat(newest()).contains(START.plusSeconds(60));
+    add(100, 9, InputStream::close);
+    add(61, 10, InputStream::close);
+    assertThat(names()).containsExactly("ab-20260101T000101Z-1.10.backup", "ab-20260101T000101Z-1.10.backup.proven");
+  }
+
+  /** First, since it may be what fills the disk. */
+  @Test
+  void whatANodeThatDiedWasCopyingGoesBeforeTheNextBackupComes() throws Exception {
+    Files.writeString(target.resolve("ab-20260101T000002Z-1.2.backup.partial"), "bac");
+    assertThatThrownBy(() -> kept.add(START, new LogPosition(1, 3), directory.resolve("missing"), file,
+        InputStream::close)).isInstanceOf(IOException.class);
+    assertThat(names()).isEmpty();
+  }
+
+  private void add(int second, BackupCatalog.Proof proof) throws Exception {
+    add(second, second, proof);
+  }
+
+  private void add(int second, int sequence, BackupCatalog.Proof proof) throws Exception {
+    kept.add(START.plusSeconds(second), new LogPosition(1, sequence), file,
+        Files.write(directory.resolve("mark"), new byte[0]), proof);
+  }
+
+  private void fail(int second) {
+    assertThatThrownBy(() -> add(second, copy -> {
+      copy.close();
+      throw new IOException("it does not open");
+    })).hasMessage("it does not open");
+  }
+
+  private List<String> names() {
+    return Arrays.stream(Objects.requireNonNull(target.toFile().list())).sorted().toList();
+  }
+
+  private Optional<Instant> newest() throws Exception {
+    return kept.list(START.plusSeconds(60)).entries().stream().map(ProvenBackups.Entry::time).findFirst();
+  }
+}

@@ -1,0 +1,34 @@
+package io.spike.nexus.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RetryScheduleTest {
+
+  private Duration now = Duration.ZERO;
+
+  @Test
+  void whatFailsIsTriedMoreAndMoreRarelyUpToTheLongestPause() throws Exception {
+    RetrySchedule tries = new RetrySchedule(Duration.ofMinutes(1), Duration.ofMinutes(5), () -> now.toNanos());
+    List<Long> tried = new ArrayList<>();
+    for (long minute = 0; minute < 20; minute++) {
+      now = Duration.ofMinutes(minute);
+      assertThatThrownBy(() -> tries.run(() -> {
+        tried.add(now.toMinutes());
+        throw new IOException("no");
+      })).hasMessage("no");
+    }
+    assertThat(tried).containsExactly(0L, 1L, 3L, 7L, 12L, 17L);
+
+    now = now.plus(Duration.ofMinutes(5));
+    tries.run(() -> tried.add(-1L));
+    tries.run(() -> tried.add(-2L));
+    assertThat(tried).endsWith(-1L, -2L);
+  }
+}

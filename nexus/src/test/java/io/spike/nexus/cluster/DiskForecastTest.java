@@ -1,0 +1,70 @@
+package io.spike.nexus.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.SealState;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DiskForecastTest {
+
+  private static final long GIB = 1L << 30;
+  private static final long HOUR = 3600;
+
+  private final DiskForecast room = new DiskForecast();
+
+  @Test
+  void aDiskWithRoomIsNoNews() {
+    room.note(0, 80 * GIB, 100 * GIB);
+    room.note(HOUR, 80 * GIB, 100 * GIB);
+    assertThat(room.warning()).isEmpty();
+    assertThat(room.isNearlyFull()).isFalse();
+  }
+
+  @Test
+  void oneThatFillsUpIsSaidToLongBefore() {
+    for (int second = 0; second <= 2 * HOUR; second += 10) {
+      room.note(second, 80 * GIB - second * GIB / HOUR, 100 * GIB);
+    }
+    // A gibibyte an hour, and 78 are left.
+    assertThat(room.warning())
+        .contains("its disk has 78.0 GiB left, 78 %, and will be full in about 3 days");
+    assertThat(room.isNearlyFull()).isFalse();
+  }
+
+  @Test
+  void oneWithLittleLeftIsSaidToWhateverThePace() {
+    room.note(0, 14 * GIB, 100 * GIB);
+    assertThat(room.warning()).contains("its disk has 14.0 GiB left, 14 %");
+    assertThat(room.isNearlyFull()).isFalse();
+    room.note(HOUR, 4 * GIB, 100 * GIB);
+    assertThat(room.isNearlyFull()).isTrue();
+  }
+
+  @Test
+  void theStoreLineAndTheWarningGiveOneForecastFromTheFasterRate() {
+    room.noteStoreGrowth(GIB);
+    room.note(0, 97 * GIB, 200 * GIB);
+    assertThat(storeLine()).isEqualTo("; the disk of nexus-2 will be full in about 97 days");
+    assertThat(room.warning()).isEmpty();
+
+    // Something else fills the disk thirteen times as fast.
+    room.note(24 * HOUR, 84 * GIB, 200 * GIB);
+    assertThat(storeLine()).endsWith("will be full in about 6 days");
+    assertThat(room.warning().orElseThrow()).endsWith("will be full in about 6 days");
+  }
+
+  /** Beside a node of an earlier release, which sends no forecast, and one that has less space but fills up slowly. */
+  private String storeLine() {
+    byte[] current = facts(80 * GIB, room.left().orElseThrow().toSeconds()).encode();
+    return ClusterReport
+        .firstFullDisk(Map.of("nexus-1", NodeStatus.decode(Arrays.copyOf(current, current.length - Long.BYTES)),
+            "nexus-2", NodeStatus.decode(current), "nexus-3", facts(GIB, 24 * HOUR * 1000)));
+  }
+
+  private static NodeStatus facts(long free, long secondsUntilFull) {
+    return new NodeStatus(SealState.UNSEALED, "", "", "", List.of(), true, 0, "", free, secondsUntilFull);
+  }
+}

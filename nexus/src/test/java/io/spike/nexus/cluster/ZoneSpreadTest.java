@@ -1,0 +1,45 @@
+package io.spike.nexus.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.SealState;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Zones by their letters, one for each node; a dot has none. */
+class ZoneSpreadTest {
+
+  private static List<String> zones(String letters) {
+    return Arrays.stream(letters.split("")).map(letter -> letter.equals(".") ? "" : letter).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"abc, false", "aab, true", "aabbc, false", "aaabc, true", "aabb, true", "..., false", "aa., true",
+      "aa, false",
+      "a, false"})
+  void itIsSaidWhenOneZoneHasWhatAMajorityNeeds(String letters, boolean told) {
+    assertThat(ZoneSpread.ofVoters(zones(letters)).isPresent()).isEqualTo(told);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"abc, 2, false", "aab, 2, true", "aabbc, 3, false", "aaabc, 3, true", "a, 1, false"})
+  void itIsSaidWhenTheShardsOfTheOtherZonesAreTooFew(String letters, int threshold, boolean told) {
+    assertThat(ZoneSpread.ofKeepers(zones(letters), threshold).isPresent()).isEqualTo(told);
+  }
+
+  private static int fitness(SealState seal, String reason, String zone, String leading) {
+    return new NodeStatus(seal, "", "", reason, List.of(), true, 0, zone, -1).fitness(leading);
+  }
+
+  @Test
+  void whoServesWithoutComplaintInTheLeadingZoneIsFittestToLead() {
+    assertThat(List.of(fitness(SealState.UNSEALED, "", "a", "a"), fitness(SealState.UNSEALED, "", "b", "a"),
+        fitness(SealState.UNSEALED, "its disk is nearly full", "a", "a"), fitness(SealState.SEALED, "", "a", "a")))
+        .containsExactly(3, 2, 1, 0);
+    assertThat(fitness(SealState.UNSEALED, "", "b", "")).as("where no zone shall lead")
+        .isEqualTo(fitness(SealState.UNSEALED, "", "", ""));
+  }
+}

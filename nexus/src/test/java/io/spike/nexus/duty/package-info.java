@@ -1,4 +1,0 @@
-@NullMarked
-package io.spike.nexus.duty;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,64 @@
+package io.spike.nexus.erasure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** The leader fills for whom it can help, as soon as it can, and again at growing intervals. */
+class LogPaddingScheduleTest {
+
+  private static final Set<String> NOBODY = Set.of();
+  private static final Set<String> SELF = Set.of("nexus-1");
+  private static final Set<String> OTHER = Set.of("nexus-2");
+
+  private final LogPaddingSchedule fillings = new LogPaddingSchedule("nexus-1");
+  /** As {@link System#nanoTime} may count, which overflows. */
+  private long now = Long.MAX_VALUE;
+
+  /** Looks every second for so long, and fills when it is due; how often it was. */
+  private long filled(long target, Set<String> late, Duration span) {
+    long count = 0;
+    for (long end = now + span.toNanos(); now - end < 0; now += TimeUnit.SECONDS.toNanos(1)) {
+      if (fillings.isDue(target, late, now)) {
+        fillings.filled(late, now);
+        count++;
+      }
+    }
+    return count;
+  }
+
+  @Test
+  void itsOwnErasureWaitsForNothing() {
+    assertThat(fillings.isDue(7, SELF, now)).isTrue();
+  }
+
+  @Test
+  void aNodeThatWasAwayForHoursIsHelpedWithinSecondsOfItsReturn() {
+    assertThat(filled(7, SELF, Duration.ofSeconds(1))).isEqualTo(1);
+    assertThat(filled(7, NOBODY, Duration.ofHours(3))).isZero();
+    assertThat(filled(7, OTHER, LogPaddingSchedule.SETTLING)).as("it catches up first").isZero();
+    assertThat(filled(7, OTHER, Duration.ofSeconds(1))).isEqualTo(1);
+  }
+
+  @Test
+  void whereFillingDidNotHelpItIsTriedAgainAfterGrowingPausesOfAtMostTenMinutes() {
+    assertThat(filled(7, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
+    assertThat(filled(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isEqualTo(1);
+    assertThat(filled(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isZero();
+    assertThat(filled(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isEqualTo(1);
+    filled(7, OTHER, Duration.ofHours(1));
+    assertThat(filled(7, OTHER, Duration.ofHours(10))).isEqualTo(60);
+  }
+
+  @Test
+  void whatIsDestroyedLaterAndANewLeaderBeginAnew() {
+    filled(7, OTHER, Duration.ofHours(1));
+    assertThat(filled(8, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
+    filled(8, OTHER, Duration.ofHours(1));
+    fillings.clear();
+    assertThat(filled(8, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
+  }
+}

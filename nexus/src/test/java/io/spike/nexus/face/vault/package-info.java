@@ -1,5 +1,0 @@
-/** Tests of the Vault API that need no cluster. */
-@NullMarked
-package io.spike.nexus.face.vault;
-
-import org.jspecify.annotations.NullMarked;

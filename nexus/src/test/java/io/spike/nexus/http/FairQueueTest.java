@@ -1,0 +1,121 @@
+package io.spike.nexus.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.api.ErrorCode;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.http.FairQueue.RunCondition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+
+/** Who works when, by a clock that moves when told to. */
+class FairQueueTest {
+
+  private static final int ROOM = 4096;
+
+  private long now;
+  private final FairQueue turns = new FairQueue(ROOM, () -> now);
+
+  private List<RunCondition> ask(String tenant, int times) throws Failure {
+    List<RunCondition> asked = new ArrayList<>();
+    for (int i = 0; i < times; i++) {
+      asked.add(turns.ask(tenant));
+    }
+    return asked;
+  }
+
+  private static long begun(List<RunCondition> some) {
+    return some.stream().filter(RunCondition::hasBegun).count();
+  }
+
+  private void pass(Duration time) {
+    now += time.toNanos();
+  }
+
+  @Test
+  void whoAsksAloneHasAsManyInWorkAsTheNodeTakes() throws Exception {
+    List<RunCondition> all = ask("noisy", FairQueue.MAX + 1);
+    assertThat(begun(all)).isEqualTo(FairQueue.MAX);
+    all.removeFirst().close();
+    assertThat(begun(all)).isEqualTo(FairQueue.MAX);
+  }
+
+  @Test
+  void whileOthersAskATenantHasAFewInWorkAndTheOthersAreServedAtOnce() throws Exception {
+    ask("quiet", 1).getFirst().close();
+    List<RunCondition> noisy = ask("noisy", 1000);
+    assertThat(begun(noisy)).isEqualTo(FairQueue.SHARE);
+    assertThat(turns.ask("quiet").hasBegun()).isTrue();
+    assertThat(turns.ask("").hasBegun()).as("of no tenant").isTrue();
+
+    noisy.removeFirst().close();
+    assertThat(begun(noisy)).as("one for each that ends, in the order asked").isEqualTo(FairQueue.SHARE);
+    assertThat(noisy.get(FairQueue.SHARE - 1).hasBegun()).isTrue();
+  }
+
+  @Test
+  void whoComesToAFullNodeIsNextWhateverWaits() throws Exception {
+    List<RunCondition> noisy = ask("noisy", 1000);
+    List<RunCondition> first = ask("first", 2);
+    List<RunCondition> second = ask("second", 2);
+    assertThat(begun(first) + begun(second)).isZero();
+    noisy.get(0).close();
+    noisy.get(1).close();
+    assertThat(begun(first)).isEqualTo(1);
+    assertThat(begun(second)).as("one after the other").isEqualTo(1);
+    noisy.get(2).close();
+    noisy.get(3).close();
+    assertThat(begun(first) + begun(second)).isEqualTo(4);
+    assertThat(begun(noisy)).as("none of the noisy one's began meanwhile").isEqualTo(FairQueue.MAX);
+  }
+
+  @Test
+  void whenTheOthersAreGoneATenantHasAllAgain() throws Exception {
+    ask("quiet", 1).getFirst().close();
+    List<RunCondition> noisy = ask("noisy", 100);
+    pass(FairQueue.MEMORY);
+    noisy.removeFirst().close();
+    assertThat(begun(noisy)).isEqualTo(99);
+  }
+
+  @Test
+  void whatTakesLongKeepsNoOtherOfItsTenant() throws Exception {
+    ask("quiet", 1).getFirst().close();
+    List<RunCondition> stuck = ask("noisy", FairQueue.SHARE);
+    RunCondition waiting = turns.ask("noisy");
+    assertThat(waiting.hasBegun()).isFalse();
+    pass(FairQueue.LONG);
+    waiting.await(Instant.now().plusSeconds(60));
+    assertThat(waiting.hasBegun()).isTrue();
+
+    stuck.forEach(RunCondition::close);
+    assertThat(begun(ask("noisy", 100))).as("they do not count twice").isEqualTo(FairQueue.SHARE - 1);
+  }
+
+  @Test
+  void whoGivesUpIsPassedOver() throws Exception {
+    ask("quiet", 1).getFirst().close();
+    List<RunCondition> noisy = ask("noisy", FairQueue.SHARE);
+    RunCondition impatient = turns.ask("noisy");
+    assertThatThrownBy(() -> impatient.await(Instant.now())).isInstanceOf(TimeoutException.class);
+    impatient.close();
+    RunCondition patient = turns.ask("noisy");
+    noisy.getFirst().close();
+    assertThat(patient.hasBegun()).isTrue();
+    assertThat(impatient.hasBegun()).isFalse();
+  }
+
+  @Test
+  void aTenantWithTooManyWaitingIsToldSoAndNobodyElse() throws Exception {
+    for (String noisy : List.of("noisy", "second", "third")) {
+      assertThatThrownBy(() -> ask(noisy, ROOM)).isInstanceOfSatisfying(Failure.class,
+          refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.TENANT_RATE_REACHED));
+    }
+    assertThat(ask("quiet", 10)).as("there is room left").hasSize(10);
+  }
+}

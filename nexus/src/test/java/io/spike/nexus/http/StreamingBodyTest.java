@@ -1,0 +1,57 @@
+package io.spike.nexus.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.content.AsyncContent;
+import org.eclipse.jetty.util.Callback;
+import org.junit.jupiter.api.Test;
+
+class StreamingBodyTest {
+
+  private static final int CHUNK = 1000;
+
+  /** A client that sends on once its last bytes were given back. */
+  private static final class Endless implements Content.Source {
+    private int sent;
+    private boolean held;
+
+    @Override
+    public Content.Chunk read() {
+      assertThat(held).as("bytes are held while more are read").isFalse();
+      held = true;
+      sent += CHUNK;
+      return Content.Chunk.from(ByteBuffer.allocate(CHUNK), false, () -> held = false);
+    }
+
+    @Override
+    public void demand(Runnable demandCallback) {
+      throw new AssertionError("there is always more");
+    }
+
+    @Override
+    public void fail(Throwable failure) {
+      throw new AssertionError(failure);
+    }
+  }
+
+  @Test
+  void of_what_nobody_wants_nothing_is_held_and_its_end_not_waited_for() throws Exception {
+    Endless client = new Endless();
+    new StreamingBody(client, -1, Instant.MAX).discard(10 * CHUNK);
+    assertThat(client.sent).isEqualTo(10 * CHUNK);
+    assertThat(client.held).isFalse();
+  }
+
+  @Test
+  void a_client_that_sends_no_end_is_not_waited_for_beyond_the_deadline() {
+    AsyncContent silent = new AsyncContent();
+    silent.write(false, ByteBuffer.allocate(CHUNK), Callback.NOOP);
+    StreamingBody body = new StreamingBody(silent, -1, Instant.now());
+    assertThatThrownBy(() -> body.discard(Long.MAX_VALUE)).isInstanceOf(UnreadBodyException.class)
+        .hasMessage("the body did not arrive in time");
+  }
+}

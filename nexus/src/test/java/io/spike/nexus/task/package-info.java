@@ -1,0 +1,4 @@
+@NullMarked
+package io.spike.nexus.task;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,112 @@
+package io.spike.raft.membership;
+
+import io.spike.raft.TransferCandidates;
+import io.spike.raft.PeerReport;
+import io.spike.raft.UnavailableException;
+import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.write.Batcher;
+import io.spike.raft.write.Deadline;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
+import org.jspecify.annotations.Nullable;
+
+/** Hands leadership over without losing a proposal: those that wait go to the new leader. One at a time; thread-safe. */
+public final class LeadershipTransfer {
+
+  private static final Duration BETWEEN_TRIES = Duration.ofMillis(50);
+  private static final Duration PEERS_LIMIT = Duration.ofMillis(500);
+
+  private final String self;
+  private final Members members;
+  private final RatisGroup group;
+  private final Batcher batcher;
+  private final Function<Duration, CompletableFuture<List<PeerReport>>> peers;
+  private final TransferCandidates candidates;
+  private final Executor executor;
+  private final AtomicBoolean underWay = new AtomicBoolean();
+
+  /**
+   * Of this group.
+   *
+   * @param peers what all members say of themselves, asked for so long
+   * @param candidates whom to choose where nobody is named
+   */
+  public LeadershipTransfer(String self, Members members, RatisGroup group, Batcher batcher,
+      Function<Duration, CompletableFuture<List<PeerReport>>> peers, TransferCandidates candidates, Executor executor) {
+    this.self = self;
+    this.members = members;
+    this.group = group;
+    this.batcher = batcher;
+    this.peers = peers;
+    this.candidates = candidates;
+    this.executor = executor;
+  }
+
+  /** As {@link io.spike.raft.RaftNode#transferLeadership}. */
+  public CompletableFuture<@Nullable Void> to(@Nullable String to, Duration timeout) {
+    if (!group.leads()) {
+      return failed(Reason.NOT_LEADER, "this node does not lead");
+    }
+    if (to != null && members.client(to) == null) {
+      return failed(Reason.NO_LEADER, "there is no other member '" + to + "'");
+    }
+    if (!underWay.compareAndSet(false, true)) {
+      return failed(Reason.OVERLOADED, "a transfer is under way");
+    }
+    return attempt(to, Deadline.in(timeout)).whenComplete((_, _) -> underWay.set(false));
+  }
+
+  /** Ratis refuses while the members change; proposals are held for an attempt and not for the time between two. */
+  private CompletableFuture<@Nullable Void> attempt(@Nullable String to, Deadline until) {
+    CompletableFuture<String> target = to != null ? CompletableFuture.completedFuture(to) : candidate(until);
+    return target.thenCompose(name -> batcher.hold().copy()
+        .orTimeout(Math.max(1, until.left()), TimeUnit.NANOSECONDS)
+        .thenCompose(_ -> transfer(name, until)))
+        .handleAsync((_, error) -> {
+          batcher.release();
+          return error;
+        }, executor).thenCompose(error -> {
+          if (error == null) {
+            return CompletableFuture.completedFuture(null);
+          }
+          Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+          if (cause instanceof TransferLeadershipException && group.leads()
+              && until.left() > BETWEEN_TRIES.toNanos()) {
+            return CompletableFuture.supplyAsync(() -> attempt(to, until),
+                CompletableFuture.delayedExecutor(BETWEEN_TRIES.toMillis(), TimeUnit.MILLISECONDS, executor))
+                .thenCompose(again -> again);
+          }
+          return CompletableFuture.failedFuture(cause instanceof UnavailableException
+              ? cause
+              : new UnavailableException(Reason.NO_LEADER, "leadership was not handed over: " + cause.getMessage()));
+        });
+  }
+
+  private CompletableFuture<?> transfer(String to, Deadline until) {
+    try {
+      return group.transfer(to, until.within(Duration.ofDays(1)));
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private CompletableFuture<String> candidate(Deadline until) {
+    return peers.apply(until.within(PEERS_LIMIT)).thenCompose(reports -> candidates.best(reports.stream()
+        .filter(report -> report.reachable() && !report.id().equals(self)).toList()).map(PeerReport::id)
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(() -> failed(Reason.NO_MAJORITY, "no other member can be reached")));
+  }
+
+  private static <T extends @Nullable Object> CompletableFuture<T> failed(Reason reason, String sentence) {
+    return CompletableFuture.failedFuture(new UnavailableException(reason, sentence));
+  }
+}

@@ -1,0 +1,112 @@
+package io.spike.raft.node;
+
+import io.spike.raft.RaftSettings;
+import io.spike.raft.UnavailableException;
+import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.membership.Joining;
+import io.spike.raft.membership.LeaderWatch;
+import io.spike.raft.membership.EmptyStartCheck;
+import io.spike.raft.membership.MembershipRequests;
+import io.spike.raft.membership.Members;
+import io.spike.raft.membership.Newcomers;
+import io.spike.raft.membership.Replacements;
+import io.spike.raft.peer.PeerName;
+import io.spike.raft.peer.PeerRpc;
+import io.spike.raft.peer.SelfReport;
+import io.spike.raft.peer.ApplicationRpc;
+import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.read.Reads;
+import io.spike.raft.recovery.MetaFiles;
+import io.spike.raft.write.Batcher;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Answers what peers ask, each question by the part whose job it is. Thread-safe.
+ *
+ * @param self what this node says of itself
+ * @param log Ratis' {@code current} directory
+ * @param closing whether this node ends, and answers nothing any more
+ * @param executor runs what blocks
+ */
+public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, Path log, Batcher batcher, Reads reads,
+    ApplicationRpc upper, RatisGroup group, Members members, Newcomers newcomers, MembershipRequests orders,
+    Joining joining,
+    EmptyStartCheck lone,
+    Replacements replacements, LeaderWatch leaderWatch, BooleanSupplier closing, Executor executor) {
+
+  /** The answer to one question; does not block, and fails with {@link UnavailableException}. */
+  public CompletableFuture<byte[]> answer(PeerRpc.Kind kind, byte[] content) {
+    if (closing.getAsBoolean()) {
+      return CompletableFuture
+          .failedFuture(new UnavailableException(Reason.CLOSED, "node " + settings.self() + " closes"));
+    }
+    return switch (kind) {
+      case TERM -> CompletableFuture.completedFuture(self.get().encode());
+      case PROPOSE -> batcher.submit(content);
+      case READABLE -> reads.readable(content);
+      case NUDGE -> {
+        batcher.nudge();
+        yield CompletableFuture.completedFuture(new byte[0]);
+      }
+      case GIVE_UP -> replacements.giveUp(content);
+      case JOIN -> replacements.join(content);
+      case BEGIN -> replacements.begin(content);
+      case ANNOUNCE -> CompletableFuture.supplyAsync(() -> announced(content), executor);
+      case ADMIT -> CompletableFuture.supplyAsync(this::admitted, executor);
+      case ORDER -> orders.order(content);
+      case VOTERS -> CompletableFuture.supplyAsync(this::agreedVoters, executor);
+      case HOLD -> leaderWatch.hold();
+      case GONE -> CompletableFuture.supplyAsync(() -> leaderWatch.find(content), executor);
+      case ABOVE -> upper.answer(content);
+      case TASK -> upper.perform(content);
+    };
+  }
+
+  private byte[] announced(byte[] content) {
+    try {
+      Newcomers.Announcement said = Newcomers.Announcement.decode(content);
+      if (isReplaced(said.who())) {
+        return agreedVoters();
+      }
+      lone.called(said);
+      newcomers.heard(said);
+      if (members.moved(said.who().name(), said.address())) {
+        group.reconnect(said.who());
+      }
+      orders.announced(said);
+      return agreedVoters();
+    } catch (UnavailableException e) {
+      throw new CompletionException(e);
+    }
+  }
+
+  /** Whether it is an old copy, started again: its successor has the name, and is somewhere else. */
+  private boolean isReplaced(PeerName who) {
+    return group.voters().current().stream().map(PeerName::parse)
+        .anyMatch(voter -> voter.name().equals(who.name()) && voter.generation() > who.generation());
+  }
+
+  private byte[] admitted() {
+    try {
+      joining.admit();
+      return new byte[0];
+    } catch (IOException e) {
+      throw new UncheckedIOException("the admission could not be noted in " + settings.directory(), e);
+    }
+  }
+
+  private byte[] agreedVoters() {
+    try {
+      return MetaFiles.read(log).orElse(new byte[0]);
+    } catch (IOException e) {
+      throw new UncheckedIOException("the voters of " + log + " cannot be read", e);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.spike.raft.peer;
+
+import io.spike.raft.UnavailableException;
+import io.spike.raft.UnavailableException.Reason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Questions and tasks that the layer above has for its like on other nodes; their content is opaque here. Thread-safe. */
+public final class ApplicationRpc {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ApplicationRpc.class);
+
+  private final String self;
+  private final Map<String, PeerClient> clients;
+  private final Executor executor;
+  private volatile @Nullable UnaryOperator<byte[]> answers;
+  private volatile @Nullable UnaryOperator<byte[]> work;
+
+  /**
+   * @param self name of this node
+   * @param clients to the other members, by name
+   * @param executor does the tasks, and completes the futures
+   */
+  public ApplicationRpc(String self, Map<String, PeerClient> clients, Executor executor) {
+    this.self = self;
+    this.clients = clients;
+    this.executor = executor;
+  }
+
+  /** As {@link io.spike.raft.RaftNode#answerOthers}. */
+  public void answerWith(UnaryOperator<byte[]> answering) {
+    answers = answering;
+  }
+
+  /** As {@link io.spike.raft.RaftNode#doTasks}. */
+  public void workWith(UnaryOperator<byte[]> working) {
+    work = working;
+  }
+
+  /** As {@link io.spike.raft.RaftNode#askOthers}. */
+  public CompletableFuture<List<byte[]>> askAll(byte[] question, Duration timeout) {
+    List<CompletableFuture<Optional<byte[]>>> asked = clients.values().stream()
+        .map(client -> client.ask(PeerRpc.Kind.ABOVE, question, timeout).handle((answer, error) -> {
+          if (error != null) {
+            LOG.debug("node {} was asked in vain: {}", client.peer(), error.getMessage());
+          }
+          return Optional.ofNullable(answer);
+        })).toList();
+    return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+        .thenApplyAsync(_ -> asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList(), executor);
+  }
+
+  /** As {@link io.spike.raft.RaftNode#ask}. */
+  public CompletableFuture<byte[]> ask(String peer, byte[] task, Duration timeout) {
+    PeerClient client = clients.get(peer);
+    if (client == null) {
+      throw new IllegalArgumentException("'" + peer + "' is no other member of the group");
+    }
+    return client.ask(PeerRpc.Kind.TASK, task, timeout).thenApplyAsync(result -> result, executor);
+  }
+
+  /** Answers {@link PeerRpc.Kind#ABOVE}. */
+  public CompletableFuture<byte[]> answer(byte[] question) {
+    UnaryOperator<byte[]> answering = answers;
+    if (answering == null) {
+      return tooEarly();
+    }
+    try {
+      return CompletableFuture.completedFuture(answering.apply(question));
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Answers {@link PeerRpc.Kind#TASK}. */
+  public CompletableFuture<byte[]> perform(byte[] task) {
+    UnaryOperator<byte[]> working = work;
+    return working == null ? tooEarly() : CompletableFuture.supplyAsync(() -> working.apply(task), executor);
+  }
+
+  private CompletableFuture<byte[]> tooEarly() {
+    return CompletableFuture
+        .failedFuture(new UnavailableException(Reason.LAGGING, "node " + self + " has just started"));
+  }
+}

@@ -1,0 +1,94 @@
+package io.spike.raft.peer;
+
+import io.spike.identity.SpiffeId;
+import io.spike.identity.SvidSource;
+import io.spike.raft.Member;
+import io.spike.raft.RaftSettings;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+
+/** Questions of a node that does not take part, to all others. One thread at a time. */
+public final class PeerBroadcast implements AutoCloseable {
+
+  /** What a peer answered; the sentence of its refusal where {@code content} is empty, and it was refused. */
+  public record Answer(String peer, boolean granted, byte[] content, String refusal) {}
+
+  private static final Duration LIMIT = Duration.ofSeconds(3);
+  private static final Duration PROBE = Duration.ofSeconds(1);
+
+  private final List<Member> members;
+  private final ScheduledThreadPoolExecutor timer;
+  private final List<PeerClient> clients = new ArrayList<>();
+  private final Function<String, PeerChannel> connect;
+
+  /**
+   * Connects when asked first.
+   *
+   * @param members whom to ask, and where they are; this node itself is left out
+   */
+  public PeerBroadcast(RaftSettings settings, List<Member> members, SvidSource identity, Predicate<SpiffeId> peers) {
+    this.members = List.copyOf(members);
+    timer = new ScheduledThreadPoolExecutor(1,
+        Thread.ofPlatform().daemon().name("raft-recovery-" + settings.self()).factory());
+    SslContext tls = Transport.client(identity, peers);
+    connect = name -> members.stream().filter(member -> member.id().equals(name)).findFirst()
+        .map(member -> new PeerChannel(member.raftAddress(), tls, Grpc.addressedTo(settings.groupId(), member.id())))
+        .orElseThrow();
+    for (Member member : members) {
+      if (!member.id().equals(settings.self())) {
+        clients.add(new PeerClient(member.id(), connect.apply(member.id()), settings.connectionMaxAge(), timer));
+      }
+    }
+  }
+
+  /** The names of all others. */
+  public List<String> names() {
+    return clients.stream().map(PeerClient::peer).toList();
+  }
+
+  /** Whether something takes connections where this peer is said to be. */
+  public boolean listens(String peer) {
+    Member member = members.stream().filter(one -> one.id().equals(peer)).findFirst().orElseThrow();
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(member.host(), member.port()), (int) PROBE.toMillis());
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** Opens a channel of its own, for bulk data. */
+  public PeerChannel connect(String peer) {
+    return connect.apply(peer);
+  }
+
+  /** Asks each of the others; blocks for seconds at most. */
+  public List<Answer> ask(PeerRpc.Kind kind, byte[] content) {
+    return clients.stream().map(client -> client.ask(kind, content, LIMIT)
+        .handle((answer, error) -> error == null
+            ? new Answer(client.peer(), true, answer, "")
+            : new Answer(client.peer(), false, new byte[0], sentence(error))))
+        .toList().stream().map(CompletableFuture::join).toList();
+  }
+
+  private static String sentence(Throwable error) {
+    Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+    return String.valueOf(cause.getMessage());
+  }
+
+  @Override
+  public void close() {
+    clients.forEach(PeerClient::close);
+    timer.shutdownNow();
+  }
+}

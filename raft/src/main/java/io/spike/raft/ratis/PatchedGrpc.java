@@ -1,0 +1,43 @@
+package io.spike.raft.ratis;
+
+import io.spike.raft.peer.Transport;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+
+/** Ratis' gRPC transport with {@link AddressedServices} and {@link FollowerAppender}. Ratis instantiates it by class name. */
+final class PatchedGrpc implements RpcType {
+
+  @Override
+  public String name() {
+    return PatchedGrpc.class.getName();
+  }
+
+  @Override
+  public RpcFactory newFactory(Parameters parameters) {
+    return new GrpcFactory(parameters) {
+      @Override
+      public GrpcServices newRaftServerRpc(RaftServer server) {
+        GrpcServices services = super.newRaftServerRpc(server);
+        return Transport.addresses(parameters)
+            .<GrpcServices>map(addresses -> new AddressedServices((GrpcServicesImpl) services, addresses))
+            .orElse(services);
+      }
+
+      @Override
+      public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+        // The benchmark's baseline runs plain Ratis with the same settings and a state machine of its own.
+        return server.getStateMachine() instanceof ReplicaStateMachine machine
+            ? new FollowerAppender(server, state, follower, machine)
+            : super.newLogAppender(server, state, follower);
+      }
+    };
+  }
+}

@@ -1,0 +1,54 @@
+package io.spike.raft.write;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class BatchLingerTest {
+
+  private final BatchLinger returning = new BatchLinger();
+
+  @Test
+  void nearlyAllWhoWereAnsweredAreExpected() {
+    assertThat(returning.expected(1, 0)).isEqualTo(1);
+    assertThat(returning.expected(1, 1)).isEqualTo(2);
+    assertThat(returning.expected(40, 24)).isEqualTo(60);
+    assertThat(returning.expected(0, 5)).isEqualTo(5);
+  }
+
+  @Test
+  void whoNeverComesBackIsSoonWaitedForOnceInSixtyFourEntries() {
+    int waits = 0;
+    for (int entry = 0; entry < 6400; entry++) {
+      if (returning.expected(8, 8) > 8) {
+        waits++;
+        returning.waited(false);
+      }
+    }
+    assertThat(waits).isBetween(100, 110);
+  }
+
+  @Test
+  void whoComesBackAgainIsWaitedForAgain() {
+    for (int i = 0; i < 10; i++) {
+      waitOnce(false);
+    }
+    int entries = 0;
+    for (int i = 0; i < 8; i++) {
+      entries += waitOnce(true);
+    }
+    assertThat(entries).as("63 and 31 and 15 and so on without a wait, and eight with one")
+        .isEqualTo(63 + 31 + 15 + 7 + 3 + 1 + 8);
+    assertThat(waitOnce(true)).isEqualTo(1);
+  }
+
+  /** Passes entries until one waits, and says how many those were. */
+  private int waitOnce(boolean came) {
+    int entries = 1;
+    while (returning.expected(8, 8) == 8) {
+      entries++;
+    }
+    returning.waited(came);
+    return entries;
+  }
+}

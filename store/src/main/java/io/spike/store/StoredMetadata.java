@@ -1,0 +1,61 @@
+package io.spike.store;
+
+import io.spike.store.crypto.UnopenableException;
+import io.spike.store.entry.Part;
+import io.spike.store.entry.Subject;
+import io.spike.store.log.LogStore;
+import io.spike.store.metadata.MetadataHead;
+import io.spike.store.projection.Unsealed;
+import java.util.Optional;
+
+/** Notes as they are now. Thread-safe; throws {@link SealedException} while sealed. */
+public final class StoredMetadata {
+
+  private static final int SYSTEM = 0;
+
+  private final LogStore log;
+  private final Unsealing unsealing;
+
+  /**
+   * A note.
+   *
+   * @param sequence of the entry that holds it
+   * @param text as it was written
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  public record Note(long sequence, byte[] text) {}
+
+  StoredMetadata(LogStore log, Unsealing unsealing) {
+    this.log = log;
+    this.unsealing = unsealing;
+  }
+
+  /** Sequence of the entry that holds the note of this name; 0 where it was never written. */
+  public long sequence(int tenant, String name) {
+    return log.note(tenant, Unsealing.keys(unsealing.open(), tenant).stream(Subject.NOTE, name))
+        .map(MetadataHead::decode)
+        .orElse(0L);
+  }
+
+  /** The text in the entry at {@code sequence}, which holds a note. */
+  public byte[] text(long sequence) {
+    Unsealed open = unsealing.open();
+    try {
+      return open.opener().value(log.requireEntry(sequence).header(),
+          log.payload(sequence, Part.VALUE).orElseThrow(() -> new UnopenableException("it was removed")));
+    } catch (UnopenableException e) {
+      throw new IllegalStateException("note of entry " + sequence + " does not open: " + e.getMessage(), e);
+    }
+  }
+
+  /** The note of this name; empty where it was never written. */
+  public Optional<Note> find(int tenant, String name) {
+    long sequence = sequence(tenant, name);
+    return sequence == 0 ? Optional.empty() : Optional.of(new Note(sequence, text(sequence)));
+  }
+
+  /** What proves that this cluster made a token which says {@code claims}: 32 bytes. */
+  public byte[] tokenMac(byte[] claims) {
+    return Unsealing.keys(unsealing.open(), SYSTEM).tokenMac(claims);
+  }
+}

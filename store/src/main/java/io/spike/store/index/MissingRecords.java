@@ -1,0 +1,42 @@
+package io.spike.store.index;
+
+import io.spike.store.audit.AccessRecord;
+import io.spike.store.audit.AuditEvent;
+import io.spike.store.entry.Entry;
+import io.spike.store.entry.Header;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/**
+ * Answers that a node numbered and the log does not have, between two of its entries.
+ *
+ * @param first number
+ * @param last number, not below
+ */
+record MissingRecords(long first, long last) {
+
+  /** Those before an entry; empty where none are missing. */
+  static Optional<MissingRecords> before(AuditEvent.AccessRecorded event, Header header,
+      LongFunction<Optional<Entry>> log) {
+    long known = header.previous() == 0
+        ? 0
+        : log.apply(header.previous()).map(Entry::event)
+            .filter(AuditEvent.AccessRecorded.class::isInstance).map(AuditEvent.AccessRecorded.class::cast)
+            .filter(before -> before.start() == event.start()).map(AuditEvent.AccessRecorded::last).orElse(0L);
+    return event.first() > known + 1
+        ? Optional.of(new MissingRecords(known + 1, event.first() - 1))
+        : Optional.empty();
+  }
+
+  /** As the index has it, behind the records of the entry. */
+  Indexed record(Header header, AuditEvent.AccessRecorded event) {
+    int behind = Math.toIntExact(event.last() - event.first() + 1);
+    int count = (int) Math.min(Integer.MAX_VALUE, last - first + 1);
+    AccessRecord what = new AccessRecord("", Indexed.GAP, "answers " + first + " to " + last + " of " + event.node(),
+        "",
+        "",
+        "", header.logTime(), Indexed.MISSING, 0, count, header.logTime());
+    return new Indexed(new Indexed.Place(header.logTime(), header.sequence(), behind), header.tenant(), event.node(),
+        what);
+  }
+}

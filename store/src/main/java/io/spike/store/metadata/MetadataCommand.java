@@ -1,0 +1,53 @@
+package io.spike.store.metadata;
+
+import static io.spike.store.proposal.ProtoFields.require;
+
+import io.spike.store.entry.EntryKind;
+import io.spike.store.proposal.Command;
+import io.spike.store.proposal.Decision;
+import io.spike.store.proposal.LogView;
+import io.spike.store.proposal.Refusal;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** What is proposed about a note. */
+public sealed interface MetadataCommand extends Command {
+
+  /**
+   * Write a note, or replace its text, which is the value of the wish.
+   *
+   * @param expected sequence of the entry that holds the text which whoever proposes it saw, 0 for none: else it is refused
+   */
+  record WriteNote(long expected) implements MetadataCommand {
+
+    @Override
+    public EntryKind kind() {
+      return EntryKind.NOTE_WRITTEN;
+    }
+
+    @Override
+    public RequestFingerprint asked() {
+      return new RequestFingerprint(kind(), List.of(), OptionalLong.empty());
+    }
+
+    @Override
+    public void write(io.spike.store.proto.Command.Builder out) {
+      out.getWriteNoteBuilder().setExpected(expected);
+    }
+
+    @Override
+    public Decision decide(LogView log) {
+      byte[] head = log.head();
+      long last = head == null ? 0 : MetadataHead.decode(head);
+      return last == expected
+          ? Decision.accept(new MetadataEvent.NoteWritten())
+          : Decision.refuse(new Refusal.VersionConflict(last));
+    }
+  }
+
+  /** Reads what {@link #write} wrote. */
+  static MetadataCommand read(io.spike.store.proto.Command in) {
+    require(in.hasWriteNote());
+    return new WriteNote(in.getWriteNote().getExpected());
+  }
+}

@@ -1,0 +1,24 @@
+package io.spike.store.metadata;
+
+import io.spike.store.entry.Fields;
+import java.nio.ByteBuffer;
+
+/** The head of a note's stream: the sequence of its newest entry, which holds the text. */
+public final class MetadataHead {
+
+  private static final int FORMAT = 1;
+
+  private MetadataHead() {}
+
+  /** The stored head, as docs/verify.md lays it out. */
+  public static byte[] encode(long last) {
+    return ByteBuffer.allocate(2 + 8).putShort((short) FORMAT).putLong(last).array();
+  }
+
+  /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */
+  public static long decode(byte[] stored) {
+    ByteBuffer in = ByteBuffer.wrap(stored);
+    Fields.requireFormat(in, FORMAT, "note head");
+    return in.getLong();
+  }
+}
