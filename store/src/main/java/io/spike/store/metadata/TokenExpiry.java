@@ -19,13 +19,13 @@ public record TokenExpiry(long until) {
 
   /** The text of the note: protobuf. */
   public byte[] encode() {
-    return io.spike.store.proto.TokenExpiry.newBuilder().setUntil(until).build().toByteArray();
+    return io.spike.store.proto.TokenTerm.newBuilder().setUntil(until).build().toByteArray();
   }
 
   /** Reads what {@link #encode} wrote. */
   public static TokenExpiry decode(byte[] content) throws UnopenableException {
     try {
-      return new TokenExpiry(io.spike.store.proto.TokenExpiry.parseFrom(content).getUntil());
+      return new TokenExpiry(io.spike.store.proto.TokenTerm.parseFrom(content).getUntil());
     } catch (InvalidProtocolBufferException e) {
       throw new UnopenableException("the note is not about a token: " + e.getMessage());
     }
