@@ -45,7 +45,7 @@ class AuditIT {
 
   @Test
   void theStoryOfALeakGoesAsThePageTellsIt() {
-    assertThat(Spike.script(Map.of(), "docs/samples/leak.sh").orFail().out()).endsWith("done\n");
+    assertThat(Spike.script(Map.of(), "examples/leak.sh").orFail().out()).endsWith("done\n");
   }
 
   @Test

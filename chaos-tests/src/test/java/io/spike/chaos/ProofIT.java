@@ -7,13 +7,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** The demonstration of docs/proof.sh, on real processes. */
+/** The demonstration of examples/proof.sh, on real processes. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "the tests of nexus and cli prove it in one process: part of scripts/nightly.sh")
 class ProofIT {
 
   @Test
   void anEntryOfADestroyedVersionIsProvenOfflineAndAChangedByteIsSeen() {
-    String out = Spike.script(Map.of(), "docs/proof.sh").orFail().out();
+    String out = Spike.script(Map.of(), "examples/proof.sh").orFail().out();
 
     assertThat(out).contains("the cluster is stopped\n", "Kind       SecretWritten\n", "Path       db/creds\n",
         "Actor      spiffe://", "refused with exit code 8\n");

@@ -11,7 +11,7 @@ class SharedTenantsIT {
 
   @Test
   void tenantsWorkloadsAndAdministratorsStayInTheirTenant() {
-    String out = Spike.script(Map.of(), "docs/samples/shared-tenants.sh").orFail().out();
+    String out = Spike.script(Map.of(), "examples/shared-tenants.sh").orFail().out();
 
     assertThat(out).endsWith("all as said\n").contains(
         "denied   tenant/pepsi/workload/shop secret get tenants/coca/db/credentials\n",

@@ -13,7 +13,7 @@ class TenantMoveIT {
 
   @Test
   void aTenantGoesBackAndThenMovesWithItsVersions() {
-    String out = Spike.script(Map.of(), "docs/samples/move-tenant.sh").orFail().out();
+    String out = Spike.script(Map.of(), "examples/move-tenant.sh").orFail().out();
 
     assertThat(out).endsWith("all as said\n").contains("3 of 3 went back to 1.", "All secrets are as they were at 1.")
         .containsPattern("tenants/acme/by-mistake +version 1 +none +deleted\n")

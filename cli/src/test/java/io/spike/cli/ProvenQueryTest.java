@@ -64,7 +64,7 @@ class ProvenQueryTest {
 
   private String python(String... flags) throws Exception {
     Path out = directory.resolve("out");
-    List<String> command = new ArrayList<>(List.of("python3", "../docs/verify.py", log.key()));
+    List<String> command = new ArrayList<>(List.of("python3", "../examples/verify.py", log.key()));
     command.addAll(List.of(flags));
     command.add(file);
     Process process = Python.start(new ProcessBuilder(command)
@@ -137,7 +137,7 @@ class ProvenQueryTest {
   @Test
   void withoutAFileThereIsNothingToProve() throws Exception {
     for (List<String> flags : List.of(List.<String>of(), List.of("--removed"))) {
-      List<String> command = new ArrayList<>(List.of("python3", "../docs/verify.py", log.key()));
+      List<String> command = new ArrayList<>(List.of("python3", "../examples/verify.py", log.key()));
       command.addAll(flags);
       assertThat(Python.start(new ProcessBuilder(command).redirectErrorStream(true)
           .redirectOutput(directory.resolve("out").toFile())).waitFor()).isEqualTo(1);

@@ -61,7 +61,7 @@ class RecomputedFindingsTest {
   }
 
   private void assertBothVerifiers() throws Exception {
-    List<String> command = new ArrayList<>(List.of("python3", "../docs/verify.py", log.key(), "--removed"));
+    List<String> command = new ArrayList<>(List.of("python3", "../examples/verify.py", log.key(), "--removed"));
     command.addAll(expected.keySet());
     Path out = directory.resolve("out");
     Python.start(new ProcessBuilder(command).redirectOutput(out.toFile()).redirectErrorStream(true)).waitFor();

@@ -54,7 +54,7 @@ class TenantHistoryTest {
 
   private String python() throws Exception {
     Path out = directory.resolve("out");
-    Process process = Python.start(new ProcessBuilder("python3", "../docs/verify.py", log.key(), file.toString())
+    Process process = Python.start(new ProcessBuilder("python3", "../examples/verify.py", log.key(), file.toString())
         .redirectOutput(out.toFile()).redirectErrorStream(true));
     return process.waitFor() + " " + Files.readString(out);
   }

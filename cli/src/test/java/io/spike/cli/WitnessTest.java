@@ -129,7 +129,7 @@ class WitnessTest {
 
   private String python(Path bundle) throws Exception {
     Process process = Python
-        .start(new ProcessBuilder("python3", "../docs/verify.py", log.key(), "--witness", witness.key(),
+        .start(new ProcessBuilder("python3", "../examples/verify.py", log.key(), "--witness", witness.key(),
             bundle.toString()).redirectErrorStream(true));
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }

@@ -30,13 +30,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Bundles as a server makes them, and forged ones, judged by our verifier and by docs/verify.py, which was written from
+ * Bundles as a server makes them, and forged ones, judged by our verifier and by examples/verify.py, which was written from
  * docs/verify.md alone: both must come to the same verdict.
  */
 class BundleVerifierTest {
 
-  private static final Path PYTHON_VERIFIER = Path.of("../docs/verify.py");
-  private static final Path SAMPLES = Path.of("../docs/samples");
+  private static final Path PYTHON_VERIFIER = Path.of("../examples/verify.py");
+  private static final Path SAMPLES = Path.of("../examples/proofs");
   private static final long SECRET = 4;
 
   @TempDir

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Spans as a server makes them, and such of which something is gone, judged by our verifier and by docs/verify.py. */
+/** Spans as a server makes them, and such of which something is gone, judged by our verifier and by examples/verify.py. */
 class SpanVerifierTest {
 
   @TempDir
@@ -54,7 +54,7 @@ class SpanVerifierTest {
   private static String python(String key, byte[] json) throws Exception {
     Path file = Files.write(directory.resolve("span.json"), json);
     Path out = directory.resolve("out");
-    Process process = Python.start(new ProcessBuilder("python3", "../docs/verify.py", key, file.toString())
+    Process process = Python.start(new ProcessBuilder("python3", "../examples/verify.py", key, file.toString())
         .redirectOutput(out.toFile()).redirectErrorStream(true));
     return process.waitFor() + " " + Files.readString(out);
   }

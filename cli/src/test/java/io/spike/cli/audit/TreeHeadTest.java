@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Signed heads as a verifier reads them, against the trees and proofs that a server makes. */
 class TreeHeadTest {
 
-  private static final Path SAMPLES = Path.of("../docs/samples");
+  private static final Path SAMPLES = Path.of("../examples/proofs");
   private static final int LEAVES = 40;
 
   private final Map<String, byte[]> nodes = new HashMap<>();

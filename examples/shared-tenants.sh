@@ -2,10 +2,10 @@
 # Two tenants in one deployment: policies keep their workloads apart, and each has an administrator that stays in its tenant. Takes a
 # cluster of its own, which needs nothing set up, and leaves nothing behind.
 #
-# usage: docs/samples/shared-tenants.sh        Ends with 0 when all went as said.
+# usage: examples/shared-tenants.sh        Ends with 0 when all went as said.
 set -euo pipefail
 
-root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 mkdir -p "$root/target"
 home=$(mktemp -d "$root/target/tenants-XXXXXX")
 

@@ -2,10 +2,10 @@
 # A leak, from the question who knows the secret to the proof for whoever asks later. Takes a cluster of its own, which needs nothing set
 # up, and python3; leaves nothing behind.
 #
-# usage: docs/samples/leak.sh        Ends with 0 when all went as said.
+# usage: examples/leak.sh        Ends with 0 when all went as said.
 set -euo pipefail
 
-root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 mkdir -p "$root/target"
 home=$(mktemp -d "$root/target/leak-XXXXXX")
 
@@ -84,7 +84,7 @@ spike audit key > log.key
 expect "$payments" spike audit query --actor "$payments" --operation 'secret get' --prove answer.json
 stop
 expect "$payments" spike audit verify answer.json --log-key @log.key
-expect 'proven answer.json' python3 "$root/docs/verify.py" @log.key answer.json
+expect 'proven answer.json' python3 "$root/examples/verify.py" @log.key answer.json
 
 echo "== Somebody removes that record from the file, and it proves nothing any more."
 python3 - << 'END'
@@ -97,6 +97,6 @@ json.dump({**json.load(open("answer.json")), "found": []}, open("empty.json", "w
 END
 for file in less.json empty.json; do
   exits=8 expect 'Not proven' spike audit verify "$file" --log-key @log.key
-  exits=8 expect 'not proven' python3 "$root/docs/verify.py" @log.key "$file"
+  exits=8 expect 'not proven' python3 "$root/examples/verify.py" @log.key "$file"
 done
 echo "done"

@@ -2,10 +2,10 @@
 # A tenant that goes back to an earlier moment, and then moves to another cluster with its history. Takes two clusters of its own, which need
 # nothing set up, and leaves nothing behind.
 #
-# usage: docs/samples/move-tenant.sh        Ends with 0 when all went as said.
+# usage: examples/move-tenant.sh        Ends with 0 when all went as said.
 set -euo pipefail
 
-root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 mkdir -p "$root/target"
 home=$(mktemp -d "$root/target/move-XXXXXX")
 running=()

@@ -3,7 +3,7 @@
 # the cluster, verifies the proof offline, changes one byte of it and sees it refused. Takes a cluster of its own, which
 # needs nothing set up, and leaves nothing behind.
 #
-# usage: docs/proof.sh        Ends with 0 when all went as said.
+# usage: examples/proof.sh        Ends with 0 when all went as said.
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)

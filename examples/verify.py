@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Verifies proof bundles, spans, findings and histories offline, written from verify.md alone: verify.py KEY|@FILE [--witness KEY|@FILE] [--removed] BUNDLE...
+"""Verifies proof bundles, spans, findings and histories offline, written from docs/verify.md alone: verify.py KEY|@FILE [--witness KEY|@FILE] [--removed] BUNDLE...
 
 KEY is the log's public key as `spike audit key` prints it, or that of a witness who must have signed, too. --removed
 accepts entries whose records the log is proven to have removed. Prints one line for each bundle; ends with 0 when all of them prove what they say, with 8 when one does not, with 9 when a query's result cannot be fully recomputed, with 1 without a bundle or a key. Python 3.8
