@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
-# A leak, from the question who knows the secret to the proof for whoever asks later. Takes a cluster of its own, which needs nothing set
-# up, and python3; leaves nothing behind.
+# Investigates a leaked secret, rotates it and proves who read it. Needs python3. Starts a temporary cluster and removes it afterwards.
 #
-# usage: examples/leak.sh        Ends with 0 when all went as said.
+# Usage: examples/leak.sh (exits with 0 on success)
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -16,7 +15,7 @@ stop() {
     dev=
   fi
 }
-# Else the commands below would go to whatever cluster these name.
+# Keep the commands below from reaching another cluster.
 unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_NEXUS_API_URL
 trap 'stop; rm -rf "$home"' EXIT
 
@@ -34,7 +33,7 @@ cd "$home"
 spike() { "$root/spike" "$@"; }
 payments=spiffe://spike.ist/workload/payments
 
-# expect WORDS COMMAND...: what the command prints must have the words, or, after a !, must not. It has to end with $exits, or 0.
+# expect WORDS COMMAND...: the output must contain WORDS (or must not, after a !), and the exit code must be $exits (default 0).
 expect() {
   local words=$1 out status=0
   shift
@@ -60,33 +59,33 @@ echo "== The password of db/creds is found in a public repository. Who read it, 
 expect "$payments" spike audit who-read db/creds
 expect '^spiffe://spike\.ist/workload/payments$' spike audit who-can db/creds
 
-echo "== It was payments, whose identity was stolen. What else does it know?"
+echo "== The identity of payments was stolen. What else does it know?"
 expect 'secrets to rotate: 1' spike audit blast-radius "$payments" --since 1h
 expect '!db/other' spike audit blast-radius "$payments"
 
-echo "== Who else would miss the policy that let it read? Nobody."
+echo "== Who would lose access if its policy were deleted? Only payments."
 exits=10 expect "$payments" spike policy simulate --without payments
 
-echo "== It loses its access. What it knows is still in use."
+echo "== Revoke its access. The password that it knows is still in use."
 spike policy delete payments --yes
 expect "$payments" spike audit rotation-debt
 
-echo "== A change that keeps the password is no rotation."
+echo "== A change that keeps the password is not a rotation."
 spike secret patch db/creds user=payments
 expect 'still in version 2: password' spike audit rotation-debt
 
-echo "== The secret is rotated, and nothing is owed any more: the user name is no secret."
+echo "== Rotate the password. The user name is not secret, so nothing is left to rotate."
 spike secret put db/creds user=app password=new
 expect '!db/creds' spike audit rotation-debt --ignore-key user
 
-echo "== What was read is proven to whoever trusts neither the cluster nor us."
+echo "== Prove the read, and verify the proof offline."
 spike audit key > log.key
 expect "$payments" spike audit query --actor "$payments" --operation 'secret get' --prove answer.json
 stop
 expect "$payments" spike audit verify answer.json --log-key @log.key
 expect 'proven answer.json' python3 "$root/examples/verify.py" @log.key answer.json
 
-echo "== Somebody removes that record from the file, and it proves nothing any more."
+echo "== A proof with that record removed is rejected."
 python3 - << 'END'
 import json
 answer = json.load(open("answer.json"))

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# A tenant that goes back to an earlier moment, and then moves to another cluster with its history. Takes two clusters of its own, which need
-# nothing set up, and leaves nothing behind.
+# Restores a tenant to an earlier time, then moves it to another cluster with its audit history. Starts two temporary clusters
+# and removes them afterwards.
 #
-# usage: examples/move-tenant.sh        Ends with 0 when all went as said.
+# Usage: examples/move-tenant.sh (exits with 0 on success)
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -16,11 +16,11 @@ stop() {
     wait "$dev" || true
   done
 }
-# Else the commands below would go to whatever cluster these name.
+# Keep the commands below from reaching another cluster.
 unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_NEXUS_API_URL
 trap 'stop; rm -rf "$home"' EXIT
 
-# begin NAME PORT: a cluster in a directory of this name.
+# begin NAME PORT: start a cluster in the directory NAME.
 begin() {
   mkdir "$home/$1"
   : > "$home/$1/out"
@@ -36,7 +36,7 @@ ready() {
     sleep 0.2
   done
 }
-# at NAME COMMAND...: a command at that cluster.
+# at NAME COMMAND...: run a command against that cluster.
 at() {
   (cd "$home/$1" && shift && "$root/spike" "$@")
 }
@@ -45,7 +45,7 @@ begin old 23543
 begin new 23643
 ready old
 
-echo "-- a mistake is taken back"
+echo "-- undo a mistake"
 at old secret put tenants/acme/db/creds password=right 2> /dev/null
 at old secret put tenants/acme/api/key key=1 2> /dev/null
 before=$(at old status -f json | sed -n 's/.*"position": *"\([0-9.]*\)".*/\1/p' | head -1)
@@ -60,14 +60,14 @@ tail -1 "$home/answer"
 [ "$(at old secret get tenants/acme/db/creds password)" = right ]
 at old tenant restore acme --as-of "$before"
 
-echo "-- and the tenant moves"
+echo "-- move the tenant"
 ready new
 at new tenant import-key > "$home/new.key"
 at old tenant suspend acme
 at old tenant export acme --for "@$home/new.key" -o "$home/acme.tenant"
 at old audit key > "$home/old.log.key"
 if grep -aq right "$home/acme.tenant"; then
-  echo "the file has a value in the clear" >&2
+  echo "the export contains a plaintext value" >&2
   exit 1
 fi
 at new tenant import "$home/acme.tenant" --log-key "@$home/old.log.key" --history "$home/acme.history" 2> /dev/null
@@ -77,7 +77,7 @@ at new secret put tenants/acme/db/creds password=new 2> /dev/null
 at new secret get tenants/acme/db/creds --version 1 > /dev/null
 at old tenant erase acme --confirm acme
 
-echo "-- what happened there stays provable, without the old cluster"
+echo "-- verify the history offline"
 stop
 running=()
 "$root/spike" audit verify "$home/acme.history" --log-key "@$home/old.log.key" > "$home/answer"
@@ -86,4 +86,4 @@ sed 's/{"entry":"[^}]*}\],"seed":"","answers":\[\]},//' "$home/acme.history" > "
 code=0
 "$root/spike" audit verify "$home/less" --log-key "@$home/old.log.key" || code=$?
 [ "$code" = 8 ]
-echo "all as said"
+echo "done"

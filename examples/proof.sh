@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# Shows what a proof is worth: puts a secret, rotates it, destroys the first version, proves the entry that wrote it, stops
-# the cluster, verifies the proof offline, changes one byte of it and sees it refused. Takes a cluster of its own, which
-# needs nothing set up, and leaves nothing behind.
+# Proves the write of a secret version that was later destroyed, verifies the proof offline, and shows that a modified proof
+# is rejected. Starts a temporary cluster and removes it afterwards.
 #
-# usage: examples/proof.sh        Ends with 0 when all went as said.
+# Usage: examples/proof.sh (exits with 0 on success)
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -17,7 +16,7 @@ stop() {
     dev=
   fi
 }
-# Else the commands below would go to whatever cluster these name.
+# Keep the commands below from reaching another cluster.
 unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_NEXUS_API_URL
 trap 'stop; rm -rf "$home"' EXIT
 
@@ -43,7 +42,7 @@ show secret put tenants/acme/db/creds user=app password=n3w
 show secret destroy tenants/acme/db/creds --versions 1
 "$root/spike" audit key > log.key
 
-# The oldest entry of its kind; the nodes write entries of their own as well.
+# Look up the first write by kind, because nodes also write entries.
 written=$("$root/spike" operator log --kind SecretWritten -f json | sed -n '1s/.*"position": *"[0-9]*\.\([0-9]*\)".*/\1/p')
 "$root/spike" audit prove "$written" -o bundle.json
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Two tenants in one deployment: policies keep their workloads apart, and each has an administrator that stays in its tenant. Takes a
-# cluster of its own, which needs nothing set up, and leaves nothing behind.
+# Isolates two tenants in one cluster with policies, and checks what their workloads and administrators can access.
+# Starts a temporary cluster and removes it afterwards.
 #
-# usage: examples/shared-tenants.sh        Ends with 0 when all went as said.
+# Usage: examples/shared-tenants.sh (exits with 0 on success)
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -16,7 +16,7 @@ stop() {
     dev=
   fi
 }
-# Else the commands below would go to whatever cluster these name.
+# Keep the commands below from reaching another cluster.
 unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_NEXUS_API_URL
 trap 'stop; rm -rf "$home"' EXIT
 
@@ -33,14 +33,14 @@ done
 cd "$home"
 spike() { "$root/spike" "$@"; }
 
-# as ID COMMAND...: the command under another identity of example.org.
+# as ID COMMAND...: run a command as another identity in example.org.
 as() {
   local id=$1
   shift
   spike dev as "spiffe://example.org/$id" -- "$root/spike" "$@"
 }
 
-# may ID COMMAND... and may_not ID COMMAND...: what must work, and what must be denied, which is exit code 3.
+# may ID COMMAND... and may_not ID COMMAND...: the command must succeed, or be denied (exit code 3).
 may() {
   as "$@" > "$home/answer" 2>&1 || { cat "$home/answer" >&2; echo "DENIED, and should not be: $*" >&2; exit 1; }
   echo "allowed  $*"
@@ -52,7 +52,7 @@ may_not() {
   echo "denied   $*"
 }
 
-# What 'operator restore' reads: a shard in form.
+# A well-formed shard as input for 'operator restore'.
 printf 'spike:1:%064d\n' 1 > "$home/shard"
 
 # The operator puts the secrets of both tenants.
@@ -105,7 +105,7 @@ may tenant/pepsi/admin secret put tenants/pepsi/api/keys key=new
 may tenant/pepsi/admin secret list tenants/pepsi/
 grep -q api "$home/answer"
 
-echo "-- and cannot see another one's secrets, create a policy, modify one, or recover and restore"
+echo "-- and cannot read another tenant's secrets, create a policy, modify one, or recover and restore"
 may_not tenant/pepsi/admin secret get tenants/coca/api/keys
 may_not tenant/pepsi/admin policy create --template tenant-admin --tenant pepsi --name second-admin
 may_not tenant/pepsi/admin policy delete pepsi-admin --yes
@@ -113,7 +113,7 @@ may_not tenant/pepsi/admin operator recover
 may_not tenant/pepsi/admin operator restore
 may tenant/coca/admin secret get tenants/coca/api/keys
 
-echo "-- a scoped pilot writes the policies of its tenant, and no other's"
+echo "-- a tenant's pilot writes only that tenant's policies"
 may spike/pilot/scope/tenants/pepsi policy create --template tenant-workload-read --tenant pepsi --name own-read
 may spike/pilot/scope/tenants/pepsi secret list
 if grep -q coca "$home/answer"; then
@@ -122,16 +122,16 @@ if grep -q coca "$home/answer"; then
 fi
 may_not spike/pilot/scope/tenants/pepsi secret get tenants/coca/api/keys
 
-echo "-- 'spike tenancy check' finds nothing, until each thing that it looks for is there"
+echo "-- 'spike tenancy check' passes, then reports each problem that is introduced"
 for tenant in pepsi coca; do
   spike tenant update "$tenant" --limit bytes=100000000 --limit requests=1000 > /dev/null
 done
 spike tenancy check
 
-# Coca: limits nothing, and has a policy of the operator that lets everybody in.
+# Coca has no limits, and an operator's policy that allows everyone.
 spike tenant update coca --limit bytes=0 --limit requests=0 > /dev/null
 spike policy create --name=everybody --path-pattern='^.*$' --spiffeid-pattern='^spiffe://example\.org/.*$' --permissions=read 2> /dev/null
-# Pepsi: is closed to operators, who have a grant, and lets everybody read what lies in one folder.
+# Pepsi is closed, but has an active grant and a folder that everyone can read.
 spike tenant close pepsi > /dev/null
 spike tenant break-glass pepsi --reason 'ticket 4711' --for 1h > /dev/null
 may spike/pilot/scope/tenants/pepsi policy create --name=loose --path-pattern='^tenants/pepsi/db/' \
@@ -139,4 +139,4 @@ may spike/pilot/scope/tenants/pepsi policy create --name=loose --path-pattern='^
 code=0
 spike tenancy check --level 3 || code=$?
 [ "$code" = 10 ]
-echo "all as said"
+echo "done"

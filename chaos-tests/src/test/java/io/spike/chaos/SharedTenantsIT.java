@@ -13,7 +13,7 @@ class SharedTenantsIT {
   void tenantsWorkloadsAndAdministratorsStayInTheirTenant() {
     String out = Spike.script(Map.of(), "examples/shared-tenants.sh").orFail().out();
 
-    assertThat(out).endsWith("all as said\n").contains(
+    assertThat(out).endsWith("done\n").contains(
         "denied   tenant/pepsi/workload/shop secret get tenants/coca/db/credentials\n",
         "denied   tenant/pepsi/admin secret get tenants/coca/api/keys\n",
         "denied   tenant/pepsi/admin policy create --template tenant-admin --tenant pepsi --name second-admin\n",
