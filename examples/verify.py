@@ -1,9 +1,14 @@
 #!/usr/bin/env python3
-"""Verifies proof bundles, spans, findings and histories offline, written from docs/verify.md alone: verify.py KEY|@FILE [--witness KEY|@FILE] [--removed] BUNDLE...
+"""Verify proof bundles, spans, findings and histories offline. Implements docs/verify.md independently of the Java code.
 
-KEY is the log's public key as `spike audit key` prints it, or that of a witness who must have signed, too. --removed
-accepts entries whose records the log is proven to have removed. Prints one line for each bundle; ends with 0 when all of them prove what they say, with 8 when one does not, with 9 when a query's result cannot be fully recomputed, with 1 without a bundle or a key. Python 3.8
-or newer, standard library only.
+Usage: verify.py KEY|@FILE [--witness KEY|@FILE] [--removed] BUNDLE...
+
+  KEY        the log's public key, from `spike audit key`
+  --witness  also require a cosignature by this witness key
+  --removed  accept entries whose records the log provably removed
+
+Prints one line per file. Exit codes: 0 all proofs are valid, 1 missing key or file, 8 a proof is invalid, 9 a query result
+cannot be fully recomputed. Needs Python 3.8 or newer and only the standard library.
 """
 import base64, bisect, collections, datetime, hashlib, json, math, re, struct, sys
 

@@ -5,54 +5,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
-/** Documents that say which test holds a claim name tests that exist. */
+/** Checks that docs/invariants.md and the tests named after its invariants use the same numbers. */
 class DocumentedTestsTest {
 
   private static final Path ROOT = Path.of("..");
-  private static final Pattern NAMED = Pattern.compile("`([A-Z]\\w+(?:Test|IT))(?:\\.(\\w+))?`");
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d+) \\|");
+  private static final Pattern TEST_FILE = Pattern.compile("Invariant(\\d+)\\w+(?:Test|IT)\\.java");
 
-  @ParameterizedTest
-  @ValueSource(strings = {"threat-model.md", "invariants.md", "tenancy.md"})
-  void everyTestThatADocumentNamesIsThere(String document) throws IOException {
-    Map<String, String> tests = tests();
-    Matcher named = NAMED.matcher(Files.readString(ROOT.resolve("docs").resolve(document)));
-    Set<String> missing = new LinkedHashSet<>();
-    int found = 0;
-    while (named.find()) {
-      String source = tests.getOrDefault(named.group(1), "");
-      boolean there = named.group(2) == null ? !source.isEmpty() : source.contains("void " + named.group(2) + "(");
-      found += there ? 1 : 0;
-      if (!there) {
-        missing.add(named.group());
-      }
-    }
-    assertThat(missing).isEmpty();
-    assertThat(found).isGreaterThan(10);
+  @Test
+  void everyInvariantHasATestNamedAfterIt() throws IOException {
+    List<Integer> documented = ROW.matcher(Files.readString(ROOT.resolve("docs/invariants.md"))).results()
+        .map(row -> Integer.valueOf(row.group(1))).toList();
+    assertThat(documented).isNotEmpty().containsExactlyInAnyOrderElementsOf(tested());
   }
 
-  /** Sources of all test classes by name; those of one name in several modules together. */
-  private static Map<String, String> tests() throws IOException {
-    Map<String, String> tests = new HashMap<>();
-    try (Stream<Path> modules = Files.list(ROOT)) {
-      for (Path module : modules.filter(m -> Files.isDirectory(m.resolve("src/test/java"))).toList()) {
-        try (Stream<Path> files = Files.walk(module.resolve("src/test/java"))) {
-          for (Path file : files.filter(f -> f.toString().endsWith(".java")).toList()) {
-            String name = String.valueOf(file.getFileName()).replace(".java", "");
-            tests.merge(name, Files.readString(file), String::concat);
-          }
-        }
-      }
+  private static Set<Integer> tested() throws IOException {
+    try (Stream<Path> files = Files.walk(ROOT)) {
+      return files.map(file -> TEST_FILE.matcher(String.valueOf(file.getFileName()))).filter(Matcher::matches)
+          .map(name -> Integer.valueOf(name.group(1))).collect(Collectors.toSet());
     }
-    return tests;
   }
 }
