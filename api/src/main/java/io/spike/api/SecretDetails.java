@@ -1,8 +1,11 @@
 package io.spike.api;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,15 +17,26 @@ import org.jspecify.annotations.Nullable;
  * @param createdTime of the secret
  * @param updatedTime of its last change
  * @param readTime when its values were read the last time; null for never, and where the node does not know yet
+ * @param casRequired whether a write must state the version it expects, by the secret's setting or its tenant's
+ * @param deleteVersionAfter how long after it is written a new version expires, as a {@link GoDuration}; empty if it does not
+ * @param customMetadata user-defined keys and values, sorted by key
  * @param versions newest first
  * @param err null on success
  */
 public record SecretDetails(String path, long currentVersion, long maxVersions, Instant createdTime,
-    Instant updatedTime, @Nullable Instant readTime, List<Version> versions, @Nullable ErrorCode err) {
+    Instant updatedTime, @Nullable Instant readTime, boolean casRequired, String deleteVersionAfter,
+    Map<String, String> customMetadata, List<Version> versions, @Nullable ErrorCode err) {
 
-  /** Copies the list. */
+  /** Copies the collections. */
   public SecretDetails {
+    customMetadata = Collections.unmodifiableMap(new TreeMap<>(customMetadata));
     versions = List.copyOf(versions);
+  }
+
+  /** A secret with default settings and no custom metadata. */
+  public SecretDetails(String path, long currentVersion, long maxVersions, Instant createdTime, Instant updatedTime,
+      @Nullable Instant readTime, List<Version> versions, @Nullable ErrorCode err) {
+    this(path, currentVersion, maxVersions, createdTime, updatedTime, readTime, false, "", Map.of(), versions, err);
   }
 
   /** The body of an error. */
@@ -41,13 +55,20 @@ public record SecretDetails(String path, long currentVersion, long maxVersions, 
    * @param endedTime when it was deleted or destroyed; null while live
    * @param writtenBy the SPIFFE ID that wrote it; empty where that is not known any more
    * @param keys names without values, in byte order; empty for who may not read the secret, and where the value is gone
+   * @param expiryTime when it expires or expired; null if it does not. An expired version is {@link State#DELETED}
    */
   public record Version(long number, State state, boolean restorable, Instant createdTime,
-      @Nullable Instant endedTime, String writtenBy, List<String> keys) {
+      @Nullable Instant endedTime, String writtenBy, List<String> keys, @Nullable Instant expiryTime) {
 
     /** Copies the list. */
     public Version {
       keys = List.copyOf(keys);
+    }
+
+    /** A version that does not expire. */
+    public Version(long number, State state, boolean restorable, Instant createdTime, @Nullable Instant endedTime,
+        String writtenBy, List<String> keys) {
+      this(number, state, restorable, createdTime, endedTime, writtenBy, keys, null);
     }
   }
 

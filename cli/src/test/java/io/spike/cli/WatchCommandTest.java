@@ -37,7 +37,8 @@ class WatchCommandTest {
 
   @Test
   void aChangeIsALineForPeopleOrForPrograms() {
-    nexus.answer("/v1/watch?path=app", 200, CHANGES).answer("/v1/watch?path=app&from=1.9", 410, "{}");
+    nexus.answer("/v1/watch?include=metadata,expiry&path=app", 200, CHANGES)
+        .answer("/v1/watch?include=metadata,expiry&path=app&from=1.9", 410, "{}");
     Result people = shell.run("watch app");
     assertThat(people.out()).isEqualTo("1.8  2026-01-02T03:04:05.600Z  SecretDeleted  app/db  v1  v2\n"
         + "1.9  2026-01-02T03:04:06Z  PolicyWritten  policy readers of tenant acme  v3\n");
@@ -48,7 +49,7 @@ class WatchCommandTest {
 
   @Test
   void itEndsOnceNobodyReadsIt() {
-    nexus.answer("/v1/watch", 200, CHANGES);
+    nexus.answer("/v1/watch?include=metadata,expiry", 200, CHANGES);
     shell.unread = true;
     assertThat(shell.run("watch")).isEqualTo(
         new Result(ExitCode.UNAVAILABLE, "", "Error: standard output takes no more.\n"));
@@ -56,20 +57,22 @@ class WatchCommandTest {
 
   @Test
   void aRevocationEndsItWithOneSentenceAndTheCodeOfADenial() {
-    nexus.answer("/v1/watch", 200, CHANGES + "{'position':'1.11','err':'access_unauthorized'}\n");
+    nexus.answer("/v1/watch?include=metadata,expiry", 200,
+        CHANGES + "{'position':'1.11','err':'access_unauthorized'}\n");
     Result ended = shell.run("watch --request-id my-id");
     assertThat(ended.exitCode()).isEqualTo(ExitCode.DENIED);
     assertThat(ended.out()).endsWith("v3\n");
     assertThat(ended.err()).isEqualTo("Error: You may not read anything of this any more. Why, an administrator learns "
         + "from: spike why my-id\n");
-    nexus.answer("/v1/watch", 401, "{'err':'access_unauthorized'}");
+    nexus.answer("/v1/watch?include=metadata,expiry", 401, "{'err':'access_unauthorized'}");
     assertThat(shell.run("watch --request-id my-id").err()).startsWith("Error: Unauthorized access.");
   }
 
   @Test
   void aCommandRunsAfterChanges(@TempDir Path directory) {
     Path ran = directory.resolve("ran");
-    nexus.answer("/v1/watch", 200, CHANGES).answer("/v1/watch?from=1.9", 200, "{'position':'1.9'}\n");
+    nexus.answer("/v1/watch?include=metadata,expiry", 200, CHANGES).answer("/v1/watch?include=metadata,expiry&from=1.9",
+        200, "{'position':'1.9'}\n");
     Thread watching = Thread.ofVirtual().start(() -> shell.run("watch", "--exec", "echo x >> " + ran));
     await().until(() -> Files.exists(ran));
     watching.interrupt();

@@ -6,6 +6,7 @@ import io.spike.api.Change;
 import io.spike.api.ErrorCode;
 import io.spike.api.Position;
 import io.spike.api.Routes;
+import io.spike.api.SecretMetadata;
 import io.spike.api.WatchEnd;
 import io.spike.api.WatchLine;
 import io.spike.api.wire.BadMessageException;
@@ -19,8 +20,7 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes, each once and in the order of the log. Where a node goes away, or ends its answer after some minutes, another one goes on
  * behind the last change: for as long as it takes, once the first node has answered. Who does not take what comes holds up nobody else.
+ *
+ * <p>Metadata changes and expiries are included. An expiry has no position of its own: it is never missed, but may be repeated after a
+ * reconnect.
  *
  * <p>For one thread at a time; {@link #position} and {@link #close} for any.
  */
@@ -53,6 +56,8 @@ public final class Watch implements AutoCloseable {
   private final Thread thread;
   /** The last that arrived; the thread's own. */
   private @Nullable Position heard;
+  /** The time up to which expiries at {@link #heard} have arrived; null if unknown. */
+  private @Nullable Instant since;
   /** The last that was taken. */
   private volatile @Nullable Position position;
   private volatile boolean closed;
@@ -172,12 +177,8 @@ public final class Watch implements AutoCloseable {
   }
 
   private String target() {
-    List<String> parameters = new ArrayList<>();
-    if (!path.isEmpty())
-      parameters.add("path=" + URLEncoder.encode(path, UTF_8));
-    if (heard != null)
-      parameters.add("from=" + heard);
-    return Routes.WATCH + (parameters.isEmpty() ? "" : "?" + String.join("&", parameters));
+    return Routes.WATCH + "?include=metadata,expiry" + (path.isEmpty() ? "" : "&path=" + URLEncoder.encode(path, UTF_8))
+        + (heard == null ? "" : "&from=" + heard) + (since == null ? "" : "&since=" + since);
   }
 
   /** Waits for room, and no longer than for the end of this. */
@@ -214,6 +215,10 @@ public final class Watch implements AutoCloseable {
           case Change change -> put(new Arrived(change, null));
           case WatchEnd last -> end = last;
         }
+        if (told instanceof Change mark && mark.isNone() && !mark.time().equals(SecretMetadata.ZERO_TIME))
+          since = mark.time();
+        else if (!told.position().equals(heard))
+          since = null;
         heard = told.position();
       } catch (BadMessageException e) {
         throw new IOException("a change cannot be read", e);

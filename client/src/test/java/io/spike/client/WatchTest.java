@@ -74,7 +74,7 @@ class WatchTest {
       assertThat(watch.position()).isEqualTo(new Position(1, 3));
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(4L);
     }
-    assertThat(first.seen.getFirst().target()).isEqualTo("/v1/watch?path=a+b%2Fc");
+    assertThat(first.seen.getFirst().target()).isEqualTo("/v1/watch?include=metadata,expiry&path=a+b%2Fc");
     assertThat(first.seen.getFirst().body()).isEmpty();
   }
 
@@ -86,6 +86,21 @@ class WatchTest {
         Watch watch = new Watch(attempts, CallOptions.DEFAULT, "a", null, Duration.ofSeconds(2))) {
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(3L);
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(4L);
+    }
+  }
+
+  @Test
+  void resumesWithTheTimeUpToWhichExpiriesWereReported() {
+    String expired = "{\"position\":\"1.3\",\"kind\":\"SecretExpired\",\"path\":\"a\",\"versions\":[3]}\n";
+    String mark = "{\"position\":\"1.3\",\"time\":\"2026-01-02T03:04:05Z\"}\n";
+    for (FakeNode node : List.of(first, second)) {
+      node.script(seen -> Reply.ok(seen.target().endsWith("from=1.3&since=2026-01-02T03:04:05Z")
+          ? written(4)
+          : seen.target().endsWith("from=1.4") ? written(5) : expired + mark));
+    }
+    try (Watch watch = client.changes().watch("a")) {
+      assertThat(watch.stream().limit(3).map(change -> change.kind() + change.versions()))
+          .containsExactly("SecretExpired[3]", "SecretWritten[4]", "SecretWritten[5]");
     }
   }
 

@@ -7,6 +7,7 @@ import io.spike.api.SecretDetails;
 import io.spike.api.SecretDetails.State;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The messages of our own routes that tell of secrets and not of their values. */
@@ -57,11 +58,13 @@ public final class SecretNameCodecs {
     final Field<@Nullable Instant> ended = field("endedTime", Kind.orNull(Kind.TIME), SecretDetails.Version::endedTime);
     final Field<String> writtenBy = text("writtenBy", SecretDetails.Version::writtenBy);
     final Field<List<String>> keys = list("keys", Kind.TEXT, SecretDetails.Version::keys);
+    final Field<@Nullable Instant> expiry = field("expiryTime", Kind.orNull(Kind.TIME),
+        SecretDetails.Version::expiryTime).optional();
 
     @Override
     SecretDetails.Version make(Found found) {
       return new SecretDetails.Version(found.get(number), found.get(state), found.get(restorable), found.get(created),
-          found.get(ended), found.get(writtenBy), found.get(keys));
+          found.get(ended), found.get(writtenBy), found.get(keys), found.get(expiry));
     }
   };
   /** See {@link SecretDetails}. */
@@ -72,13 +75,18 @@ public final class SecretNameCodecs {
     final Field<Instant> created = field("createdTime", Kind.TIME, SecretDetails::createdTime);
     final Field<Instant> updated = field("updatedTime", Kind.TIME, SecretDetails::updatedTime);
     final Field<@Nullable Instant> read = field("readTime", Kind.orNull(Kind.TIME), SecretDetails::readTime).optional();
+    final Field<Boolean> casRequired = bool("casRequired", SecretDetails::casRequired).optional();
+    final Field<String> deleteVersionAfter = text("deleteVersionAfter", SecretDetails::deleteVersionAfter).optional();
+    final Field<Map<String, String>> customMetadata = field("customMetadata", Kind.map(Kind.TEXT),
+        SecretDetails::customMetadata).optional();
     final Field<List<SecretDetails.Version>> versions = list("versions", VERSION.kind(), SecretDetails::versions);
     final Field<@Nullable ErrorCode> err = err(SecretDetails::err);
 
     @Override
     SecretDetails make(Found found) {
       return new SecretDetails(found.get(path), found.get(currentVersion), found.get(maxVersions), found.get(created),
-          found.get(updated), found.get(read), found.get(versions), found.get(err));
+          found.get(updated), found.get(read), found.get(casRequired), found.get(deleteVersionAfter),
+          found.get(customMetadata), found.get(versions), found.get(err));
     }
   };
 
