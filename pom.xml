@@ -15,6 +15,7 @@
 
   <!-- Arrows point only downwards in design order: a module may use those listed before it. -->
   <modules>
+    <module>codegen</module>
     <module>api</module>
     <module>identity</module>
     <module>store</module>

@@ -11,6 +11,20 @@
   <description>The wire contract: requests, answers, error codes, route names</description>
   <dependencies>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <!-- Makes the reactor build the processor first, and recompile this module when it changes. -->
+    <dependency><groupId>io.spike</groupId><artifactId>spike-codegen</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <path><groupId>io.spike</groupId><artifactId>spike-codegen</artifactId><version>${project.version}</version></path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

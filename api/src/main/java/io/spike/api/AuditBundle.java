@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param record what entry and parts say, for people
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
+@Json(strict = "a bundle")
 public record AuditBundle(String format, String logKey, String checkpoint, long sequence, byte[] entry,
     List<byte[]> inclusion, List<OpenedPart> parts, AuditRecord record) {
 
@@ -41,7 +42,8 @@ public record AuditBundle(String format, String logKey, String checkpoint, long 
    * @param salt 32 bytes
    * @param content as committed to
    */
-  public record OpenedPart(int part, byte[] salt, byte[] content) {}
+  @Json(strict = "a bundle")
+  public record OpenedPart(@JsonField(kind = "PART_NUMBER") int part, byte[] salt, byte[] content) {}
 
   /**
    * An entry in words. The last six are null when the descriptor is not opened, and empty where it does not say.
@@ -57,7 +59,8 @@ public record AuditBundle(String format, String logKey, String checkpoint, long 
    * @param address of the client as the node saw it
    * @param operation where the kind does not say it
    */
-  public record AuditRecord(String time, long tenant, String kind, long version, @Nullable String actor,
-      @Nullable String path, @Nullable String policy, @Nullable String reason, @Nullable String address,
-      @Nullable String operation) {}
+  @Json(strict = "a bundle")
+  public record AuditRecord(String time, @JsonField(absent = "-1") long tenant, String kind,
+      @JsonField(absent = "-1") long version, @Nullable String actor, @Nullable String path, @Nullable String policy,
+      @Nullable String reason, @Nullable String address, @Nullable String operation) {}
 }

@@ -10,6 +10,7 @@ import java.util.List;
  * @param query the filter as flags; verifiers recompute {@code found} from it
  * @param found the records of the span that answer it, newest first
  */
+@Json(strict = "a file of findings")
 public record AuditFindings(String format, String query, List<Found> found, AuditSpan span) {
 
   /** What older versions wrote: no tenant names, and quotes in the query are not escaped. */
@@ -28,5 +29,6 @@ public record AuditFindings(String format, String query, List<Found> found, Audi
    * @param sequence of its entry
    * @param ordinal its place among the answers that this tells of, from 0; 0 where it is the entry itself
    */
-  public record Found(long sequence, long ordinal) {}
+  @Json(strict = "a file of findings")
+  public record Found(@JsonField(absent = "-1") long sequence, @JsonField(absent = "-1") long ordinal) {}
 }

@@ -7,6 +7,7 @@ package io.spike.api;
  * @param tenant name; empty for the system tenant
  * @param message one sentence that names the tenant, the cause and the next step
  */
+@Json
 public record AuditGap(String reason, String tenant, String message) {
 
   /** The tenant is sealed. */

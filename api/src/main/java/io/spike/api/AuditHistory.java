@@ -17,8 +17,9 @@ import java.util.List;
  * @param signature of the log's key, that no others between first and last are the tenant's; 64 bytes, not copied
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record AuditHistory(String format, String logKey, String checkpoint, long tenant, long first, long last,
-    List<byte[]> beside, List<AuditSpan.Entry> entries, byte[] signature) {
+@Json(strict = "a history")
+public record AuditHistory(String format, String logKey, String checkpoint, @JsonField(absent = "-1") long tenant,
+    long first, long last, List<byte[]> beside, List<AuditSpan.Entry> entries, byte[] signature) {
 
   /** The only form so far. */
   public static final String FORMAT = "spike-audit-history/1";

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */
-public record AuditPage(List<AuditRecord> records, List<Group> groups, String next, long first,
-    long last, @Nullable ErrorCode err, List<AuditGap> gaps) {
+@Json
+public record AuditPage(List<AuditRecord> records, @OmitEmpty List<Group> groups, String next, long first, long last,
+    @Nullable ErrorCode err, @OmitEmpty List<AuditGap> gaps) {
 
   /** Copies the lists. */
   public AuditPage {
@@ -33,5 +34,6 @@ public record AuditPage(List<AuditRecord> records, List<Group> groups, String ne
   }
 
   /** How many answers have something in common. */
+  @Json
   public record Group(String key, long count) {}
 }

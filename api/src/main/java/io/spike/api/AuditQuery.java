@@ -25,9 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param limit of the page, at most {@link Limits#MAX_AUDIT_RECORDS}; 0 for that
  * @param groupBy has answers counted instead: one of {@link #GROUPS}
  */
+@Json
+@OmitEmpty
 public record AuditQuery(@Nullable String tenant, String actor, String path, String prefix, String operation,
     String outcome, String policy, String request, String node, @Nullable Instant since, @Nullable Instant until,
-    long from, long to, String after, long limit, String groupBy) {
+    long from, long to, String after, @JsonField(min = 0, max = Limits.MAX_AUDIT_RECORDS) long limit,
+    @JsonField(oneOf = {
+        "", "all", "actor", "path", "tenant", "operation", "outcome", "policy", "node", "day",
+        "hour"}) String groupBy) {
 
   /** Counts all together. */
   public static final String ALL = "all";

@@ -22,10 +22,10 @@ import java.time.Instant;
  * @param address of the caller
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  */
-public record AuditRecord(Position position, long ordinal, Instant time, Instant last, long count, String tenant,
-    String actor, String operation, String path, long version, String policy, String outcome, String node,
-    String request,
-    String address, String presenter) {
+@Json
+public record AuditRecord(Position position, @OmitEmpty long ordinal, Instant time, Instant last, long count,
+    String tenant, String actor, String operation, String path, long version, String policy, String outcome,
+    String node, String request, String address, @OmitEmpty String presenter) {
 
   /** Without a presenter. */
   public AuditRecord(Position position, long ordinal, Instant time, Instant last, long count, String tenant,

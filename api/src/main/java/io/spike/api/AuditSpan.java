@@ -15,8 +15,9 @@ import java.util.List;
  * @param entries all of them, in order
  * @param support entries outside of the span that name its tenants, and that removed what it lacks
  */
+@Json(strict = "a span")
 public record AuditSpan(String format, String logKey, String checkpoint, long first, List<byte[]> beside,
-    List<Entry> entries, List<Support> support) {
+    List<Entry> entries, @OmitEmpty List<Support> support) {
 
   /** Without support. */
   public static final String FORMAT = "spike-audit-span/1";
@@ -50,6 +51,7 @@ public record AuditSpan(String format, String logKey, String checkpoint, long fi
    * @param answers as the log keeps them, in the order of their numbers
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
+  @Json(strict = "a span")
   public record Entry(byte[] entry, List<OpenedPart> parts, byte[] seed, List<byte[]> answers) {
 
     /** Copies the lists. */
@@ -67,6 +69,7 @@ public record AuditSpan(String format, String logKey, String checkpoint, long fi
    * @param parts its descriptor, or nothing
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
+  @Json(strict = "a span")
   public record Support(byte[] entry, List<byte[]> inclusion, List<OpenedPart> parts) {
 
     /** Copies the lists. */

@@ -14,8 +14,9 @@ import java.util.List;
  * @param policy its name; empty for a secret
  * @param versions that were written, hidden, brought back or removed
  */
-public record Change(Position position, Instant time, String kind, String path, String tenant, String policy,
-    List<Long> versions) implements WatchLine {
+@Json
+public record Change(Position position, @OmitEmpty Instant time, @OmitEmpty String kind, @OmitEmpty String path,
+    @OmitEmpty String tenant, @OmitEmpty String policy, @OmitEmpty List<Long> versions) implements WatchLine {
 
   /** The kind of change to a secret's custom metadata or settings. */
   public static final String METADATA_CHANGED = "SecretMetadataChanged";

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param backup how it stands with backups, one clause; null where the answering node makes none by itself
  * @param store how large the store is, how fast it grows and how long the fullest disk lasts, one clause; null where that is not known
  */
-public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes,
-    List<ClusterKeeper> keepers, @Nullable Position position, @Nullable String leader, long term,
-    @Nullable RootKeyStatus rootKey, @Nullable String backup, @Nullable String store) {
+@Json
+public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
+    @Nullable Position position, @Nullable String leader, long term, @OmitEmpty @Nullable RootKeyStatus rootKey,
+    @OmitEmpty @Nullable String backup, @OmitEmpty @Nullable String store) {
 
   /** Copies the lists. */
   public ClusterAnswer {

@@ -7,4 +7,5 @@ package io.spike.api;
  * @param address its https URL
  * @param state of its shard
  */
+@Json
 public record ClusterKeeper(String name, String address, KeeperState state) {}

@@ -17,5 +17,6 @@ import org.jspecify.annotations.Nullable;
  *     when not known
  * @param reason one sentence why it is not serving, or what is wrong with it; null when all is well
  */
+@Json
 public record ClusterNode(String name, String address, NodeRole role, long term, long appliedIndex, long lag,
-    SealState seal, String version, @Nullable Long clockOffset, @Nullable String reason) {}
+    SealState seal, String version, @OmitEmpty @Nullable Long clockOffset, @OmitEmpty @Nullable String reason) {}

@@ -6,7 +6,8 @@ package io.spike.api;
  * @param size entries that the older signed head covers, from 1; 0 when absent
  * @param to entries that the head covers up to which it is to be proven; 0 when absent: the newest signed one
  */
-public record ConsistencyRequest(long size, long to) {
+@Json
+public record ConsistencyRequest(@JsonField(min = 1) long size, @OmitEmpty long to) {
 
   /** Up to the newest signed head. */
   public ConsistencyRequest(long size) {

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shard 32 bytes, not copied; null when absent or null. The holder wipes it
  */
-public record ContributeRequest(byte @Nullable [] shard) {
+@Json
+public record ContributeRequest(@JsonField(kind = "SHARD") byte @Nullable [] shard) {
 
   @Override
   public boolean equals(@Nullable Object other) {

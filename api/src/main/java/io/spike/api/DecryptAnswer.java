@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param plaintext null on errors; SPIKE says null for an empty one as well
  * @param err null on success
  */
-public record DecryptAnswer(byte @Nullable [] plaintext, @Nullable ErrorCode err) {
+@Json
+public record DecryptAnswer(@JsonField(kind = "PLAINTEXT") byte @Nullable [] plaintext, @Nullable ErrorCode err) {
 
   @Override
   public boolean equals(@Nullable Object other) {

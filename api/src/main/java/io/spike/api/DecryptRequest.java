@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param ciphertext with the tag at its end; null when absent or null
  * @param algorithm taken and ignored, as by SPIKE; empty when absent
  */
-public record DecryptRequest(int version, byte @Nullable [] nonce, byte @Nullable [] ciphertext, String algorithm) {
+@Json
+public record DecryptRequest(@JsonField(kind = "OCTET") int version, byte @Nullable [] nonce,
+    byte @Nullable [] ciphertext, @OmitEmpty String algorithm) {
 
   @Override
   public boolean equals(@Nullable Object other) {

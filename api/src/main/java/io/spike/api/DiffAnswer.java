@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */
-public record DiffAnswer(Position from, Position to, List<Difference> differences, long next, @Nullable ErrorCode err,
-    List<AuditGap> gaps) {
+@Json
+public record DiffAnswer(Position from, Position to, List<Difference> differences, @OmitEmpty long next,
+    @Nullable ErrorCode err, @OmitEmpty List<AuditGap> gaps) {
 
   /** Copies the lists. */
   public DiffAnswer {

@@ -7,4 +7,5 @@ package io.spike.api;
  * @param to the same; empty for now
  * @param next the {@code next} of the page before; 0 for the first
  */
-public record DiffRequest(String from, String to, long next) {}
+@Json
+public record DiffRequest(String from, @OmitEmpty String to, @OmitEmpty long next) {}

@@ -18,8 +18,11 @@ import java.util.List;
  * @param position of the newest
  * @param time of the newest
  */
-public record Difference(String subject, String name, String tenant, String before, String after, List<String> kinds,
-    List<String> actors, long entries, Position position, Instant time) {
+@Json
+public record Difference(@JsonField(oneOf = {
+    "secret", "policy", "tenant", "key", "member", "cluster"}) String subject,
+    String name, @OmitEmpty String tenant, String before, String after, List<String> kinds, List<String> actors,
+    long entries, Position position, Instant time) {
 
   /** Copies the lists. */
   public Difference {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param err null on success
  */
+@Json
 public record EmptyAnswer(@Nullable ErrorCode err) {
 
   /** Success. */

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param ciphertext with the tag at its end; null on errors
  * @param err null on success
  */
-public record EncryptAnswer(int version, byte @Nullable [] nonce, byte @Nullable [] ciphertext,
-    @Nullable ErrorCode err) {
+@Json
+public record EncryptAnswer(@JsonField(kind = "OCTET") int version, byte @Nullable [] nonce,
+    byte @Nullable [] ciphertext, @Nullable ErrorCode err) {
 
   /** The answer that goes with a code. */
   public static EncryptAnswer failed(ErrorCode code) {

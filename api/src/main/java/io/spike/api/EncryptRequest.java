@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param plaintext null when absent or null, which encrypts nothing at all
  * @param algorithm taken and ignored, as by SPIKE; empty when absent
  */
-public record EncryptRequest(byte @Nullable [] plaintext, String algorithm) implements AutoCloseable {
+@Json
+public record EncryptRequest(byte @Nullable [] plaintext, @OmitEmpty String algorithm) implements AutoCloseable {
 
   @Override
   public boolean equals(@Nullable Object other) {

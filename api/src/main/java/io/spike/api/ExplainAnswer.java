@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param policy the policy that allows it; null where a role does or nothing does
  * @param near where nothing allows it: policies that would, but for one thing
  */
+@Json
 public record ExplainAnswer(boolean allowed, String reason, @Nullable PolicyVersion policy, List<Near> near,
     @Nullable ErrorCode err) {
 
@@ -19,6 +20,7 @@ public record ExplainAnswer(boolean allowed, String reason, @Nullable PolicyVers
    *
    * @param position of the entry that wrote it
    */
+  @Json
   public record PolicyVersion(String name, long version, Position position) {}
 
   /**

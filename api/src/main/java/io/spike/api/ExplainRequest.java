@@ -7,7 +7,10 @@ package io.spike.api;
  * @param path SPIKE path, or one of those that stand for operations
  * @param action {@code read}, {@code write}, {@code list}, {@code execute} or {@code super}
  */
-public record ExplainRequest(String spiffeId, String path, String action) {
+@Json
+public record ExplainRequest(@JsonField(name = "spiffeid") String spiffeId, String path,
+    @JsonField(oneOf = {
+        "read", "write", "list", "execute", "super"}) String action) {
 
   /** Without the path. */
   @Override

@@ -8,4 +8,5 @@ import org.jspecify.annotations.Nullable;
  * @param data null on errors, and for a version that was put without values
  * @param err null on success
  */
+@Json
 public record GetSecretAnswer(@Nullable SecretValues data, @Nullable ErrorCode err) {}

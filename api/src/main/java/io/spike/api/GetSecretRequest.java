@@ -7,4 +7,5 @@ package io.spike.api;
  * @param path as sent, not checked here; empty when absent
  * @param version 0 for the current one; any 64-bit number may arrive
  */
-public record GetSecretRequest(String path, long version) {}
+@Json
+public record GetSecretRequest(String path, @OmitEmpty long version) {}

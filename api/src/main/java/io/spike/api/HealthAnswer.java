@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param position the last applied one; null before initialization
  * @param version of the software
  */
-public record HealthAnswer(boolean initialized, boolean sealed, boolean sealedByOperator, NodeRole role,
-    @Nullable String leader,
-    @Nullable Position position, String version) {
+@Json
+public record HealthAnswer(boolean initialized, boolean sealed, @OmitEmpty boolean sealedByOperator, NodeRole role,
+    @Nullable String leader, @Nullable Position position, String version) {
 
   /** Of a node of a cluster that no operator sealed. */
   public HealthAnswer(boolean initialized, boolean sealed, NodeRole role, @Nullable String leader,

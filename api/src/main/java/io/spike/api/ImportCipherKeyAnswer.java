@@ -8,4 +8,5 @@ import org.jspecify.annotations.Nullable;
  * @param imported false where the tenant had the key already, and on errors
  * @param err null on success
  */
+@Json
 public record ImportCipherKeyAnswer(boolean imported, @Nullable ErrorCode err) {}

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param tenant whose cipher shall decrypt with it, empty for the system tenant
  * @param key 32 bytes when valid; null when absent or null
  */
+@Json(required = "key")
 public record ImportCipherKeyRequest(String tenant, byte @Nullable [] key) implements AutoCloseable {
 
   @Override

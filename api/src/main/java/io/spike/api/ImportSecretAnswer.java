@@ -8,4 +8,5 @@ import org.jspecify.annotations.Nullable;
  * @param imported false where the version was there already, and on errors
  * @param err null on success
  */
+@Json
 public record ImportSecretAnswer(boolean imported, @Nullable ErrorCode err) {}

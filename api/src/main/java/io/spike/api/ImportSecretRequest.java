@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param dryRun whether to say what would become of it and change nothing
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record ImportSecretRequest(String path, long version, @Nullable SecretValues values, Instant createdTime,
-    Instant secretCreatedTime, long maxVersions, byte @Nullable [] json, boolean destroyed,
-    boolean dryRun) implements AutoCloseable {
+@Json(required = {"path", "version", "createdTime", "secretCreatedTime"})
+public record ImportSecretRequest(String path, @JsonField(min = 1) long version, @Nullable SecretValues values,
+    Instant createdTime, Instant secretCreatedTime, long maxVersions, @OmitEmpty byte @Nullable [] json,
+    @OmitEmpty boolean destroyed, boolean dryRun) implements AutoCloseable {
 
   /** Of a version that has strings alone. */
   public ImportSecretRequest(String path, long version, @Nullable SecretValues values, Instant createdTime,

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param findings by policy, in the order of the policies
  * @param unchecked of how many policies it was not found out whether they match any secret, since there are too many of both
  */
+@Json
 public record LintAnswer(List<Finding> findings, long unchecked, @Nullable ErrorCode err) {
 
   /**
@@ -19,5 +20,9 @@ public record LintAnswer(List<Finding> findings, long unchecked, @Nullable Error
    *     {@code operator-written}
    * @param text one sentence without a full stop
    */
-  public record Finding(String policy, String rule, String text) {}
+  @Json
+  public record Finding(String policy,
+      @JsonField(oneOf = {"unanchored", "unescaped-dot", "crosses-tenants", "shadowed", "unused",
+          "operator-written"}) String rule,
+      String text) {}
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param next what to ask for the page that follows; empty for the last one
  * @param err null on success
  */
+@Json
 public record ListNamesAnswer(List<Name> names, String next, @Nullable ErrorCode err) {
 
   /** Copies the list. */
@@ -29,5 +30,6 @@ public record ListNamesAnswer(List<Name> names, String next, @Nullable ErrorCode
    * @param folder whether it stands for what lies below it
    * @param deleted whether no version of it is live
    */
-  public record Name(String path, boolean folder, boolean deleted) {}
+  @Json
+  public record Name(String path, @OmitEmpty boolean folder, @OmitEmpty boolean deleted) {}
 }

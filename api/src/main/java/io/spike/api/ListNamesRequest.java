@@ -10,8 +10,9 @@ package io.spike.api;
  * @param after the {@link ListNamesAnswer#next} of the page before; empty for the first
  * @param limit how many at most, 1 to {@link Limits#MAX_NAMES}; 0 means that
  */
-public record ListNamesRequest(String prefix, boolean deep, String contains, boolean withDeleted, String after,
-    long limit) {
+@Json(required = {})
+public record ListNamesRequest(String prefix, boolean deep, @OmitEmpty String contains, @OmitEmpty boolean withDeleted,
+    @OmitEmpty String after, @OmitEmpty @JsonField(min = 0, max = Limits.MAX_NAMES) long limit) {
 
   /** The first page of what lies below {@code prefix}. */
   public static ListNamesRequest below(String prefix, boolean deep) {

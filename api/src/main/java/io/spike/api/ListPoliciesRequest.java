@@ -3,4 +3,5 @@ package io.spike.api;
 /**
  * Lists policies. A filter that is not empty must equal the stored pattern; where both are given the first alone counts.
  */
-public record ListPoliciesRequest(String spiffeIdPattern, String pathPattern) {}
+@Json(required = {})
+public record ListPoliciesRequest(@JsonField(name = "spiffeidPattern") String spiffeIdPattern, String pathPattern) {}

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys null on errors, written {@code null}; empty is written {@code []}
  * @param err null on success
  */
+@Json
 public record ListSecretsAnswer(@Nullable List<String> keys, @Nullable ErrorCode err) {
 
   /** Copies the list. */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param newest the newest entry there was
  * @param err null on success
  */
+@Json
 public record LogAnswer(List<LogEntry> entries, long next, long newest, @Nullable ErrorCode err) {
 
   /** Copies the list. */

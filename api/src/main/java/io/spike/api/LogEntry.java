@@ -31,10 +31,13 @@ import org.jspecify.annotations.Nullable;
  * @param withheld why the descriptor or the accesses are missing: {@link #SEALED}, {@link #ERASED}, {@link #REMOVED} or {@link #DAMAGED};
  *     empty where nothing is, and from nodes of earlier versions
  */
+@Json(first = {"position", "time", "tenant", "tenantName", "kind", "version", "facts", "descriptor"})
 public record LogEntry(Position position, Instant time, Instant stamp, long tenant, @Nullable String tenantName,
     String kind, long version, long generation, long previous, int ordinal, int count, int size, String leaf,
     String facts, String stream, String actorId, String request, List<Part> parts, @Nullable Descriptor descriptor,
-    List<Access> accesses, String withheld) {
+    @OmitEmpty List<Access> accesses,
+    @OmitEmpty @JsonField(oneOf = {
+        "sealed", "erased", "removed", "damaged"}) String withheld) {
 
   /** The tenant or the node is sealed; the entry can be read once it is unsealed. */
   public static final String SEALED = "sealed";
@@ -94,6 +97,7 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
    * @param commitment hex
    * @param kept whether it is still there
    */
+  @Json
   public record Part(int part, long size, String commitment, boolean kept) {}
 
   /**
@@ -107,8 +111,9 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
    * @param operation where the kind does not say it
    * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
    */
-  public record Descriptor(String actor, String path, String policy, String reason, String address,
-      String operation, String presenter) {
+  @Json
+  public record Descriptor(String actor, String path, String policy, String reason, String address, String operation,
+      @OmitEmpty String presenter) {
 
     /** Without a presenter. */
     public Descriptor(String actor, String path, String policy, String reason, String address, String operation) {
@@ -132,8 +137,10 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
    * @param count how many like answers this stands for; those that follow have no record of their own
    * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
    */
+  @Json
   public record Access(long number, Instant time, String actor, String operation, String path, String policy,
-      String address, String request, String outcome, long version, long count, String presenter) {
+      String address, String request, String outcome, @OmitEmpty long version,
+      @OmitEmpty @JsonField(absent = "1") long count, @OmitEmpty String presenter) {
 
     /** Without a presenter. */
     public Access(long number, Instant time, String actor, String operation, String path, String policy, String address,

@@ -7,4 +7,5 @@ package io.spike.api;
  * @param to the last one; 0 when absent, which means the newest
  * @param kind only entries of this kind, named as docs/verify.md does; empty for all
  */
+@Json(required = {})
 public record LogRequest(long from, long to, String kind) {}

@@ -11,8 +11,10 @@ package io.spike.api;
  * @param zone where it stands; empty where it does not say so
  * @param reason what is wrong with it, or what it waits for, one sentence; empty when all is well
  */
-public record MemberDetails(String name, String state, boolean leads, String address, String raftAddress, String zone,
-    String reason) {
+@Json
+public record MemberDetails(String name, @JsonField(oneOf = {
+    "voter", "joining", "asking"}) String state, boolean leads,
+    String address, String raftAddress, @OmitEmpty String zone, String reason) {
 
   /** It has a vote. */
   public static final String VOTER = "voter";

@@ -5,4 +5,5 @@ package io.spike.api;
  *
  * @param node its name; empty for any, where another node is to lead
  */
-public record MemberRequest(String node) {}
+@Json
+public record MemberRequest(@OmitEmpty @JsonField(pattern = "^[a-z0-9-]{0,63}$") String node) {}

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param members those that vote first
  * @param err null when all is well
  */
+@Json
 public record MembersAnswer(List<MemberDetails> members, @Nullable ErrorCode err) {
 
   /** Copies the list. */

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param next where the next page begins; 0 when this is the last one
  * @param err null on success
  */
-public record PolicyHistoryAnswer(List<Change> changes, long next, @Nullable ErrorCode err) {
+@Json
+public record PolicyHistoryAnswer(List<Change> changes, @OmitEmpty long next, @Nullable ErrorCode err) {
 
   /** Copies the list. */
   public PolicyHistoryAnswer {
@@ -27,5 +28,6 @@ public record PolicyHistoryAnswer(List<Change> changes, long next, @Nullable Err
    * @param time its log time
    * @param actor SPIFFE ID of who did it; empty where the log has it no longer
    */
+  @Json
   public record Change(long version, boolean deleted, Position position, Instant time, String actor) {}
 }

@@ -6,4 +6,5 @@ package io.spike.api;
  * @param name of the policy, in force or not
  * @param from where the page begins, the {@code next} of the page before; 0 when absent, which means the newest change
  */
+@Json(required = "name")
 public record PolicyHistoryRequest(String name, long from) {}

@@ -9,7 +9,8 @@ import java.util.OptionalLong;
  * @param cas ours, for delete: the version in force that the caller saw; empty: no check
  * @param version ours, for get: the version to show, in force or not; 0 for the one in force
  */
-public record PolicyIdRequest(String id, OptionalLong cas, long version) {
+@Json(first = {"id", "version"})
+public record PolicyIdRequest(String id, @OmitEmpty OptionalLong cas, @OmitEmpty long version) {
 
   /** About the version in force. */
   public PolicyIdRequest(String id, OptionalLong cas) {

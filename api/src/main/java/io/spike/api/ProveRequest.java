@@ -5,4 +5,5 @@ package io.spike.api;
  *
  * @param sequence of the entry, from 1; 0 when absent
  */
-public record ProveRequest(long sequence) {}
+@Json
+public record ProveRequest(@JsonField(min = 1) long sequence) {}

@@ -8,8 +8,9 @@ import java.util.OptionalLong;
  *
  * @param cas ours: the version in force that the caller saw, 0 for none; empty: no check
  */
-public record PutPolicyRequest(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
-    OptionalLong cas) {
+@Json
+public record PutPolicyRequest(String name, @JsonField(name = "spiffeidPattern") String spiffeIdPattern,
+    String pathPattern, List<String> permissions, @OmitEmpty OptionalLong cas) {
 
   /** Without the patterns, which say who may do what. */
   @Override

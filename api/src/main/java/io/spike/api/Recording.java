@@ -9,4 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param mode {@code folded}, {@code full} or {@code strict}; empty in a request that changes nothing
  * @param err null on success
  */
-public record Recording(String tenant, String mode, @Nullable ErrorCode err) {}
+@Json(required = "tenant")
+public record Recording(String tenant, @JsonField(oneOf = {"", "folded", "full", "strict"}) String mode,
+    @Nullable ErrorCode err) {}

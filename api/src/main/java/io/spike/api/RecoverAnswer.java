@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param shards 32 bytes each by index from 1, not copied; null on errors
  * @param err null on success
  */
-public record RecoverAnswer(@Nullable SortedMap<Integer, byte[]> shards, @Nullable ErrorCode err)
+@Json
+public record RecoverAnswer(@JsonField(kind = "SHARDS") @Nullable SortedMap<Integer, byte[]> shards,
+    @Nullable ErrorCode err)
     implements
       AutoCloseable {
 

@@ -8,4 +8,5 @@ import org.jspecify.annotations.Nullable;
  * @param currentVersion the version that a get without a number reads; 0 for none
  * @param err null on success
  */
+@Json
 public record RemoveVersionsAnswer(long currentVersion, @Nullable ErrorCode err) {}

@@ -11,7 +11,9 @@ import java.util.OptionalLong;
  * @param all every version that the secret has, instead of {@code versions}
  * @param cas the version that must be current, 0 for none; empty: any
  */
-public record RemoveVersionsRequest(String path, List<Long> versions, boolean all, OptionalLong cas) {
+@Json(required = "path")
+public record RemoveVersionsRequest(String path, List<Long> versions, @OmitEmpty boolean all,
+    @OmitEmpty OptionalLong cas) {
 
   /** Copies the list. */
   public RemoveVersionsRequest {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param note one sentence about what an operator would not expect, ours; null for nothing, and then not written
  * @param err null on success
  */
-public record RestoreAnswer(long collected, long remaining, boolean restored, @Nullable String note,
+@Json
+public record RestoreAnswer(long collected, long remaining, boolean restored, @OmitEmpty @Nullable String note,
     @Nullable ErrorCode err) {
 
   /** An error. */

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param id the shard's index, from 1
  * @param shard 32 bytes, not copied; null when absent or null
  */
-public record RestoreRequest(long id, byte @Nullable [] shard) implements AutoCloseable {
+@Json
+public record RestoreRequest(@JsonField(min = 1) long id,
+    @JsonField(kind = "SHARD") byte @Nullable [] shard) implements AutoCloseable {
 
   /** Zeroes the shard. */
   @Override

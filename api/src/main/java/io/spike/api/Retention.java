@@ -10,4 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param denials the same of denials
  * @param err null on success
  */
-public record Retention(String tenant, @Nullable Long answers, @Nullable Long denials, @Nullable ErrorCode err) {}
+@Json
+public record Retention(String tenant, @OmitEmpty @JsonField(min = 0, max = 36500) @Nullable Long answers,
+    @OmitEmpty @JsonField(min = 0, max = 36500) @Nullable Long denials, @Nullable ErrorCode err) {}

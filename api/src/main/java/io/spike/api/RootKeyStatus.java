@@ -9,4 +9,5 @@ import org.jspecify.annotations.Nullable;
  * @param recovery the root epoch whose recovery shards were handed out last, 0 for none
  * @param rotation how far a rotation of the root key is and what it waits for, one clause; null when none is under way
  */
-public record RootKeyStatus(long epoch, long recovery, @Nullable String rotation) {}
+@Json
+public record RootKeyStatus(long epoch, long recovery, @OmitEmpty @Nullable String rotation) {}

@@ -9,4 +9,5 @@ import org.jspecify.annotations.Nullable;
  * @param rotation how far it is, one clause; null when it is at its end, and on errors
  * @param err null on success
  */
-public record RotateAnswer(long epoch, @Nullable String rotation, @Nullable ErrorCode err) {}
+@Json
+public record RotateAnswer(long epoch, @OmitEmpty @Nullable String rotation, @Nullable ErrorCode err) {}

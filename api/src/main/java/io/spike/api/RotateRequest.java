@@ -8,7 +8,10 @@ package io.spike.api;
  * @param dropOldRecovery whether the old root key is forgotten although nobody was given recovery shards of the new one; also
  *     ends a rotation that waits for that alone
  */
-public record RotateRequest(String key, String tenant, boolean dropOldRecovery) {
+@Json(required = "key")
+public record RotateRequest(@JsonField(oneOf = {
+    "root", "tenant", "cipher"}) String key, String tenant,
+    boolean dropOldRecovery) {
 
   /** The root key. */
   public static final String ROOT = "root";

@@ -23,9 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param versions newest first
  * @param err null on success
  */
+@Json
 public record SecretDetails(String path, long currentVersion, long maxVersions, Instant createdTime,
-    Instant updatedTime, @Nullable Instant readTime, boolean casRequired, String deleteVersionAfter,
-    Map<String, String> customMetadata, List<Version> versions, @Nullable ErrorCode err) {
+    Instant updatedTime, @OmitEmpty @Nullable Instant readTime, @OmitEmpty boolean casRequired,
+    @OmitEmpty String deleteVersionAfter, @OmitEmpty Map<String, String> customMetadata, List<Version> versions,
+    @Nullable ErrorCode err) {
 
   /** Copies the collections. */
   public SecretDetails {
@@ -57,8 +59,9 @@ public record SecretDetails(String path, long currentVersion, long maxVersions, 
    * @param keys names without values, in byte order; empty for who may not read the secret, and where the value is gone
    * @param expiryTime when it expires or expired; null if it does not. An expired version is {@link State#DELETED}
    */
-  public record Version(long number, State state, boolean restorable, Instant createdTime,
-      @Nullable Instant endedTime, String writtenBy, List<String> keys, @Nullable Instant expiryTime) {
+  @Json
+  public record Version(@JsonField(name = "version") long number, State state, boolean restorable, Instant createdTime,
+      @Nullable Instant endedTime, String writtenBy, List<String> keys, @OmitEmpty @Nullable Instant expiryTime) {
 
     /** Copies the list. */
     public Version {

@@ -11,6 +11,7 @@ import java.time.Instant;
  * @param updatedTime of its last change
  * @param maxVersions how many versions are kept
  */
+@Json
 public record SecretMetadata(long currentVersion, long oldestVersion, Instant createdTime, Instant updatedTime,
     long maxVersions) {
 

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param metadata {@link SecretMetadata#ZERO} on errors
  * @param err null on success
  */
-public record SecretMetadataAnswer(SortedMap<Long, SecretVersion> versions, SecretMetadata metadata,
-    @Nullable ErrorCode err) {
+@Json
+public record SecretMetadataAnswer(@OmitEmpty @JsonField(kind = "VERSIONS") SortedMap<Long, SecretVersion> versions,
+    SecretMetadata metadata, @Nullable ErrorCode err) {
 
   /** Copies the map. */
   public SecretMetadataAnswer {

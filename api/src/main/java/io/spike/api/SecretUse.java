@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param carried the other version that {@code state} is about; null if it is about this version itself
  * @param tokenOf SPIFFE ID of the identity whose token {@code actor} presented, which has these uses too; otherwise empty
  */
-public record SecretUse(String path, String actor, boolean read, boolean exported, long version, long count,
-    Instant first, Instant last, String policy, Position grant, State state, boolean allowed,
-    @Nullable Carried carried, String tokenOf) {
+@Json
+public record SecretUse(String path, String actor, boolean read, @OmitEmpty boolean exported, long version, long count,
+    Instant first, Instant last, String policy, Position grant, @JsonField(absent = "GONE") State state,
+    boolean allowed, @OmitEmpty @Nullable Carried carried, @OmitEmpty String tokenOf) {
 
   /** A use whose state is that of its own version. */
   public SecretUse(String path, String actor, boolean read, boolean exported, long version, long count, Instant first,
@@ -41,7 +42,8 @@ public record SecretUse(String path, String actor, boolean read, boolean exporte
    * @param keys their names; empty unless the caller may read the secret
    * @param assumed the known version was destroyed or pruned, so the values could not be compared
    */
-  public record Carried(long version, long keyCount, List<String> keys, boolean assumed) {
+  @Json
+  public record Carried(long version, long keyCount, @OmitEmpty List<String> keys, boolean assumed) {
 
     /** Copies the list. */
     public Carried {

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */
-public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err, List<AuditGap> gaps) {
+@Json
+public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err,
+    @OmitEmpty List<AuditGap> gaps) {
 
   /** Copies the lists. */
   public SecretUsesAnswer {

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param after the {@code next} of the page before
  * @param ignoreKeys keys that hold nothing secret, such as a user name: their values are not followed into other versions
  */
+@Json
+@OmitEmpty
 public record SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until,
     String after, List<String> ignoreKeys) {
 

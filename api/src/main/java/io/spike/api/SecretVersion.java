@@ -10,4 +10,5 @@ import org.jspecify.annotations.Nullable;
  * @param version from 1
  * @param deletedTime null while live
  */
+@Json
 public record SecretVersion(Instant createdTime, long version, @Nullable Instant deletedTime) {}

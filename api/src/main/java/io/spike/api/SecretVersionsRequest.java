@@ -8,6 +8,7 @@ import java.util.List;
  * @param path as sent, not checked here; empty when absent
  * @param versions empty for the current one, as is an element 0; any 64-bit numbers may arrive
  */
+@Json(required = "path")
 public record SecretVersionsRequest(String path, List<Long> versions) {
 
   /** Copies the list. */

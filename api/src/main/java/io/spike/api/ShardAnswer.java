@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
  * @param shard 32 bytes, not copied; null on errors. The holder wipes it
  * @param err null on success; written as {@code "Err"}, always present, empty on success
  */
-public record ShardAnswer(byte @Nullable [] shard, @Nullable ErrorCode err) {
+@Json
+public record ShardAnswer(@JsonField(kind = "SHARD") byte @Nullable [] shard,
+    @JsonField(name = "Err") @Nullable ErrorCode err) {
 
   @Override
   public boolean equals(@Nullable Object other) {

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */
-public record SimulateAnswer(List<Effect> effects, long accesses, String next, @Nullable ErrorCode err,
-    List<AuditGap> gaps) {
+@Json
+public record SimulateAnswer(List<Effect> effects, long accesses, @OmitEmpty String next, @Nullable ErrorCode err,
+    @OmitEmpty List<AuditGap> gaps) {
 
   /** Copies the lists. */
   public SimulateAnswer {
@@ -38,6 +39,7 @@ public record SimulateAnswer(List<Effect> effects, long accesses, String next, @
    * @param count how often it was asked for
    * @param last when, the last time
    */
+  @Json
   public record Effect(boolean gains, String actor, String operation, String path, String rule, long count,
       Instant last) {}
 }

@@ -11,7 +11,9 @@ import java.util.List;
  * @param since time of the oldest access that counts
  * @param after the {@code next} of the page before; empty for the first
  */
-public record SimulateRequest(List<PutPolicyRequest> policies, List<String> deleted, Instant since, String after) {
+@Json(required = "since")
+public record SimulateRequest(@JsonField(kind = "COPIED_POLICIES") List<PutPolicyRequest> policies,
+    List<String> deleted, Instant since, @OmitEmpty String after) {
 
   /** Copies the lists. */
   public SimulateRequest {

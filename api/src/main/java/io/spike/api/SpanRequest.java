@@ -7,7 +7,8 @@ package io.spike.api;
  * @param last sequence of the last one, at most {@link Limits#MAX_LOG_ENTRIES} entries in all
  * @param support whether the response may have {@link AuditSpan#support()}, which older clients reject
  */
-public record SpanRequest(long first, long last, boolean support) {
+@Json
+public record SpanRequest(@JsonField(min = 1) long first, long last, @OmitEmpty boolean support) {
 
   /** Without support. */
   public SpanRequest(long first, long last) {

@@ -8,4 +8,5 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tenants the one that was asked about, as it is now; or all, by name
  */
+@Json
 public record TenantAnswer(List<TenantDetails> tenants, @Nullable ErrorCode err) {}

@@ -16,6 +16,9 @@ import java.util.Map;
  * @param threshold how many of them give that key; 0 for none
  * @param certificate sequence of the entry which says that no node's files have anything of an erased tenant any more; 0 for none
  */
-public record TenantDetails(String name, long number, String state, Instant createdAt, String tenantClass,
-    Map<String, String> labels, Map<String, Long> limits, Map<String, Long> use, boolean closedToOperator,
-    long shards, long threshold, long certificate) {}
+@Json
+public record TenantDetails(String name, long number,
+    @JsonField(oneOf = {"active", "suspended", "sealed", "erased"}) String state, Instant createdAt,
+    @JsonField(name = "class") String tenantClass, Map<String, String> labels, Map<String, Long> limits,
+    Map<String, Long> use, boolean closedToOperator, @OmitEmpty long shards, @OmitEmpty long threshold,
+    @OmitEmpty long certificate) {}

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param err null unless it failed
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record TenantExportAnswer(byte @Nullable [] part, String next, long secrets, long versions,
-    List<TenantImportAnswer.Loss> notCarried, @Nullable ErrorCode err) {
+@Json
+public record TenantExportAnswer(byte @Nullable [] part, @OmitEmpty String next, long secrets, long versions,
+    @OmitEmpty List<TenantImportAnswer.Loss> notCarried, @Nullable ErrorCode err) {
 
   /** A part that lists nothing. */
   public TenantExportAnswer(byte @Nullable [] part, String next, long secrets, long versions, @Nullable ErrorCode err) {

@@ -7,4 +7,5 @@ package io.spike.api;
  * @param taker the import key of the cluster that it is encrypted for
  * @param after the {@code next} of the answer before; empty for the first part
  */
-public record TenantExportRequest(String name, String taker, String after) {}
+@Json
+public record TenantExportRequest(String name, String taker, @OmitEmpty String after) {}

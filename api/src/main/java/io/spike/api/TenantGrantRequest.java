@@ -7,4 +7,6 @@ package io.spike.api;
  * @param reason in the words of who asks; needed for a grant
  * @param seconds how long from now; 0 ends the grant that there is
  */
-public record TenantGrantRequest(String name, String reason, long seconds) {}
+@Json
+public record TenantGrantRequest(String name, @OmitEmpty String reason,
+    @OmitEmpty @JsonField(min = 0, max = 86400) long seconds) {}

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param grants the one just given, or the newest, newest first
  */
+@Json
 public record TenantGrantsAnswer(List<Grant> grants, @Nullable ErrorCode err) {
 
   /**
@@ -20,5 +21,6 @@ public record TenantGrantsAnswer(List<Grant> grants, @Nullable ErrorCode err) {
    * @param actor SPIFFE ID of who took it
    * @param reason in their words
    */
+  @Json
   public record Grant(Position position, Instant time, Instant until, String actor, String reason) {}
 }

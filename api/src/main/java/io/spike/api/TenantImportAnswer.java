@@ -23,10 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param err null unless it failed
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
+@Json
 public record TenantImportAnswer(String tenant, String logKey, Position position, Instant time, String file,
     long number, boolean last, long versions, long versionsThere, long policies, long policiesThere,
-    List<Loss> notCarried, byte @Nullable [] history, @Nullable ErrorCode err) {
+    List<Loss> notCarried, @OmitEmpty byte @Nullable [] history, @Nullable ErrorCode err) {
 
   /** Something, and why it is not here. */
+  @Json
   public record Loss(String what, String why) {}
 }

@@ -10,4 +10,5 @@ import org.jspecify.annotations.Nullable;
  * @param dryRun whether to change nothing, and say what would be done
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record TenantImportRequest(byte @Nullable [] part, String logKey, boolean dryRun) {}
+@Json
+public record TenantImportRequest(byte @Nullable [] part, @OmitEmpty String logKey, @OmitEmpty boolean dryRun) {}

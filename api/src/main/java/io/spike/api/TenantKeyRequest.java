@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param threshold how many shards give the key; 0 where no key is dealt
  * @param shards 32 bytes each by index from 1, not copied: all of a new key, or those that are given back; null for none
  */
-public record TenantKeyRequest(String name, long threshold, @Nullable SortedMap<Integer, byte[]> shards)
+@Json
+public record TenantKeyRequest(String name, @OmitEmpty @JsonField(min = 1, max = 255) long threshold,
+    @OmitEmpty @JsonField(kind = "SHARDS") @Nullable SortedMap<Integer, byte[]> shards)
     implements
       AutoCloseable {
 

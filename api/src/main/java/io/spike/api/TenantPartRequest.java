@@ -9,4 +9,5 @@ import java.util.Map;
  * @param part its folder inside the tenant, such as {@code team-a} or {@code team-a/db}; not asked for in a list
  * @param limits by the names of {@link TenantLimit}; those that are missing stay as they are, 0 is none
  */
-public record TenantPartRequest(String name, String part, Map<String, Long> limits) {}
+@Json
+public record TenantPartRequest(String name, @OmitEmpty String part, @OmitEmpty Map<String, Long> limits) {}

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param parts the one that was changed, or all that the caller may see, by folder
  */
+@Json
 public record TenantPartsAnswer(List<Part> parts, @Nullable ErrorCode err) {
 
   /**
@@ -18,5 +19,6 @@ public record TenantPartsAnswer(List<Part> parts, @Nullable ErrorCode err) {
    * @param limits by the names of {@link TenantLimit}, those that are set
    * @param use what it uses of them, by the same names
    */
+  @Json
   public record Part(String part, Map<String, Long> limits, Map<String, Long> use) {}
 }

@@ -14,9 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param confirm the name again, for what cannot be taken back
  * @param policies that a new tenant begins with
  */
-public record TenantRequest(String name, @Nullable String tenantClass, @Nullable Map<String, String> labels,
-    Map<String, Long> limits, @Nullable Boolean closedToOperator, String confirm,
-    List<PutPolicyRequest> policies) {
+@Json
+public record TenantRequest(@JsonField(pattern = "^[a-z0-9][a-z0-9-]{0,62}$") String name,
+    @OmitEmpty @JsonField(name = "class") @Nullable String tenantClass, @OmitEmpty @Nullable Map<String, String> labels,
+    @OmitEmpty Map<String, Long> limits, @OmitEmpty @Nullable Boolean closedToOperator, @OmitEmpty String confirm,
+    @OmitEmpty List<PutPolicyRequest> policies) {
 
   /** The name alone. */
   public static TenantRequest of(String name) {

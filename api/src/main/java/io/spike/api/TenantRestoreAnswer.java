@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param next where the next page begins; empty for the last
  * @param err null unless it failed
  */
-public record TenantRestoreAnswer(Position to, Position seen, List<Change> changes, String next,
+@Json
+public record TenantRestoreAnswer(Position to, Position seen, List<Change> changes, @OmitEmpty String next,
     @Nullable ErrorCode err) {
 
   /**
@@ -23,7 +24,9 @@ public record TenantRestoreAnswer(Position to, Position seen, List<Change> chang
    * @param written the version that it has got by this, 0 for none
    * @param why it stays as it is, in words; empty where it does not
    */
-  public record Change(String path, long now, long then, Becomes becomes, long written, String why) {}
+  @Json
+  public record Change(String path, long now, long then, Becomes becomes, @OmitEmpty long written,
+      @OmitEmpty String why) {}
 
   /** What becomes of a secret. */
   public enum Becomes {

@@ -9,4 +9,6 @@ package io.spike.api;
  * @param after the {@code next} of the page before; empty for the first
  * @param dryRun whether to change nothing, and say what would be done
  */
-public record TenantRestoreRequest(String path, String to, String seen, String after, boolean dryRun) {}
+@Json
+public record TenantRestoreRequest(String path, String to, @OmitEmpty String seen, @OmitEmpty String after,
+    @OmitEmpty boolean dryRun) {}

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */
+@Json
 public record UnusedAnswer(List<Unused> secrets, List<Unused> policies, String next, @Nullable ErrorCode err,
-    List<AuditGap> gaps) {
+    @OmitEmpty List<AuditGap> gaps) {
 
   /** Copies the lists. */
   public UnusedAnswer {
@@ -34,5 +35,6 @@ public record UnusedAnswer(List<Unused> secrets, List<Unused> policies, String n
    * @param written when it was written the last time
    * @param used when it was used the last time; null for never
    */
+  @Json
   public record Unused(String name, Instant written, @Nullable Instant used) {}
 }

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param since what nobody used from then on; null for what nobody ever used
  * @param after the {@code next} of the page before
  */
+@Json
+@OmitEmpty
 public record UnusedRequest(@Nullable Instant since, String after) {
 
   /** The same from where a page ended. */

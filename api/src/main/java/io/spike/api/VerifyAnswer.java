@@ -8,4 +8,5 @@ import org.jspecify.annotations.Nullable;
  * @param hash lower-case hex SHA-256 of the plaintext; empty on errors
  * @param err null on success
  */
+@Json
 public record VerifyAnswer(String hash, @Nullable ErrorCode err) {}

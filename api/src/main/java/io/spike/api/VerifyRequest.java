@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param nonce 12 bytes when valid; null when absent or null
  * @param ciphertext with the tag at its end; null when absent or null
  */
+@Json
 public record VerifyRequest(byte @Nullable [] nonce, byte @Nullable [] ciphertext) {
 
   @Override

@@ -6,4 +6,5 @@ package io.spike.api;
  * @param position of the entry that ended it
  * @param err why: {@link ErrorCode#ACCESS_UNAUTHORIZED} where the caller may read nothing any more of what it watched
  */
+@Json
 public record WatchEnd(Position position, ErrorCode err) implements WatchLine {}

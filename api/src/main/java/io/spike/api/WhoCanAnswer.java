@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */
+@Json
 public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nullable ErrorCode err,
-    List<AuditGap> gaps) {
+    @OmitEmpty List<AuditGap> gaps) {
 
   /** Copies the lists. */
   public WhoCanAnswer {
@@ -35,6 +36,7 @@ public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nul
    * @param grant position of the entry that brought that policy; 0.0 for a role
    * @param seen when the log heard of the identity for the last time
    */
+  @Json
   public record Able(String actor, String policy, Position grant, Instant seen) {}
 
   /**
@@ -45,5 +47,6 @@ public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nul
    * @param pattern what SPIFFE IDs it matches
    * @param grant position of the entry that brought it
    */
+  @Json
   public record Admitting(String tenant, String policy, String pattern, Position grant) {}
 }

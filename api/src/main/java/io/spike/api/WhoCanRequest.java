@@ -6,4 +6,5 @@ package io.spike.api;
  * @param path of a secret, there or not
  * @param action {@code read}, {@code write} or {@code list}; empty for {@code read}
  */
-public record WhoCanRequest(String path, String action) {}
+@Json
+public record WhoCanRequest(String path, @OmitEmpty @JsonField(oneOf = {"", "read", "write", "list"}) String action) {}

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */
+@Json
 public record WhyAnswer(Position position, Instant time, String actor, String operation, String path, String rule,
     long count, List<Near> near, @Nullable Lost lost, boolean allowedNow, @Nullable ErrorCode err,
-    List<AuditGap> gaps) {
+    @OmitEmpty List<AuditGap> gaps) {
 
   /** Copies the lists. */
   public WhyAnswer {
@@ -47,8 +48,10 @@ public record WhyAnswer(Position position, Instant time, String actor, String op
    * @param author SPIFFE ID of who wrote that version
    * @param position where it was written
    */
-  public record Near(String policy, long version, String missing, String spiffeIdPattern, String pathPattern,
-      String author, Position position) {}
+  @Json
+  public record Near(String policy, long version, String missing,
+      @JsonField(name = "spiffeidPattern") String spiffeIdPattern, String pathPattern, String author,
+      Position position) {}
 
   /**
    * The newest change before the denial after which no policy allowed it any more.
@@ -60,5 +63,7 @@ public record WhyAnswer(Position position, Instant time, String actor, String op
    * @param position of that entry
    * @param time of that entry
    */
-  public record Lost(String policy, long version, String change, String author, Position position, Instant time) {}
+  @Json
+  public record Lost(String policy, long version, @JsonField(oneOf = {"deleted", "replaced", "shut out"}) String change,
+      String author, Position position, Instant time) {}
 }

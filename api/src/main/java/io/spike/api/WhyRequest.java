@@ -5,4 +5,5 @@ package io.spike.api;
  *
  * @param reference id of the request that was denied
  */
+@Json
 public record WhyRequest(String reference) {}

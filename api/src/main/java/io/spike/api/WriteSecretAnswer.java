@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  *     them; only where this write created the secret
  * @param err null on success
  */
-public record WriteSecretAnswer(long version, List<String> lostKeys, List<String> missingKeys, List<String> neighbours,
-    @Nullable ErrorCode err) {
+@Json
+public record WriteSecretAnswer(long version, List<String> lostKeys, @OmitEmpty List<String> missingKeys,
+    List<String> neighbours, @Nullable ErrorCode err) {
 
   /** Copies the lists. */
   public WriteSecretAnswer {

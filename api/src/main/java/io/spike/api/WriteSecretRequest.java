@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param removedKeys keys that a patch takes away; empty otherwise
  * @param cas the version that must be current, 0 for none; empty: any
  */
-public record WriteSecretRequest(String path, @Nullable SecretValues values, boolean patch, List<String> removedKeys,
-    OptionalLong cas) implements AutoCloseable {
+@Json(required = "path")
+public record WriteSecretRequest(String path, @Nullable SecretValues values, @OmitEmpty boolean patch,
+    @OmitEmpty List<String> removedKeys, @OmitEmpty OptionalLong cas) implements AutoCloseable {
 
   /** Copies the list. */
   public WriteSecretRequest {

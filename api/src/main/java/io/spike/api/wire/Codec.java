@@ -1,5 +1,8 @@
 package io.spike.api.wire;
 
+import io.spike.api.ErrorCode;
+import org.jspecify.annotations.Nullable;
+
 /** Both directions of one message. Stateless and thread-safe. */
 public interface Codec<T> {
 
@@ -8,4 +11,9 @@ public interface Codec<T> {
 
   /** The exact bytes Go would send, without a trailing newline. */
   byte[] encode(T message);
+
+  /** Returns the message's {@code err} field; null if it is not set or the message has no such field. */
+  default @Nullable ErrorCode errorOf(T message) {
+    return null;
+  }
 }

@@ -1,21 +1,11 @@
 package io.spike.api.wire;
 
 import io.spike.api.EmptyAnswer;
-import io.spike.api.ErrorCode;
-import org.jspecify.annotations.Nullable;
 
 /** Messages without fields of their own. */
 public final class EmptyCodecs {
 
-  /** {@code {}} or {@code {"err":...}}: the answer to put, delete, undelete and contribute, and to unknown routes. */
-  public static final Codec<EmptyAnswer> ANSWER = new Message<>() {
-    final Field<@Nullable ErrorCode> err = err(EmptyAnswer::err);
-
-    @Override
-    EmptyAnswer make(Found found) {
-      return new EmptyAnswer(found.get(err));
-    }
-  };
+  public static final Codec<EmptyAnswer> ANSWER = Codecs.of(EmptyAnswer.class);
 
   private EmptyCodecs() {}
 

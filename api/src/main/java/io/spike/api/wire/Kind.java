@@ -35,9 +35,6 @@ record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> wr
       (out, cas) -> out.number(cas.orElseThrow()));
   /** Go's {@code []byte}. */
   static final Kind<byte @Nullable []> BYTES = new Kind<>(null, (in, field, _) -> in.bytes(field), JsonOutput::base64);
-  /** Go's {@code *[32]byte}. */
-  static final Kind<byte @Nullable []> SHARD = new Kind<>(null, (in, field, _) -> in.byteArray(field, 32),
-      JsonOutput::byteArray);
 
   /** Reads the current value; {@code old} is what the field was before it, and what it stays where null changes nothing. */
   @FunctionalInterface

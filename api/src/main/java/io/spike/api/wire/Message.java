@@ -1,154 +1,71 @@
 package io.spike.api.wire;
 
 import io.spike.api.ErrorCode;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The codec of a JSON object that is declared by its fields, once for both directions, in the order in which they are written:
- *
- * <pre>{@code
- * new Message<GetSecretRequest>() {
- *   final Field<String> path = text("path", GetSecretRequest::path);
- *   final Field<Long> version = number("version", GetSecretRequest::version).optional();
- *
- *   GetSecretRequest make(Found found) {
- *     return new GetSecretRequest(found.get(path), found.get(version));
- *   }
- * };
- * }</pre>
- *
- * <p>It is read as the package says. Immutable once constructed.
- */
+/** Reads and writes a JSON object by a table of its fields. A subclass is generated for each {@link io.spike.api.Json} record. */
 abstract class Message<T> implements Codec<T> {
 
-  private final List<Field<?>> fields = new ArrayList<>();
-  private final @Nullable String evidence;
+  private final @Nullable String strictName;
+  private final Field[] fields;
 
-  Message() {
-    this(null);
+  /** @param strictName see {@link io.spike.api.Json#strict}; null for lenient reading, as in Go */
+  Message(@Nullable String strictName, Field... fields) {
+    this.strictName = strictName;
+    this.fields = fields;
   }
 
-  /**
-   * A message that is read strictly: one with a field that is unknown, missing, twice there or written in another case is refused.
-   *
-   * @param evidence what it is called then, such as {@code a bundle}
-   */
-  Message(@Nullable String evidence) {
-    this.evidence = evidence;
-  }
+  /** Creates the message from one value per field. */
+  abstract T create(@Nullable Object[] values);
 
-  /** The message of these values. */
-  abstract T make(Found found);
+  /** Returns one value per field. */
+  abstract @Nullable Object[] values(T message);
 
-  /** One field. */
-  final class Field<V extends @Nullable Object> {
+  /** One field of the object. */
+  static final class Field {
 
-    private final int index = fields.size();
     private final String name;
-    private final Kind<V> kind;
-    private final Function<T, V> getter;
-    private final String key;
-    private @Nullable String alias;
-    private boolean optional;
+    private final String foldedName;
+    private final @Nullable String foldedAlias;
+    private final Kind<@Nullable Object> kind;
+    private final boolean omitEmpty;
 
-    private Field(String name, Kind<V> kind, Function<T, V> getter) {
+    /** @param alias empty for none */
+    @SuppressWarnings({"unchecked", "NullAway"}) // The generator pairs each kind with a component of its type.
+    Field(String name, String alias, Kind<?> kind, boolean omitEmpty) {
       this.name = name;
-      this.key = evidence == null ? JsonInput.fold(name) : name;
-      this.kind = kind;
-      this.getter = getter;
-    }
-
-    /** Has it left out where it has the value of an absent one: Go's {@code omitempty}. */
-    Field<V> optional() {
-      optional = true;
-      return this;
-    }
-
-    /** Has it read under a second name, too. */
-    Field<V> alias(String other) {
-      alias = JsonInput.fold(other);
-      return this;
-    }
-
-    private void read(JsonInput in, Found found) throws BadMessageException {
-      found.values[index] = kind.reader().read(in, name, found.get(this));
-    }
-
-    private void write(JsonOutput out, T message) {
-      V value = getter.apply(message);
-      if (!optional || value != null && !value.equals(kind.absent()))
-        kind.writer().write(out.name(name), value);
+      this.foldedName = JsonInput.fold(name);
+      this.foldedAlias = alias.isEmpty() ? null : JsonInput.fold(alias);
+      this.kind = (Kind<@Nullable Object>) kind;
+      this.omitEmpty = omitEmpty;
     }
   }
 
-  /** The values of all fields of one message. */
-  final class Found {
-
-    private final @Nullable Object[] values = new @Nullable Object[fields.size()];
-
-    private Found(@Nullable T old) {
-      for (Field<?> field : fields) {
-        values[field.index] = old == null ? field.kind.absent() : field.getter.apply(old);
-      }
-    }
-
-    /** What was read, or what stands for an absent field. */
-    @SuppressWarnings({"unchecked", "NullAway"}) // a field's place holds what its kind reads
-    <V extends @Nullable Object> V get(Field<V> field) {
-      return (V) values[field.index];
-    }
-  }
-
-  /** Declares a field. */
-  final <V extends @Nullable Object> Field<V> field(String name, Kind<V> kind, Function<T, V> getter) {
-    Field<V> field = new Field<>(name, kind, getter);
-    fields.add(field);
-    return field;
-  }
-
-  /** A string. */
-  final Field<String> text(String name, Function<T, String> getter) {
-    return field(name, Kind.TEXT, getter);
-  }
-
-  /** A string or null. */
-  final Field<@Nullable String> textOrNull(String name, Function<T, @Nullable String> getter) {
-    return field(name, Kind.orNull(Kind.TEXT), getter);
-  }
-
-  /** A whole number. */
-  final Field<Long> number(String name, Function<T, Long> getter) {
-    return field(name, Kind.NUMBER, getter);
-  }
-
-  /** True or false. */
-  final Field<Boolean> bool(String name, Function<T, Boolean> getter) {
-    return field(name, Kind.BOOL, getter);
-  }
-
-  /** Base64 or null. */
-  final Field<byte @Nullable []> bytes(String name, Function<T, byte @Nullable []> getter) {
-    return field(name, Kind.BYTES, getter);
-  }
-
-  /** An array. */
-  final <E> Field<List<E>> list(String name, Kind<E> element, Function<T, List<E>> getter) {
-    return field(name, Kind.list(element), getter);
-  }
-
-  /** The end of an answer: {@code err}, left out when there is no error. */
-  final Field<@Nullable ErrorCode> err(Function<T, @Nullable ErrorCode> getter) {
-    return field("err", Kind.ERR, getter).optional();
-  }
-
-  /** This message as the value of a field; null leaves it as it is. */
+  /** This message as the value of a field. */
   final Kind<T> kind() {
-    return new Kind<>(make(new Found(null)), this::read, this::write);
+    return new Kind<>(create(defaults()), this::read, this::write);
+  }
+
+  /** The same codec, but it also reads the field {@code name} under {@code alias}. */
+  final Message<T> withAlias(String name, String alias) {
+    Message<T> plain = this;
+    return new Message<>(strictName, Arrays.stream(fields)
+        .map(field -> field.name.equals(name) ? new Field(name, alias, field.kind, field.omitEmpty) : field)
+        .toArray(Field[]::new)) {
+      @Override
+      T create(@Nullable Object[] values) {
+        return plain.create(values);
+      }
+
+      @Override
+      @Nullable
+      Object[] values(T message) {
+        return plain.values(message);
+      }
+    };
   }
 
   @Override
@@ -167,57 +84,81 @@ abstract class Message<T> implements Codec<T> {
     return out.finish();
   }
 
-  /** Writes the object. */
+  @Override
+  public final @Nullable ErrorCode errorOf(T message) {
+    int index = indexOf("err");
+    return index < 0 ? null : (ErrorCode) values(message)[index];
+  }
+
   final void write(JsonOutput out, T message) {
     writeFields(out.beginObject(), message);
     out.endObject();
   }
 
-  /** Writes its fields into the object that was begun. */
+  /** Writes the fields into an object that is already open. */
   final void writeFields(JsonOutput out, T message) {
-    for (Field<?> field : fields) {
-      field.write(out, message);
+    @Nullable
+    Object[] values = values(message);
+    for (int i = 0; i < fields.length; i++) {
+      Field field = fields[i];
+      Object value = values[i];
+      if (!field.omitEmpty || (value != null && !value.equals(field.kind.absent())))
+        field.kind.writer().write(out.name(field.name), value);
     }
   }
 
-  /** Reads the current object; what it does not mention stays as in {@code old}, and so does all where it is null. */
+  /** Reads the current object. Fields that it does not mention keep their values from {@code old}, as in Go. */
   final T read(JsonInput in, String name, @Nullable T old) throws BadMessageException {
-    Found found = new Found(old);
-    if (evidence != null) {
-      readStrictly(in, name, found, evidence);
+    @Nullable
+    Object[] values = old == null ? defaults() : values(old);
+    if (strictName != null) {
+      readStrictly(in, name, values);
     } else if (in.beginObject(name)) {
       for (String key; (key = in.nextField()) != null;) {
-        Field<?> field = field(key);
-        if (field == null) {
+        int index = indexOf(key);
+        if (index < 0) {
           in.skip();
         } else {
-          field.read(in, found);
+          readField(in, index, values);
         }
       }
     }
-    return make(found);
+    return create(values);
   }
 
-  private void readStrictly(JsonInput in, String name, Found found, String what) throws BadMessageException {
+  private void readStrictly(JsonInput in, String name, @Nullable Object[] values) throws BadMessageException {
     Set<String> seen = new HashSet<>();
     boolean entered = in.beginObject(name);
     for (String key; entered && (key = in.nextKey()) != null;) {
-      Field<?> field = field(key);
+      int index = indexOf(key);
       if (!seen.add(key))
         throw new BadMessageException("field '" + key + "' is there twice");
-      if (field == null)
-        throw new BadMessageException(what + " has no field '" + key + "'");
-      field.read(in, found);
+      if (index < 0)
+        throw new BadMessageException(strictName + " has no field '" + key + "'");
+      readField(in, index, values);
     }
-    if (fields.stream().anyMatch(field -> !field.optional && !seen.contains(field.key)))
-      throw new BadMessageException(what + " has more fields than these: " + String.join(", ", seen));
+    if (Arrays.stream(fields).anyMatch(field -> !field.omitEmpty && !seen.contains(field.name)))
+      throw new BadMessageException(strictName + " has more fields than these: " + String.join(", ", seen));
   }
 
-  private @Nullable Field<?> field(String key) {
-    for (Field<?> field : fields) {
-      if (key.equals(field.key) || key.equals(field.alias))
-        return field;
+  private void readField(JsonInput in, int index, @Nullable Object[] values) throws BadMessageException {
+    values[index] = fields[index].kind.reader().read(in, fields[index].name, values[index]);
+  }
+
+  private @Nullable Object[] defaults() {
+    @Nullable
+    Object[] values = new @Nullable Object[fields.length];
+    for (int i = 0; i < fields.length; i++) {
+      values[i] = fields[i].kind.absent();
     }
-    return null;
+    return values;
+  }
+
+  private int indexOf(String key) {
+    for (int i = 0; i < fields.length; i++) {
+      if (key.equals(strictName == null ? fields[i].foldedName : fields[i].name) || key.equals(fields[i].foldedAlias))
+        return i;
+    }
+    return -1;
   }
 }
