@@ -12,21 +12,25 @@ import io.spike.identity.http.PlainServer;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.api.Services;
+import io.spike.nexus.api.probe.ProbeHandler;
+import io.spike.nexus.api.spike.SpikeApi;
+import io.spike.nexus.api.vault.VaultKvApi;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.audit.CheckpointTask;
 import io.spike.nexus.audit.Denials;
-import io.spike.nexus.backup.BackupTask;
 import io.spike.nexus.backup.BackupRequests;
 import io.spike.nexus.backup.BackupSpool;
+import io.spike.nexus.backup.BackupTask;
 import io.spike.nexus.cipher.CipherKeyImport;
 import io.spike.nexus.cipher.TenantCipher;
 import io.spike.nexus.cluster.ClusterReport;
 import io.spike.nexus.cluster.DiskTask;
-import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.cluster.FeatureLevelTask;
 import io.spike.nexus.cluster.Membership;
-import io.spike.nexus.cluster.PeerStatusCache;
 import io.spike.nexus.cluster.NodeState;
+import io.spike.nexus.cluster.NodeStatus;
+import io.spike.nexus.cluster.PeerStatusCache;
 import io.spike.nexus.cluster.ZoneTask;
 import io.spike.nexus.comparison.ComparisonTask;
 import io.spike.nexus.comparison.Comparisons;
@@ -36,10 +40,6 @@ import io.spike.nexus.erasure.ErasureTask;
 import io.spike.nexus.erasure.IndexCompactionTask;
 import io.spike.nexus.erasure.PruningTask;
 import io.spike.nexus.erasure.RetentionTask;
-import io.spike.nexus.api.Services;
-import io.spike.nexus.api.probe.ProbeHandler;
-import io.spike.nexus.api.spike.SpikeApi;
-import io.spike.nexus.api.vault.VaultKvApi;
 import io.spike.nexus.http.Router;
 import io.spike.nexus.inspect.AuditTrail;
 import io.spike.nexus.inspect.Differences;
@@ -50,9 +50,9 @@ import io.spike.nexus.inspect.Reports;
 import io.spike.nexus.inspect.SecretUses;
 import io.spike.nexus.inspect.Simulation;
 import io.spike.nexus.inspect.Unused;
+import io.spike.nexus.journal.AccessJournal;
 import io.spike.nexus.journal.Journal;
 import io.spike.nexus.journal.JournalTask;
-import io.spike.nexus.journal.AccessJournal;
 import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.kv.KvNames;
 import io.spike.nexus.kv.KvSecrets;
@@ -91,11 +91,11 @@ import io.spike.nexus.tenant.Tenants;
 import io.spike.nexus.token.JwtAuthenticator;
 import io.spike.nexus.token.Tokens;
 import io.spike.nexus.watch.Watches;
-import io.spike.raft.Halt;
-import io.spike.raft.TransferCandidates;
 import io.spike.raft.RaftNode;
-import io.spike.raft.RaftSettings;
 import io.spike.raft.Recovery;
+import io.spike.raft.model.Halt;
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.model.TransferCandidates;
 import io.spike.store.EventStore;
 import io.spike.store.index.AuditIndex;
 import java.io.IOException;
@@ -401,7 +401,7 @@ public final class NexusNode implements AutoCloseable {
   }
 
   private void transferLeadership() {
-    if (raft.status().role() == io.spike.raft.Role.LEADER) {
+    if (raft.status().role() == io.spike.raft.model.Role.LEADER) {
       try {
         raft.transferLeadership(null, HAND_OVER).join();
       } catch (RuntimeException e) {

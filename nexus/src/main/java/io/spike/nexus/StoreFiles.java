@@ -1,6 +1,6 @@
 package io.spike.nexus;
 
-import io.spike.raft.ReplicaFiles;
+import io.spike.raft.model.ReplicaFiles;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.Replica;

@@ -2,7 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.raft.Role;
+import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
 import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.log.LogState;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.kv.KvSecrets;
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import java.util.OptionalLong;

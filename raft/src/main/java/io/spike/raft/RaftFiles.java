@@ -1,9 +1,10 @@
 package io.spike.raft;
 
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.node.SnapshotInstall;
 import io.spike.raft.recovery.Inheritance;
 import io.spike.raft.recovery.LogCheck;
 import io.spike.raft.recovery.Quarantine;
-import io.spike.raft.snapshot.SnapshotInstall;
 import io.spike.raft.snapshot.SnapshotTaker;
 import java.io.IOException;
 import java.nio.file.Path;

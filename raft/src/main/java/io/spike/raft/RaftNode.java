@@ -2,35 +2,49 @@ package io.spike.raft;
 
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
-import io.spike.raft.UnavailableException.Reason;
 import io.spike.raft.clock.ClockGuard;
-import io.spike.raft.clock.ClockSkewTransfer;
 import io.spike.raft.clock.ClockRounds;
+import io.spike.raft.clock.ClockSkewTransfer;
 import io.spike.raft.membership.Changes;
-import io.spike.raft.membership.LeadershipTransfer;
+import io.spike.raft.membership.EmptyStartCheck;
 import io.spike.raft.membership.Joining;
 import io.spike.raft.membership.LeaderWatch;
-import io.spike.raft.membership.EmptyStartCheck;
-import io.spike.raft.membership.MembershipRequests;
+import io.spike.raft.membership.LeadershipTransfer;
 import io.spike.raft.membership.MemberReports;
 import io.spike.raft.membership.Members;
+import io.spike.raft.membership.MembershipRequests;
 import io.spike.raft.membership.Newcomers;
 import io.spike.raft.membership.Replacements;
-import io.spike.raft.node.MachineEvents;
+import io.spike.raft.model.Halt;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.MembershipRequest;
+import io.spike.raft.model.Newcomer;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.RaftMeters;
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.model.RaftStatus;
+import io.spike.raft.model.Role;
+import io.spike.raft.model.TransferCandidates;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
+import io.spike.raft.model.Voters;
 import io.spike.raft.node.GroupParticipation;
+import io.spike.raft.node.MachineEvents;
 import io.spike.raft.node.PeerRpcHandler;
 import io.spike.raft.node.SelfCheck;
+import io.spike.raft.node.SnapshotInstall;
 import io.spike.raft.peer.AddressBook;
+import io.spike.raft.peer.ApplicationRpc;
 import io.spike.raft.peer.Grpc;
 import io.spike.raft.peer.PeerChannel;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
-import io.spike.raft.peer.PeerService;
 import io.spike.raft.peer.PeerRpc;
+import io.spike.raft.peer.PeerService;
 import io.spike.raft.peer.SelfReport;
 import io.spike.raft.peer.Transport;
-import io.spike.raft.peer.ApplicationRpc;
 import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.ratis.RatisMeters;
 import io.spike.raft.ratis.RatisServers;
 import io.spike.raft.ratis.RatisSettings;
 import io.spike.raft.ratis.ReplicaStateMachine;
@@ -41,9 +55,9 @@ import io.spike.raft.recovery.KnownMembers;
 import io.spike.raft.recovery.LogCheck;
 import io.spike.raft.recovery.Marker;
 import io.spike.raft.recovery.NodeDirectory;
+import io.spike.raft.recovery.StoreDamage;
 import io.spike.raft.snapshot.SnapshotDirectory;
 import io.spike.raft.snapshot.SnapshotFetcher;
-import io.spike.raft.snapshot.SnapshotInstall;
 import io.spike.raft.snapshot.SnapshotService;
 import io.spike.raft.snapshot.SnapshotTaker;
 import io.spike.raft.write.Batcher;
@@ -58,8 +72,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -483,12 +497,12 @@ public final class RaftNode implements AutoCloseable {
    * @param damage one sentence that names the store
    */
   public static void storeDamaged(RaftSettings settings, DamagedException damage) {
-    try {
-      Marker.rebuildStore(settings).set(String.valueOf(damage.getMessage()));
-    } catch (IOException e) {
-      LOG.error("the damage of the store could not be noted in {}", settings.directory(), e);
-    }
-    settings.halt().end(damage.getMessage() + "; the next start rebuilds it", damage);
+    StoreDamage.halt(settings, damage);
+  }
+
+  /** The metrics that Ratis has recorded for the node {@code self} in this process; all zero before it starts. */
+  public static RaftMeters meters(String self) {
+    return RatisMeters.of(self);
   }
 
   /** What this node holds of the Raft log and of snapshots. */
@@ -559,7 +573,7 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /** For tests: who has a vote, to Raft. */
-  public RatisGroup.Voters voters() {
+  public Voters voters() {
     return group.voters();
   }
 

@@ -1,5 +1,6 @@
 /**
- * Ratis and nothing else: state machine, batching, reads, snapshots, TLS. Entry point: {@link io.spike.raft.RaftNode}.
+ * Replication on Apache Ratis, with batching, linearizable reads, snapshot transfer and membership changes.
+ * Entry point: {@link io.spike.raft.RaftNode}.
  *
  * <p>Of the other modules only the benchmarks import {@code org.apache.ratis}, and no type of Ratis or of the libraries shaded
  * into it appears in a public signature here.

@@ -1,7 +1,10 @@
 package io.spike.raft;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -26,16 +29,22 @@ class ArchitectureTest {
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.nexus..", "io.spike.client..", "io.spike.cli..",
           "io.spike.keeper..", "org.rocksdb..", "org.eclipse.jetty..", "io.spiffe..", "org.bouncycastle..");
 
-  /** The packages below are rooms of this module alone. */
+  /** Subpackages other than {@code model} are internal. */
   @ArchTest
-  static final ArchRule OTHERS_USE_THE_FRONT_DOOR = noClasses().that()
+  static final ArchRule OTHER_MODULES_USE_NO_INTERNAL_PACKAGE = noClasses().that()
       .resideOutsideOfPackages("io.spike.raft..", "io.spike.bench..")
-      .should().dependOnClassesThat().resideInAPackage("io.spike.raft.*..");
+      .should().dependOnClassesThat(
+          resideInAPackage("io.spike.raft.*..").and(not(resideInAPackage("io.spike.raft.model"))));
+
+  @ArchTest
+  static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.spike.(**)")
+      .that(DescribedPredicate.describe("are in this module", slice -> slice.getNamePart(1).startsWith("raft")))
+      .should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule NO_TYPE_OF_RATIS_IN_A_PUBLIC_SIGNATURE = methods().that().arePublic().and()
       .areDeclaredInClassesThat(DescribedPredicate.describe("are public for other modules",
-          (JavaClass type) -> type.getPackageName().equals("io.spike.raft")
+          (JavaClass type) -> type.getPackageName().matches("io\\.spike\\.raft(\\.model)?")
               && type.getModifiers().contains(com.tngtech.archunit.core.domain.JavaModifier.PUBLIC)))
       .should(new ArchCondition<JavaMethod>("mention no type of Ratis") {
         @Override

@@ -1,6 +1,7 @@
 package io.spike.raft;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.spike.raft.model.ReplicaFiles;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.Replica;

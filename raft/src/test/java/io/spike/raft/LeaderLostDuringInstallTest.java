@@ -2,6 +2,7 @@ package io.spike.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.raft.model.RaftSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.spike.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.raft.model.UnavailableException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package io.spike.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.raft.Readers.Way;
+import io.spike.raft.model.Voters;
 import io.spike.raft.peer.PeerName;
-import io.spike.raft.ratis.RatisGroup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -110,7 +110,7 @@ class ReadsDuringReplacementTest {
       throws Exception {
     long limit = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
-      RatisGroup.Voters voters = cluster.node(leader).voters();
+      Voters voters = cluster.node(leader).voters();
       if (!voters.previous().isEmpty() || !voters.current().contains(before)) {
         return !voters.previous().isEmpty();
       }
@@ -129,7 +129,7 @@ class ReadsDuringReplacementTest {
   }
 
   private static boolean isReplaced(TestCluster cluster, String asked, String before) {
-    RatisGroup.Voters voters = cluster.node(asked).voters();
+    Voters voters = cluster.node(asked).voters();
     return voters.previous().isEmpty() && !voters.current().isEmpty() && !voters.current().contains(before);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevSvidSource;
+import io.spike.raft.model.TransferCandidates;
 import io.spike.store.log.LogStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,9 @@ package io.spike.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.Role;
+import io.spike.raft.model.UnavailableException;
 import io.spike.raft.write.Batcher;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

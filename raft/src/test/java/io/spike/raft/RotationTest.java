@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.DevSvidSource;
+import io.spike.raft.model.RaftSettings;
 import io.spike.raft.peer.Grpc;
 import io.spike.raft.peer.PeerChannel;
 import io.spike.raft.peer.Transport;

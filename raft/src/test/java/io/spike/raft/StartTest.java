@@ -3,6 +3,7 @@ package io.spike.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.raft.model.RaftSettings;
 import io.spike.raft.recovery.LogCheck;
 import io.spike.raft.recovery.LogCheckTest;
 import io.spike.raft.recovery.NodeDirectory;

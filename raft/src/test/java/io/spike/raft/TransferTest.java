@@ -3,6 +3,11 @@ package io.spike.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.raft.model.MembershipRequest;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.Role;
+import io.spike.raft.model.TransferCandidates;
+import io.spike.raft.model.UnavailableException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,10 +3,12 @@ package io.spike.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.Role;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
+import io.spike.raft.model.Voters;
 import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.peer.SelfReport;
-import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.snapshot.Manifest;
 import io.spike.store.log.Replica.RaftPosition;
 import java.io.IOException;
@@ -65,11 +67,11 @@ class WireTest {
 
   @Test
   void aJointConfigurationNeedsAMajorityOfBothSides() {
-    RatisGroup.Voters joint = new RatisGroup.Voters(Set.of("a", "b", "c"), Set.of("a", "d", "e"));
+    Voters joint = new Voters(Set.of("a", "b", "c"), Set.of("a", "d", "e"));
     assertThat(joint.majority(Set.of("a", "b"))).isFalse();
     assertThat(joint.majority(Set.of("a", "b", "d"))).isTrue();
-    assertThat(new RatisGroup.Voters(Set.of("a", "b", "c"), Set.of()).majority(Set.of("a"))).isFalse();
-    assertThat(new RatisGroup.Voters(Set.of("a", "b"), Set.of()).majority(Set.of("a"))).isFalse();
-    assertThat(new RatisGroup.Voters(Set.of("a"), Set.of()).majority(Set.of("a"))).isTrue();
+    assertThat(new Voters(Set.of("a", "b", "c"), Set.of()).majority(Set.of("a"))).isFalse();
+    assertThat(new Voters(Set.of("a", "b"), Set.of()).majority(Set.of("a"))).isFalse();
+    assertThat(new Voters(Set.of("a"), Set.of()).majority(Set.of("a"))).isTrue();
   }
 }

@@ -1,7 +1,7 @@
 package io.spike.bench.alone;
 
-import io.spike.raft.Member;
-import io.spike.raft.RaftSettings;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.RaftSettings;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.ratis.RatisServers;
 import io.spike.raft.ratis.RatisSettings;
@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.ratis.protocol.Message;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;

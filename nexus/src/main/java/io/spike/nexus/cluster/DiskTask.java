@@ -1,13 +1,13 @@
 package io.spike.nexus.cluster;
 
 import io.spike.api.SealState;
+import io.spike.nexus.log.Await;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.log.Await;
-import io.spike.raft.TransferCandidates;
-import io.spike.raft.PeerReport;
 import io.spike.raft.RaftNode;
-import io.spike.raft.Role;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.Role;
+import io.spike.raft.model.TransferCandidates;
 import io.spike.store.log.LogStore;
 import java.io.File;
 import java.nio.file.Path;

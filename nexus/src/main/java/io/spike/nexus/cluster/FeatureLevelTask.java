@@ -1,11 +1,11 @@
 package io.spike.nexus.cluster;
 
-import io.spike.nexus.task.PeriodicTask;
-import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.log.Await;
-import io.spike.raft.PeerReport;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunCondition;
+import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
+import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.proposal.Caller;

@@ -43,7 +43,7 @@ public record NodeStatus(SealState seal, String address, String version, String 
   }
 
   /**
-   * How well it would lead, as {@link io.spike.raft.TransferCandidates} have it.
+   * How well it would lead, as {@link io.spike.raft.model.TransferCandidates} have it.
    *
    * @param leading the zone whose nodes shall lead; empty for none
    */

@@ -1,10 +1,10 @@
 package io.spike.nexus.cluster;
 
+import io.spike.nexus.log.Await;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.log.Await;
-import io.spike.raft.PeerReport;
 import io.spike.raft.RaftNode;
+import io.spike.raft.model.PeerReport;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,12 +2,12 @@ package io.spike.nexus.cluster;
 
 import io.spike.api.SealState;
 import io.spike.nexus.config.NexusConfig.Zones;
-import io.spike.nexus.task.PeriodicTask;
-import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.log.Await;
-import io.spike.raft.PeerReport;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunCondition;
+import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
+import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.spike.nexus.config;
 
-import io.spike.raft.Member;
+import io.spike.raft.model.Member;
 import java.net.URI;
 
 /**

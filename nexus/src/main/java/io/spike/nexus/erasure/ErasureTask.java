@@ -1,12 +1,12 @@
 package io.spike.nexus.erasure;
 
+import io.spike.nexus.log.Await;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.log.Await;
-import io.spike.raft.PeerReport;
 import io.spike.raft.RaftNode;
-import io.spike.raft.RaftStatus;
-import io.spike.raft.UnavailableException;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.RaftStatus;
+import io.spike.raft.model.UnavailableException;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.proposal.Outcome;

@@ -1,20 +1,20 @@
 package io.spike.nexus.http;
 
-import io.spike.store.tenant.TenantSetting;
-import io.spike.store.tenant.Tenant;
-import io.spike.nexus.access.TenantClosedException;
 import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
 import io.spike.api.wire.BadMessageException;
 import io.spike.identity.PeerRefusedException;
 import io.spike.identity.http.BodyTooLargeException;
 import io.spike.nexus.access.DeniedException;
+import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.PositionException;
 import io.spike.nexus.log.RefusedException;
-import io.spike.raft.UnavailableException;
+import io.spike.raft.model.UnavailableException;
 import io.spike.store.SealedException;
 import io.spike.store.proposal.Refusal;
+import io.spike.store.tenant.Tenant;
+import io.spike.store.tenant.TenantSetting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionException;

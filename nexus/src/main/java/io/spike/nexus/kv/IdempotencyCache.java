@@ -2,7 +2,7 @@ package io.spike.nexus.kv;
 
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.RefusedException;
-import io.spike.raft.UnavailableException;
+import io.spike.raft.model.UnavailableException;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.proposal.Refusal;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.PositionException.Why;
-import io.spike.raft.UnavailableException;
+import io.spike.raft.model.UnavailableException;
 import io.spike.store.EventStore;
 import io.spike.store.Past;
 import io.spike.store.crypto.Crypto;
@@ -57,7 +57,7 @@ public final class Reader {
    * Waits until this node is as current as {@code call} asks, then reads.
    *
    * @param reading may be asked again, where rights change meanwhile; what it gave before is closed or wiped then
-   * @throws io.spike.raft.UnavailableException when that cannot be had by the deadline
+   * @throws io.spike.raft.model.UnavailableException when that cannot be had by the deadline
    * @throws PositionException when there is no state as of what {@code call} asks for, or none yet
    * @throws io.spike.nexus.access.DeniedException when the view denies it
    */

@@ -1,18 +1,18 @@
 package io.spike.nexus.log;
 
-import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.cluster.Cluster;
-import io.spike.nexus.call.Failure;
 import io.spike.api.Reason;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.TenantMutation;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,7 +87,7 @@ public final class Writer {
    * @param requestId under which this takes effect once
    * @param authorize asked before every attempt
    * @throws RefusedException when the log refused for good
-   * @throws io.spike.raft.UnavailableException when the cluster could not take it, or what became of it is not known
+   * @throws io.spike.raft.model.UnavailableException when the cluster could not take it, or what became of it is not known
    * @throws TimeoutException when the deadline passed; what became of it is not known
    * @throws io.spike.store.SealedException when this node is sealed
    */
@@ -188,7 +188,7 @@ public final class Writer {
    * Has a control entry decided, and waits until this node's view holds what became of it. One that was encrypted under a key
    * that is no longer current is encrypted again, until the deadline.
    *
-   * @throws io.spike.raft.UnavailableException as {@link #write}
+   * @throws io.spike.raft.model.UnavailableException as {@link #write}
    * @throws TimeoutException as {@link #write}
    */
   public Outcome control(Encryption proposal, Instant deadline) throws Exception {

@@ -22,8 +22,9 @@ import io.spike.api.SealState;
 import io.spike.keeper.KeeperReport;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.journal.Journal;
-import io.spike.raft.RaftMeters;
-import io.spike.raft.RaftStatus;
+import io.spike.raft.RaftNode;
+import io.spike.raft.model.RaftMeters;
+import io.spike.raft.model.RaftStatus;
 import io.spike.store.log.LogState;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ final class StateMetrics implements MultiCollector {
         .dataPoint(oneOf(NodeRole.values(), NodeRole::wire, node.role(), Labels.EMPTY)).build());
     node.raft().ifPresent(raft -> {
       raft(raft, all);
-      measured(RaftMeters.of(raft.self()), all);
+      measured(RaftNode.meters(raft.self()), all);
     });
     GaugeSnapshot.Builder clocks = GaugeSnapshot.builder().name("spike_clock_offset_seconds")
         .help("How far a voter's clock is ahead of the middle one; the leader knows.");

@@ -2,8 +2,8 @@ package io.spike.nexus.seal;
 
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.log.Await;
-import io.spike.raft.PeerReport;
 import io.spike.raft.RaftNode;
+import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
 import io.spike.store.SealedException;
 import io.spike.store.crypto.SecretBytes;

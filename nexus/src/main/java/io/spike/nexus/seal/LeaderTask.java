@@ -1,16 +1,16 @@
 package io.spike.nexus.seal;
 
-import io.spike.keeper.ShardReconciler;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.KeeperReport;
+import io.spike.keeper.ShardReconciler;
 import io.spike.nexus.cluster.NodeStatus;
+import io.spike.nexus.log.Await;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.log.Await;
-import io.spike.raft.PeerReport;
 import io.spike.raft.RaftNode;
-import io.spike.raft.RaftStatus;
-import io.spike.raft.Role;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.RaftStatus;
+import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.RootEpoch;

@@ -1,8 +1,8 @@
 package io.spike.nexus.seal;
 
 import io.spike.nexus.log.Await;
-import io.spike.raft.PeerReport;
 import io.spike.raft.RaftNode;
+import io.spike.raft.model.PeerReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,8 +1,8 @@
 package io.spike.nexus.task;
 
 import io.spike.raft.RaftNode;
-import io.spike.raft.RaftStatus;
-import io.spike.raft.Role;
+import io.spike.raft.model.RaftStatus;
+import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 

@@ -2,10 +2,10 @@ package io.spike.nexus.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.raft.Member;
-import io.spike.raft.Newcomer;
-import io.spike.raft.PeerReport;
-import io.spike.raft.Role;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.Newcomer;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.Role;
 import org.junit.jupiter.api.Test;
 
 class MembershipReasonTest {

@@ -1,6 +1,6 @@
 package io.spike.raft.clock;
 
-import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.model.Voters;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,7 +35,7 @@ public final class ClockGuard {
   private final String self;
   private final InstantSource clock;
   private final LongSupplier monotonic;
-  private final Supplier<RatisGroup.Voters> voters;
+  private final Supplier<Voters> voters;
   /** By peer: its clock when the monotonic clock was 0. */
   private final Map<String, Long> origins = new ConcurrentHashMap<>();
   private volatile long learntTerm = NONE;
@@ -63,7 +63,7 @@ public final class ClockGuard {
    * @param monotonic nanoseconds from any origin, never stepped
    * @param voters whose clocks count
    */
-  public ClockGuard(String self, InstantSource clock, LongSupplier monotonic, Supplier<RatisGroup.Voters> voters) {
+  public ClockGuard(String self, InstantSource clock, LongSupplier monotonic, Supplier<Voters> voters) {
     this.self = self;
     this.clock = clock;
     this.monotonic = monotonic;
@@ -115,7 +115,7 @@ public final class ClockGuard {
   Reading read() {
     long own = nanos(clock.instant());
     long at = monotonic.getAsLong();
-    RatisGroup.Voters those = voters.get();
+    Voters those = voters.get();
     List<Long> known = new ArrayList<>(List.of(own));
     origins.forEach((peer, origin) -> {
       if (those.current().contains(peer) || those.previous().contains(peer)) {
@@ -131,7 +131,7 @@ public final class ClockGuard {
     Reading now = read();
     Map<String, Duration> offsets = new TreeMap<>(Map.of(self, Duration.ofNanos(now.own - now.median)));
     long at = monotonic.getAsLong();
-    RatisGroup.Voters those = voters.get();
+    Voters those = voters.get();
     origins.forEach((peer, origin) -> {
       if (those.current().contains(peer)) {
         offsets.put(peer, Duration.ofNanos(origin + at - now.median));

@@ -1,7 +1,7 @@
 package io.spike.raft.clock;
 
-import io.spike.raft.TransferCandidates;
-import io.spike.raft.PeerReport;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.TransferCandidates;
 import io.spike.raft.peer.PeerName;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.PeerReport;
+import io.spike.raft.model.PeerReport;
 import io.spike.raft.peer.PeerName;
 import java.util.List;
 import java.util.Optional;

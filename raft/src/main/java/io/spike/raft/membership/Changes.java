@@ -1,17 +1,17 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.Member;
-import io.spike.raft.PeerReport;
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
+import io.spike.raft.model.Voters;
 import io.spike.raft.peer.PeerName;
-import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.ratis.LeaderView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -31,33 +31,9 @@ public final class Changes {
   private static final Logger LOG = LoggerFactory.getLogger(Changes.class);
   private static final Duration ASK = Duration.ofSeconds(1);
 
-  /** What changes need of the group, on the leader. */
-  public interface Group {
-    /** Whether this node leads. */
-    boolean leads();
-
-    /** This node's term. */
-    long term();
-
-    /** Raft index up to which entries are committed. */
-    long committed();
-
-    /** Raft index of the last entry of this node's log, committed or not. */
-    long end();
-
-    /** How long ago the node of this id last answered this leader, nanoseconds; empty when that is not known. */
-    OptionalLong silence(PeerName peer);
-
-    /** Who has a vote. */
-    RatisGroup.Voters voters();
-
-    /** As {@link RatisGroup#change}. */
-    CompletableFuture<?> change(@Nullable PeerName leaves, @Nullable PeerName comes, String address) throws IOException;
-  }
-
   private final Map<String, Member> members;
   private final PeerName self;
-  private final Group group;
+  private final LeaderView group;
   private final Function<Duration, CompletableFuture<List<PeerReport>>> peers;
   private final Runnable nudge;
   private final Executor afterNudge;
@@ -70,7 +46,7 @@ public final class Changes {
    * @param nudge tells the followers what is committed
    * @param executor asks the members
    */
-  public Changes(Map<String, Member> members, PeerName self, Group group,
+  public Changes(Map<String, Member> members, PeerName self, LeaderView group,
       Function<Duration, CompletableFuture<List<PeerReport>>> peers, Runnable nudge, Executor executor) {
     this.members = members;
     this.self = self;
@@ -80,7 +56,7 @@ public final class Changes {
     afterNudge = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, executor);
   }
 
-  Group group() {
+  LeaderView group() {
     return group;
   }
 
@@ -103,7 +79,7 @@ public final class Changes {
     // The news of what is committed needs a moment to the others.
     return CompletableFuture.supplyAsync(() -> peers.apply(ASK), afterNudge).thenCompose(asked -> asked)
         .thenCompose(reports -> {
-          RatisGroup.Voters voters = group.voters();
+          Voters voters = group.voters();
           ChangeRules.View view = new ChangeRules.View(self, members.keySet(),
               voters.current().stream().map(PeerName::parse).collect(Collectors.toSet()), !voters.previous().isEmpty(),
               term, needed, reports);

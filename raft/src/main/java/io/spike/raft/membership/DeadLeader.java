@@ -1,9 +1,9 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
+import io.spike.raft.model.Voters;
 import io.spike.raft.peer.PeerName;
-import io.spike.raft.ratis.RatisGroup;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -92,7 +92,7 @@ final class DeadLeader {
   }
 
   /** Whether a majority of the voters, of each set of them, found in this term that the leader is gone. */
-  static boolean agreed(RatisGroup.Voters voters, long term, Collection<Finding> findings) {
+  static boolean agreed(Voters voters, long term, Collection<Finding> findings) {
     Set<String> gone = new TreeSet<>();
     findings.stream().filter(finding -> finding.gone && finding.term == term).map(finding -> finding.who.toString())
         .forEach(gone::add);

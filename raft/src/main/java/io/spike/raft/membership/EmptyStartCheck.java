@@ -1,13 +1,13 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.Member;
-import io.spike.raft.RaftSettings;
-import io.spike.raft.Role;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.model.Role;
+import io.spike.raft.model.Voters;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.peer.SelfReport;
-import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.recovery.KnownMembers;
 import io.spike.raft.recovery.Marker;
 import io.spike.raft.recovery.MetaFiles;
@@ -39,7 +39,7 @@ public final class EmptyStartCheck {
   private final PeerName self;
   private final Marker marker;
   private final KnownMembers known;
-  private final Supplier<RatisGroup.Voters> voters;
+  private final Supplier<Voters> voters;
   private final Function<Member, PeerClient> connection;
   private final Consumer<String> fence;
   private final Executor executor;
@@ -55,7 +55,7 @@ public final class EmptyStartCheck {
    * @param fence ends this node for good, for the reason given
    * @param executor runs what blocks
    */
-  public EmptyStartCheck(RaftSettings settings, PeerName self, KnownMembers known, Supplier<RatisGroup.Voters> voters,
+  public EmptyStartCheck(RaftSettings settings, PeerName self, KnownMembers known, Supplier<Voters> voters,
       Function<Member, PeerClient> connection, Consumer<String> fence, Executor executor) throws IOException {
     this.self = self;
     this.marker = Marker.alone(settings);
@@ -72,7 +72,7 @@ public final class EmptyStartCheck {
     if (!marked) {
       return false;
     }
-    RatisGroup.Voters now = voters.get();
+    Voters now = voters.get();
     return now.previous().isEmpty() && now.current().equals(Set.of(self.toString()));
   }
 

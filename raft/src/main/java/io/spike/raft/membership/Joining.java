@@ -1,9 +1,10 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.RaftSettings;
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.model.Voters;
+import io.spike.raft.peer.AdmissionRequest;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
-import io.spike.raft.peer.AdmissionRequest;
 import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.recovery.KnownMembers;
@@ -63,7 +64,7 @@ public final class Joining {
 
   /** To be called every second. */
   public void look() throws IOException {
-    RatisGroup.Voters voters = group.voters();
+    Voters voters = group.voters();
     boolean outside = self.generation() > 0 && !voters.current().contains(self.toString());
     Marker admission = Marker.admitted(settings);
     boolean admitted = admission.reason().isPresent();

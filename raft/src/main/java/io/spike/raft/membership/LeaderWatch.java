@@ -1,14 +1,14 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.Member;
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
 import io.spike.raft.membership.DeadLeader.Finding;
 import io.spike.raft.membership.DeadLeader.Suspicion;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
-import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.ratis.FollowerView;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -26,7 +26,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,24 +38,6 @@ import org.slf4j.LoggerFactory;
  * leader's stands by itself soon after. Thread-safe.
  */
 public final class LeaderWatch implements AutoCloseable {
-
-  /** What this needs of the node's part in the group. */
-  public interface Group {
-
-    /** The leader that this node follows; empty when it follows none, or has no vote. */
-    Optional<PeerName> followed();
-
-    long term();
-
-    RatisGroup.Voters voters();
-
-    /** The last entry of this node's log; null for an empty one. */
-    @Nullable
-    TermIndex last();
-
-    /** Stands for election at once, as if {@code leader}, which this node follows, had asked for it; whether it does. */
-    boolean stand(PeerName leader) throws IOException;
-  }
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
   private static final Duration HOLD = Duration.ofSeconds(2);
@@ -73,7 +54,7 @@ public final class LeaderWatch implements AutoCloseable {
 
   private final PeerName self;
   private final Members members;
-  private final Group group;
+  private final FollowerView group;
   private final BooleanSupplier fit;
   private final Executor executor;
   private final ScheduledExecutorService timer;
@@ -87,7 +68,7 @@ public final class LeaderWatch implements AutoCloseable {
    * @param executor runs what blocks
    * @param timer answers those who wait
    */
-  public LeaderWatch(PeerName self, Members members, Group group, BooleanSupplier fit, Executor executor,
+  public LeaderWatch(PeerName self, Members members, FollowerView group, BooleanSupplier fit, Executor executor,
       ScheduledExecutorService timer) {
     this.self = self;
     this.members = members;

@@ -1,9 +1,9 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.TransferCandidates;
-import io.spike.raft.PeerReport;
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.TransferCandidates;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.write.Batcher;
 import io.spike.raft.write.Deadline;

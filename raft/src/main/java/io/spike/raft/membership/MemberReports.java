@@ -1,8 +1,8 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.Member;
-import io.spike.raft.PeerReport;
 import io.spike.raft.clock.ClockRounds;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.PeerReport;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.peer.SelfReport;

@@ -1,6 +1,6 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.Member;
+import io.spike.raft.model.Member;
 import io.spike.raft.peer.PeerClient;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.Member;
-import io.spike.raft.MembershipRequest;
-import io.spike.raft.Newcomer;
-import io.spike.raft.PeerReport;
-import io.spike.raft.UnavailableException;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.MembershipRequest;
+import io.spike.raft.model.Newcomer;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.UnavailableException;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;

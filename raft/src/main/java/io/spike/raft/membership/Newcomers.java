@@ -1,7 +1,7 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.raft.peer.PeerName;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

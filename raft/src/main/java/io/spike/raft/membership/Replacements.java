@@ -1,8 +1,9 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.UnavailableException;
-import io.spike.raft.peer.PeerName;
+import io.spike.raft.model.UnavailableException;
 import io.spike.raft.peer.AdmissionRequest;
+import io.spike.raft.peer.PeerName;
+import io.spike.raft.ratis.LeaderView;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,7 @@ public final class Replacements {
   private record Asked(PeerName who, long term, long at, long end) {}
 
   private final Changes changes;
-  private final Changes.Group group;
+  private final LeaderView group;
   private final BooleanSupplier blank;
   private final Map<String, Noted> noted = new ConcurrentHashMap<>();
   private final Map<String, Asked> asking = new ConcurrentHashMap<>();

@@ -1,16 +1,16 @@
 package io.spike.raft.node;
 
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
 import io.spike.raft.clock.ClockRounds;
 import io.spike.raft.membership.Members;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
+import io.spike.raft.model.Voters;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.peer.SelfReport;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.read.Reads;
-import io.spike.raft.snapshot.SnapshotInstall;
 import io.spike.raft.snapshot.SnapshotTaker;
 import io.spike.raft.write.Batcher;
 import java.io.IOException;
@@ -81,7 +81,7 @@ public final class GroupParticipation implements Reads.Node, SnapshotTaker.Group
   }
 
   @Override
-  public RatisGroup.Voters voters() {
+  public Voters voters() {
     return group.get().voters();
   }
 

@@ -1,14 +1,13 @@
 package io.spike.raft.node;
 
-import io.spike.raft.Member;
-import io.spike.raft.UnavailableException.Reason;
 import io.spike.raft.membership.EmptyStartCheck;
 import io.spike.raft.membership.Members;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.ratis.ReplicaStateMachine;
 import io.spike.raft.read.AppliedWaiters;
-import io.spike.raft.snapshot.SnapshotInstall;
 import io.spike.raft.write.Batcher;
 import io.spike.store.log.Replica.RaftPosition;
 import java.nio.file.Path;

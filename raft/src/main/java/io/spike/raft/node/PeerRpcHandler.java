@@ -1,19 +1,19 @@
 package io.spike.raft.node;
 
-import io.spike.raft.RaftSettings;
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.membership.EmptyStartCheck;
 import io.spike.raft.membership.Joining;
 import io.spike.raft.membership.LeaderWatch;
-import io.spike.raft.membership.EmptyStartCheck;
-import io.spike.raft.membership.MembershipRequests;
 import io.spike.raft.membership.Members;
+import io.spike.raft.membership.MembershipRequests;
 import io.spike.raft.membership.Newcomers;
 import io.spike.raft.membership.Replacements;
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
+import io.spike.raft.peer.ApplicationRpc;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.peer.SelfReport;
-import io.spike.raft.peer.ApplicationRpc;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.read.Reads;
 import io.spike.raft.recovery.MetaFiles;

@@ -1,7 +1,7 @@
 package io.spike.raft.peer;
 
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

@@ -2,8 +2,8 @@ package io.spike.raft.peer;
 
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
-import io.spike.raft.Member;
-import io.spike.raft.RaftSettings;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.RaftSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,6 +1,6 @@
 package io.spike.raft.peer;
 
-import io.spike.raft.Member;
+import io.spike.raft.model.Member;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**

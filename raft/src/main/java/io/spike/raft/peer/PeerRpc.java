@@ -1,7 +1,7 @@
 package io.spike.raft.peer;
 
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -43,7 +43,7 @@ public final class PeerRpc {
     ANNOUNCE(11),
     /** "An operator lets you join": both empty. */
     ADMIT(12),
-    /** "An operator wants this." A {@link io.spike.raft.MembershipRequest}, answered with why not, UTF-8, empty for done. */
+    /** "An operator wants this." A {@link io.spike.raft.model.MembershipRequest}, answered with why not, UTF-8, empty for done. */
     ORDER(13),
     /** A question of the layer above, opaque here, as is its answer. */
     ABOVE(32),

@@ -1,6 +1,6 @@
 package io.spike.raft.peer;
 
-import io.spike.raft.Role;
+import io.spike.raft.model.Role;
 import java.nio.ByteBuffer;
 
 /**

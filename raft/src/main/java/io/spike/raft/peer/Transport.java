@@ -5,7 +5,7 @@ import io.spike.identity.PeerVerifier;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Tls;
-import io.spike.raft.RaftSettings;
+import io.spike.raft.model.RaftSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

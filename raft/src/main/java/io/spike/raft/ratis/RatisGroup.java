@@ -1,9 +1,8 @@
 package io.spike.raft.ratis;
 
-import io.spike.raft.Member;
-import io.spike.raft.Role;
-import io.spike.raft.membership.Changes;
-import io.spike.raft.membership.LeaderWatch;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.Role;
+import io.spike.raft.model.Voters;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.write.AppendFailure;
 import io.spike.raft.write.Appending;
@@ -45,23 +44,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
 /** Our group on the Ratis server of this process, in the few words the rest of this package needs. Thread-safe. */
-public final class RatisGroup implements Changes.Group, LeaderWatch.Group {
+public final class RatisGroup implements LeaderView, FollowerView {
 
   /** In-process submission never times out by itself. */
   static final Duration APPEND_LIMIT = Duration.ofSeconds(5);
-
-  /** Who has a vote, as {@link PeerName} writes it; {@code previous} is empty unless the configuration is joint. */
-  public record Voters(Set<String> current, Set<String> previous) {
-
-    /** Whether {@code some} are a majority of each set. */
-    public boolean majority(Set<String> some) {
-      return majority(current, some) && (previous.isEmpty() || majority(previous, some));
-    }
-
-    private static boolean majority(Set<String> all, Set<String> some) {
-      return 2 * all.stream().filter(some::contains).count() > all.size();
-    }
-  }
 
   private final RaftServer server;
   private final RaftServer.Division division;

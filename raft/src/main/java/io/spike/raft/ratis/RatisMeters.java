@@ -1,6 +1,6 @@
 package io.spike.raft.ratis;
 
-import io.spike.raft.RaftMeters;
+import io.spike.raft.model.RaftMeters;
 import io.spike.raft.peer.PeerName;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class RatisMeters {
 
   private RatisMeters() {}
 
-  /** As {@link RaftMeters#of}. */
+  /** The meters of the node {@code self} in this process; all zero before it starts. */
   public static RaftMeters of(String self) {
     Map<String, Metric> all = new HashMap<>();
     Map<String, Long> followers = new HashMap<>();

@@ -1,6 +1,6 @@
 package io.spike.raft.ratis;
 
-import io.spike.raft.RaftSettings;
+import io.spike.raft.model.RaftSettings;
 import io.spike.raft.recovery.LogCheck;
 import io.spike.raft.recovery.NodeDirectory;
 import io.spike.store.files.DamagedException;

@@ -1,7 +1,8 @@
 package io.spike.raft.ratis;
 
-import io.spike.raft.RaftSettings;
-import io.spike.raft.write.Batcher;
+import static io.spike.raft.model.RaftSettings.MAX_ENTRY_BYTES;
+
+import io.spike.raft.model.RaftSettings;
 import io.spike.store.memory.MemoryBudget;
 import java.io.File;
 import java.time.Duration;
@@ -21,8 +22,6 @@ import org.apache.ratis.util.TimeDuration;
 public final class RatisSettings {
 
   private static final long MIB = 1 << 20;
-  /** The largest Raft entry. A larger one would make the leader step down, hence the limits of {@link Batcher}. */
-  public static final long MAX_ENTRY_BYTES = 4 * MIB;
 
   private RatisSettings() {}
 

@@ -1,9 +1,9 @@
 package io.spike.raft.ratis;
 
-import io.spike.raft.Member;
-import io.spike.raft.RaftNode;
-import io.spike.raft.RaftSettings;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.RaftSettings;
 import io.spike.raft.peer.PeerName;
+import io.spike.raft.recovery.StoreDamage;
 import io.spike.raft.snapshot.SnapshotDirectory;
 import io.spike.raft.write.Appending;
 import io.spike.store.files.DamagedException;
@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.Message;
@@ -343,7 +343,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     broken = true;
     for (Throwable e = cause; e != null; e = e.getCause()) {
       if (e instanceof DamagedException damage) {
-        RaftNode.storeDamaged(settings, damage);
+        StoreDamage.halt(settings, damage);
         return;
       }
     }

@@ -1,7 +1,7 @@
 package io.spike.raft.read;
 
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.raft.write.Deadline;
 import io.spike.store.log.Replica;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.spike.raft.read;
 
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
-import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
+import io.spike.raft.model.Voters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ final class ConfirmedReads {
     long term();
 
     /** Who must be asked. */
-    RatisGroup.Voters voters();
+    Voters voters();
 
     /** The term of another voter, asked now. */
     CompletableFuture<Long> termOf(String peer, Duration timeout);
@@ -53,7 +53,7 @@ final class ConfirmedReads {
   /** A voter whose answer would do is asked alone, and the others only when it takes longer than this. */
   private static final Duration ALONE = Duration.ofMillis(10);
   private static final int MAX_WAITING = 100_000;
-  private static final RatisGroup.Voters NOBODY = new RatisGroup.Voters(Set.of(), Set.of());
+  private static final Voters NOBODY = new Voters(Set.of(), Set.of());
   private static final Logger LOG = LoggerFactory.getLogger(ConfirmedReads.class);
 
   private final String self;
@@ -134,7 +134,7 @@ final class ConfirmedReads {
 
   private final class Round {
     private final List<CompletableFuture<Long>> batch;
-    private final RatisGroup.Voters voters;
+    private final Voters voters;
     private final long term;
     /** Guarded by this. */
     private final Set<String> confirmed = new HashSet<>();
@@ -144,7 +144,7 @@ final class ConfirmedReads {
     private Set<String> unasked = Set.of();
     private @Nullable ScheduledFuture<?> rest;
 
-    Round(List<CompletableFuture<Long>> batch, RatisGroup.Voters voters, long term) {
+    Round(List<CompletableFuture<Long>> batch, Voters voters, long term) {
       this.batch = batch;
       this.voters = voters;
       this.term = term;

@@ -1,8 +1,7 @@
 package io.spike.raft.read;
 
-import io.spike.raft.RaftNode;
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
@@ -80,7 +79,7 @@ public final class Reads {
     followerReads = new FollowerReads(this::askReadable, executor);
   }
 
-  /** Waits until reading the local replica is linearizable, as {@link RaftNode#confirmRead} promises. */
+  /** Waits until reading the local replica is linearizable, as {@link io.spike.raft.RaftNode#confirmRead} promises. */
   public CompletableFuture<@Nullable Void> confirm(Instant deadline) {
     Deadline until = Deadline.at(deadline);
     return submitter.<@Nullable Void>run(until, _ -> attempt(until), this::again)

@@ -1,6 +1,6 @@
 package io.spike.raft.recovery;
 
-import io.spike.raft.RaftSettings;
+import io.spike.raft.model.RaftSettings;
 import java.io.IOException;
 
 /**

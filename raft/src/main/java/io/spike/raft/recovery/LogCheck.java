@@ -1,6 +1,6 @@
 package io.spike.raft.recovery;
 
-import io.spike.raft.ratis.RatisSettings;
+import io.spike.raft.model.RaftSettings;
 import io.spike.store.files.DamagedException;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.Replica.RaftPosition;
@@ -284,7 +284,7 @@ public final class LogCheck {
     int at = MAGIC.length;
     while (at < file.length && file[at] != 0) {
       Length length = length(file, at);
-      if (length != null && (length.bytes() <= 0 || length.bytes() > RatisSettings.MAX_ENTRY_BYTES)) {
+      if (length != null && (length.bytes() <= 0 || length.bytes() > RaftSettings.MAX_ENTRY_BYTES)) {
         return new Scan(records, at, "impossible record length " + length.bytes(), false);
       }
       if (length == null || length.end() + Integer.BYTES > file.length) {

@@ -1,6 +1,6 @@
 package io.spike.raft.recovery;
 
-import io.spike.raft.Member;
+import io.spike.raft.model.Member;
 import io.spike.raft.peer.PeerName;
 import io.spike.store.files.FileTrees;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.spike.raft.snapshot;
 
-import io.spike.raft.RaftSettings;
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.raft.read.AppliedWaiters;
 import io.spike.raft.write.Deadline;
 import io.spike.store.log.Replica;

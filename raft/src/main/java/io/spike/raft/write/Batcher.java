@@ -1,7 +1,7 @@
 package io.spike.raft.write;
 
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.memory.MemoryBudget;
 import java.time.Duration;

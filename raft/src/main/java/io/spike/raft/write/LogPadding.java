@@ -1,6 +1,6 @@
 package io.spike.raft.write;
 
-import io.spike.raft.RaftSettings;
+import io.spike.raft.model.RaftSettings;
 import io.spike.store.log.BatchFrame;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,7 +1,7 @@
 package io.spike.raft.write;
 
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerRpc;
 import java.time.Duration;

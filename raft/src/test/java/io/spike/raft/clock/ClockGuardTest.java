@@ -2,7 +2,7 @@ package io.spike.raft.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.model.Voters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -23,7 +23,7 @@ class ClockGuardTest {
   private long own = NOW;
   private long monotonic = 77 * SECOND;
   private final ClockGuard guard = new ClockGuard("a", () -> Instant.ofEpochSecond(0, own), () -> monotonic,
-      () -> new RatisGroup.Voters(Set.of("a", "b", "c"), Set.of()));
+      () -> new Voters(Set.of("a", "b", "c"), Set.of()));
 
   private void heard(String peer, long clock) {
     guard.heard(peer, clock, monotonic);

@@ -2,12 +2,12 @@ package io.spike.raft.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.raft.TransferCandidates;
-import io.spike.raft.PeerReport;
-import io.spike.raft.RaftSettings;
-import io.spike.raft.Role;
 import io.spike.raft.TestCluster;
-import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.model.Role;
+import io.spike.raft.model.TransferCandidates;
+import io.spike.raft.model.Voters;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +41,7 @@ class ClockSkewTransferTest {
   /** The clocks as node "a" sees them, whose own is ahead of the others. */
   private static ClockGuard dayAhead() {
     ClockGuard clocks = new ClockGuard("a", () -> Instant.ofEpochSecond(0, OWN), () -> 0,
-        () -> new RatisGroup.Voters(Set.of("a", "b", "c"), Set.of()));
+        () -> new Voters(Set.of("a", "b", "c"), Set.of()));
     clocks.heard("b", OTHERS, 0);
     clocks.heard("c", OTHERS, 0);
     return clocks;

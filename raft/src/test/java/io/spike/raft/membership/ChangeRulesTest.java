@@ -2,9 +2,9 @@ package io.spike.raft.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.raft.PeerReport;
-import io.spike.raft.Role;
 import io.spike.raft.membership.ChangeRules.View;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.Role;
 import io.spike.raft.peer.PeerName;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,11 +3,10 @@ package io.spike.raft.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.spike.raft.UnavailableException;
 import io.spike.raft.membership.DeadLeader.Finding;
 import io.spike.raft.membership.DeadLeader.Suspicion;
+import io.spike.raft.model.UnavailableException;
 import io.spike.raft.peer.PeerName;
-import io.spike.raft.ratis.RatisGroup.Voters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

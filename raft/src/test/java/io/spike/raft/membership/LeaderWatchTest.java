@@ -3,9 +3,9 @@ package io.spike.raft.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.identity.dev.HeldPorts;
-import io.spike.raft.Member;
-import io.spike.raft.RaftStatus;
 import io.spike.raft.TestCluster;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.RaftStatus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,10 +2,10 @@ package io.spike.raft.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.raft.Member;
+import io.spike.raft.model.Member;
+import io.spike.raft.peer.Grpc;
 import io.spike.raft.peer.PeerChannel;
 import io.spike.raft.peer.PeerClient;
-import io.spike.raft.peer.Grpc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,13 +3,15 @@ package io.spike.raft.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.spike.raft.peer.AdmissionRequest;
-import io.spike.raft.Member;
-import io.spike.raft.PeerReport;
-import io.spike.raft.Role;
 import io.spike.raft.TestCluster;
-import io.spike.raft.UnavailableException;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.Role;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.Voters;
+import io.spike.raft.peer.AdmissionRequest;
 import io.spike.raft.peer.PeerName;
+import io.spike.raft.ratis.LeaderView;
 import io.spike.raft.ratis.RatisGroup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,7 +36,7 @@ class ReplacementsTest {
   private static final byte[] PLEA = new AdmissionRequest(new PeerName("c", 0), "its log is rotten").encode();
 
   /** A leader that is never idle: entries come all the time, and its follower is never quite up to date. */
-  private static final class Busy implements Changes.Group {
+  private static final class Busy implements LeaderView {
     private final Replacements replacements;
     private long term = 7;
     private long end = 5000;
@@ -106,8 +108,8 @@ class ReplacementsTest {
     }
 
     @Override
-    public RatisGroup.Voters voters() {
-      return new RatisGroup.Voters(Set.of("a", "b", "c"), Set.of());
+    public Voters voters() {
+      return new Voters(Set.of("a", "b", "c"), Set.of());
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.spike.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.raft.RaftMeters;
+import io.spike.raft.model.RaftMeters;
 import java.util.Map;
 import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -20,10 +20,10 @@ class RatisMetersTest {
     try {
       Timekeeper.start(log.getSyncTimer()).close();
       log.getRegistry().gauge("follower_meter-3.1_match_index", () -> () -> 7L);
-      RaftMeters meters = RaftMeters.of("meter-4");
+      RaftMeters meters = RatisMeters.of("meter-4");
       assertThat(meters.syncs()).isEqualTo(1);
       assertThat(meters.followers()).isEqualTo(Map.of("meter-3", 7L));
-      assertThat(RaftMeters.of("meter").syncs()).as("another node").isZero();
+      assertThat(RatisMeters.of("meter").syncs()).as("another node").isZero();
     } finally {
       log.unregister();
     }

@@ -2,8 +2,8 @@ package io.spike.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.raft.Member;
-import io.spike.raft.RaftSettings;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.RaftSettings;
 import io.spike.store.memory.MemoryBudget;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.spike.raft.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.spike.raft.UnavailableException;
-import io.spike.raft.UnavailableException.Reason;
-import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
+import io.spike.raft.model.Voters;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -60,9 +60,9 @@ class ConfirmedReadsTest {
     asks(() -> reads.confirm("z", TERM));
     asks(() -> reads.confirm("b.1", TERM));
     asks(() -> reads.confirm("a", TERM));
-    group.voters = new RatisGroup.Voters(Set.of("a", "b", "c", "d", "e"), Set.of());
+    group.voters = new Voters(Set.of("a", "b", "c", "d", "e"), Set.of());
     asks(() -> reads.confirm("b", TERM));
-    group.voters = new RatisGroup.Voters(THREE, Set.of("a", "c", "d"));
+    group.voters = new Voters(THREE, Set.of("a", "c", "d"));
     asks(() -> reads.confirm("b", TERM));
   }
 
@@ -143,7 +143,7 @@ class ConfirmedReadsTest {
 
   @Test
   void oneAloneIsNotAMajorityOfFive() throws Exception {
-    group.voters = new RatisGroup.Voters(Set.of("a", "b", "c", "d", "e"), Set.of());
+    group.voters = new Voters(Set.of("a", "b", "c", "d", "e"), Set.of());
     for (int round = 0; round < 3; round++) {
       assertThat(confirmed()).hasSize(4);
     }
@@ -167,7 +167,7 @@ class ConfirmedReadsTest {
     private final Queue<String> asked = new ConcurrentLinkedQueue<>();
     private final Set<String> silent = ConcurrentHashMap.newKeySet();
     private final Map<String, CompletableFuture<Long>> answers = new ConcurrentHashMap<>();
-    private volatile RatisGroup.Voters voters = new RatisGroup.Voters(THREE, Set.of());
+    private volatile Voters voters = new Voters(THREE, Set.of());
     private volatile boolean leads = true;
     private volatile boolean brokenLeads;
     private volatile boolean brokenVoters;
@@ -186,7 +186,7 @@ class ConfirmedReadsTest {
     }
 
     @Override
-    public RatisGroup.Voters voters() {
+    public Voters voters() {
       if (brokenVoters) {
         throw new IllegalStateException("closed");
       }

@@ -2,8 +2,8 @@ package io.spike.raft.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.raft.Member;
-import io.spike.raft.RaftSettings;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.RaftSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.spike.raft.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.identity.dev.DevSvidSource;
-import io.spike.raft.TransferCandidates;
 import io.spike.raft.RaftNode;
-import io.spike.raft.RaftSettings;
 import io.spike.raft.Recovery;
-import io.spike.raft.ReplicaFiles;
 import io.spike.raft.TestCluster;
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.model.ReplicaFiles;
+import io.spike.raft.model.TransferCandidates;
 import io.spike.store.files.DamagedException;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.Replica;

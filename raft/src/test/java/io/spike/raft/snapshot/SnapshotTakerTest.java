@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.raft.FileReplica;
-import io.spike.raft.Member;
-import io.spike.raft.RaftSettings;
 import io.spike.raft.TestCluster;
-import io.spike.raft.UnavailableException;
+import io.spike.raft.model.Member;
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.model.UnavailableException;
 import io.spike.raft.read.AppliedWaiters;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.Replica.RaftPosition;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.spike.raft.UnavailableException;
+import io.spike.raft.model.UnavailableException;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.proto.Batch;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.raft.RaftNode;
 import io.spike.raft.TestCluster;
-import io.spike.raft.UnavailableException;
+import io.spike.raft.model.UnavailableException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

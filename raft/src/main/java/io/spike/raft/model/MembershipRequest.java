@@ -1,4 +1,4 @@
-package io.spike.raft;
+package io.spike.raft.model;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -1,6 +1,5 @@
-package io.spike.raft;
+package io.spike.raft.model;
 
-import io.spike.raft.ratis.RatisMeters;
 import java.util.Map;
 
 /**
@@ -15,9 +14,4 @@ import java.util.Map;
  */
 public record RaftMeters(long elections, long syncs, double medianSync, double slowSync, long installs,
     Map<String, Long> followers) {
-
-  /** Of the node {@code self} in this process; all zero before it runs. */
-  public static RaftMeters of(String self) {
-    return RatisMeters.of(self);
-  }
 }

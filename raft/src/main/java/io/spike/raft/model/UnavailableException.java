@@ -1,4 +1,4 @@
-package io.spike.raft;
+package io.spike.raft.model;
 
 /** A write or read that this cluster could not take now. Expected under faults: no stack trace. */
 public final class UnavailableException extends Exception {

@@ -1,8 +1,9 @@
-package io.spike.raft.snapshot;
+package io.spike.raft.node;
 
-import io.spike.raft.UnavailableException.Reason;
+import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.read.AppliedWaiters;
+import io.spike.raft.snapshot.SnapshotFetcher;
 import io.spike.store.log.Replica;
 import io.spike.store.log.Replica.RaftPosition;
 import java.io.IOException;

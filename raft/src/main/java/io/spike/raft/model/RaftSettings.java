@@ -1,4 +1,4 @@
-package io.spike.raft;
+package io.spike.raft.model;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +35,8 @@ public record RaftSettings(UUID groupId, String self, List<Member> members, Path
     Halt halt) {
 
   private static final long MIB = 1 << 20;
+  /** The largest Raft entry. A larger one would make the leader step down, so batches are limited to less. */
+  public static final long MAX_ENTRY_BYTES = 4 * MIB;
 
   /** Checks what cannot work; throws {@link IllegalArgumentException} with one sentence that names the fault. */
   public RaftSettings {

@@ -1,4 +1,4 @@
-package io.spike.raft;
+package io.spike.raft.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

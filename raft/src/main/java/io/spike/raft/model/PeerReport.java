@@ -1,4 +1,4 @@
-package io.spike.raft;
+package io.spike.raft.model;
 
 /**
  * What a member answered about itself, or that it did not answer.

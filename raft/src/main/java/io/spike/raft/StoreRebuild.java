@@ -1,10 +1,15 @@
-package io.spike.raft.recovery;
+package io.spike.raft;
 
-import io.spike.raft.RaftSettings;
-import io.spike.raft.Recovery;
-import io.spike.raft.ReplicaFiles;
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.model.ReplicaFiles;
 import io.spike.raft.peer.PeerBroadcast;
 import io.spike.raft.peer.PeerRpc;
+import io.spike.raft.recovery.Inheritance;
+import io.spike.raft.recovery.LogCheck;
+import io.spike.raft.recovery.MetaFileCopy;
+import io.spike.raft.recovery.MetaFiles;
+import io.spike.raft.recovery.NodeDirectory;
+import io.spike.raft.recovery.Quarantine;
 import io.spike.raft.snapshot.SnapshotDirectory;
 import io.spike.raft.snapshot.SnapshotFetcher;
 import io.spike.store.files.DamagedException;

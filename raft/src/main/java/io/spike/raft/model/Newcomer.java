@@ -1,4 +1,4 @@
-package io.spike.raft;
+package io.spike.raft.model;
 
 /**
  * A node that runs and is no member yet.

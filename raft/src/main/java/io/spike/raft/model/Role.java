@@ -1,4 +1,4 @@
-package io.spike.raft;
+package io.spike.raft.model;
 
 /** What a node is in the Raft group at this moment. */
 public enum Role {

@@ -1,5 +1,6 @@
-package io.spike.raft;
+package io.spike.raft.model;
 
+import io.spike.raft.Recovery;
 import io.spike.store.log.Replica;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,0 +1,30 @@
+package io.spike.raft.ratis;
+
+import io.spike.raft.model.Voters;
+import io.spike.raft.peer.PeerName;
+import java.io.IOException;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The Raft group as its leader sees it, for membership changes. */
+public interface LeaderView {
+
+  boolean leads();
+
+  long term();
+
+  /** The commit index. */
+  long committed();
+
+  /** The index of the last entry in this node's log, committed or not. */
+  long end();
+
+  /** Nanoseconds since the peer last responded to this leader; empty if unknown. */
+  OptionalLong silence(PeerName peer);
+
+  Voters voters();
+
+  /** See {@link RatisGroup#change}. */
+  CompletableFuture<?> change(@Nullable PeerName leaves, @Nullable PeerName comes, String address) throws IOException;
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.spike.raft.model;
+
+import org.jspecify.annotations.NullMarked;
