@@ -18,11 +18,12 @@
     <module>codegen</module>
     <module>api</module>
     <module>identity</module>
+    <module>client</module>
+    <module>testkit</module>
     <module>store</module>
     <module>keeper</module>
     <module>raft</module>
     <module>nexus</module>
-    <module>client</module>
     <module>cli</module>
     <module>bench</module>
     <module>chaos-tests</module>
@@ -70,6 +71,7 @@
       </dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-identity</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-raft</artifactId><version>${project.version}</version></dependency>

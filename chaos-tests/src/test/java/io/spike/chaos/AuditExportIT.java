@@ -3,10 +3,10 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.ExternalServer;
-import io.spike.chaos.cluster.Spike;
 import io.spike.identity.dev.HeldPorts;
+import io.spike.testkit.process.ExternalServer;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,14 +33,14 @@ class AuditExportIT {
 
   @TempDir
   static Path home;
-  private static Cluster cluster;
+  private static ProcessCluster cluster;
   private static Map<String, String> environment;
   @TempDir
   Path directory;
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = Cluster.start(home.resolve("cluster"), "--nodes", "1", "--keepers", "1");
+    cluster = ProcessCluster.start(home.resolve("cluster"), "--nodes", "1", "--keepers", "1");
     environment = cluster.environment();
   }
 
@@ -54,14 +54,14 @@ class AuditExportIT {
   }
 
   private static String newestPosition() throws IOException {
-    try (Cluster.Client client = cluster.client()) {
+    try (ProcessCluster.Client client = cluster.client()) {
       return "1." + client.spike().log(Long.MAX_VALUE, 0, "").newest();
     }
   }
 
   /** Reads a secret until the log has the records of it. */
   private static void read(String path, int times) throws IOException {
-    try (Cluster.Client client = cluster.client()) {
+    try (ProcessCluster.Client client = cluster.client()) {
       long from = client.spike().log(Long.MAX_VALUE, 0, "").newest();
       IntStream.range(0, times).parallel().forEach(_ -> assertThat(client.spike().get(path)).isNotNull());
       await().atMost(TIMEOUT).until(() -> client.spike().log(from, 0, "AccessRecorded").entries().stream()

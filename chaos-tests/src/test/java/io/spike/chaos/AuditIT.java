@@ -7,16 +7,16 @@ import io.spike.api.AuditQuery;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretValues;
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
-import io.spike.chaos.cluster.SharedCluster;
-import io.spike.chaos.cluster.Spike;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.WorkloadSvidSource;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,14 +50,14 @@ class AuditIT {
 
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
-  void everyAcknowledgedAnswerIsOnRecordOnceWhicheverNodeDied(Cluster cluster) throws Exception {
+  void everyAcknowledgedAnswerIsOnRecordOnceWhicheverNodeDied(ProcessCluster cluster) throws Exception {
     Queue<String> written = new ConcurrentLinkedQueue<>();
     Queue<String> answered = new ConcurrentLinkedQueue<>();
     AtomicBoolean ended = new AtomicBoolean();
     String workload = "spiffe://" + cluster.environment().get("SPIKE_TRUST_ROOT") + "/tenant/" + TENANT + "/app";
     Process identity = Spike.command("dev", "as", "--data", cluster.directory().toString(), workload, "--",
         "sh", "-c", "echo $SPIFFE_ENDPOINT_SOCKET; exec cat").start();
-    try (Cluster.Client client = cluster.client(); Cluster.Client app = client(cluster, identity)) {
+    try (ProcessCluster.Client client = cluster.client(); ProcessCluster.Client app = client(cluster, identity)) {
       SpikeClient spike = client.spike();
       put(spike, PATH + "first");
       spike.audit().recording(TENANT, "full");
@@ -111,12 +111,12 @@ class AuditIT {
   }
 
   /** A client of the identity that {@code workload} is given for as long as it runs. */
-  private static Cluster.Client client(Cluster cluster, Process workload) throws IOException {
+  private static ProcessCluster.Client client(ProcessCluster cluster, Process workload) throws IOException {
     Map<String, String> environment = cluster.environment();
     SvidSource identity = WorkloadSvidSource.open(workload.inputReader().readLine(), LIMIT, _ -> true);
     SpiffeId nexus = new SpiffeId(Objects.requireNonNull(environment.get("SPIKE_TRUST_ROOT")), "/spike/nexus");
     List<String> addresses = List.of(Objects.requireNonNull(environment.get("SPIKE_ADDR")).split(","));
-    return new Cluster.Client(identity,
+    return new ProcessCluster.Client(identity,
         SpikeClient.open(ClientSettings.of(addresses, identity, id -> id.isAtOrBelow(nexus))));
   }
 

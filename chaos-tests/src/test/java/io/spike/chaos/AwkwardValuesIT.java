@@ -7,9 +7,9 @@ import io.spike.api.Limits;
 import io.spike.api.SecretValues;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.ValuesJson;
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.SharedCluster;
-import io.spike.chaos.cluster.Spike;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ class AwkwardValuesIT {
   private int compared;
 
   @BeforeEach
-  void writeFiles(Cluster cluster) throws IOException {
+  void writeFiles(ProcessCluster cluster) throws IOException {
     home = cluster.directory().resolveSibling("");
     for (Map.Entry<String, String> each : AWKWARD.entrySet()) {
       Files.writeString(directory.resolve(each.getKey()), each.getValue());
@@ -76,8 +76,8 @@ class AwkwardValuesIT {
   }
 
   @Test
-  void everyWayInAndOutKeepsThemToTheByte(Cluster cluster) throws Exception {
-    try (Cluster.Client client = cluster.client()) {
+  void everyWayInAndOutKeepsThemToTheByte(ProcessCluster cluster) throws Exception {
+    try (ProcessCluster.Client client = cluster.client()) {
       goIn(client);
       comeOut();
       theLongestValueFits(client);
@@ -85,7 +85,7 @@ class AwkwardValuesIT {
     Evidence.keep("%d values compared that went into a cluster and out, all the same to the byte", compared);
   }
 
-  private void goIn(Cluster.Client client) throws IOException {
+  private void goIn(ProcessCluster.Client client) throws IOException {
     Path env = Files.writeString(directory.resolve(".env"), envFile());
     write("put", (name, value) -> name + "=" + value, "--literal");
     write("patch", (name, value) -> name + "=" + value, "--literal");
@@ -139,7 +139,7 @@ class AwkwardValuesIT {
     return found;
   }
 
-  private void theLongestValueFits(Cluster.Client client) throws IOException {
+  private void theLongestValueFits(ProcessCluster.Client client) throws IOException {
     Map<String, String> longest = Map.of(LONG, LONGEST);
     String file = LONG + "=@" + directory.resolve(LONG);
     spike("secret", "put", "awkward/long", file);
@@ -152,7 +152,7 @@ class AwkwardValuesIT {
         .contains("values must be at most 1048576 bytes of JSON");
   }
 
-  private static Map<String, String> read(Cluster.Client client, String path) {
+  private static Map<String, String> read(ProcessCluster.Client client, String path) {
     try (SecretValues values = Objects.requireNonNull(client.spike().get(path, 0))) {
       return values.toMap();
     }

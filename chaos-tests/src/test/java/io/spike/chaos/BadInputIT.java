@@ -2,9 +2,9 @@ package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.SharedCluster;
-import io.spike.chaos.cluster.Spike;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,7 +22,7 @@ class BadInputIT {
   private static final int NOT_FOUND = 4;
 
   @Test
-  void mistakesInTheCommandLineAreNamed(Cluster cluster) {
+  void mistakesInTheCommandLineAreNamed(ProcessCluster cluster) {
     refused(run(cluster, "secret", "get", "a", "--bogus"), USAGE, "--bogus");
     refused(run(cluster, "secrets"), USAGE, "secrets");
     refused(run(cluster, "secret", "get", "bad\tpath"), USAGE, "control characters");
@@ -41,27 +41,27 @@ class BadInputIT {
   }
 
   @Test
-  void whatIsNotThereIsNotFound(Cluster cluster) {
+  void whatIsNotThereIsNotFound(ProcessCluster cluster) {
     refused(run(cluster, "secret", "get", "no/such/secret"), NOT_FOUND, "not found");
     refused(run(cluster, "dev", "kill", "nexus-9", "--data", cluster.directory().toString()), UNAVAILABLE, "nexus-9");
   }
 
   @Test
-  void aMissingSocketIsNamed(Cluster cluster) {
+  void aMissingSocketIsNamed(ProcessCluster cluster) {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("SPIFFE_ENDPOINT_SOCKET", "unix:///no/such/socket");
     refused(Spike.run(environment, "secret", "list", "--timeout", "2s"), UNAVAILABLE, "/no/such/socket");
   }
 
   @Test
-  void aWrongTrustRootIsRefused(Cluster cluster) {
+  void aWrongTrustRootIsRefused(ProcessCluster cluster) {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("SPIKE_TRUST_ROOT_NEXUS", "other.example");
     refused(Spike.run(environment, "secret", "list", "--timeout", "5s"), UNAVAILABLE, "spiffe://spike.ist/spike/nexus");
   }
 
   @Test
-  void aCallerWithoutRightsIsDenied(Cluster cluster) {
+  void aCallerWithoutRightsIsDenied(ProcessCluster cluster) {
     String nobody = "spiffe://spike.ist/workload/nobody-" + UUID.randomUUID();
     refused(cluster.spikeAs(nobody, "secret", "list"), DENIED, "Unauthorized");
     refused(cluster.spikeAs(nobody, "secret", "put", "denied/by/all", "a=b"), DENIED, "Unauthorized");
@@ -71,7 +71,7 @@ class BadInputIT {
     refused(run(cluster, "secret", "get", "denied/by/all"), NOT_FOUND, "not found");
   }
 
-  private static Spike.Result run(Cluster cluster, String... arguments) {
+  private static Spike.Result run(ProcessCluster cluster, String... arguments) {
     Path home = cluster.directory().resolveSibling("");
     return Spike.in(home, "", arguments);
   }

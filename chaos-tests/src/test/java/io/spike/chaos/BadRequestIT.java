@@ -3,10 +3,10 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Headers;
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.SharedCluster;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.Tls;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,8 +26,8 @@ class BadRequestIT {
 
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
-  void malformedRequestsAreRefusedAndChangeNothing(HttpClient.Version version, Cluster cluster) throws Exception {
-    try (Cluster.Client client = cluster.client()) {
+  void malformedRequestsAreRefusedAndChangeNothing(HttpClient.Version version, ProcessCluster cluster) throws Exception {
+    try (ProcessCluster.Client client = cluster.client()) {
       client.spike().list();
       Http http = new Http(client, version,
           URI.create(client.spike().cluster().nodes().getFirst().address()));
@@ -62,7 +62,7 @@ class BadRequestIT {
   /** Plain HTTP over the client's identity. */
   private record Http(HttpClient client, URI node) {
 
-    Http(Cluster.Client client, HttpClient.Version version, URI node) {
+    Http(ProcessCluster.Client client, HttpClient.Version version, URI node) {
       this(HttpClient.newBuilder().sslContext(Tls.client(client.identity(), Http::isNexus))
           .sslParameters(Tls.parameters()).version(version).build(), node);
     }

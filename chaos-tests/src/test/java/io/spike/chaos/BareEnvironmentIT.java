@@ -3,9 +3,9 @@ package io.spike.chaos;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.SharedCluster;
-import io.spike.chaos.cluster.Spike;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +35,12 @@ class BareEnvironmentIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"LC_ALL=C", "JAVA_TOOL_OPTIONS=-Dany=thing"})
-  void valuesAndNamesOfFilesStayAsTheyAre(String variable, Cluster cluster) throws Exception {
+  void valuesAndNamesOfFilesStayAsTheyAre(String variable, ProcessCluster cluster) throws Exception {
     assertThat(said(cluster, variable, VALUES)).isEqualTo("OK\n");
   }
 
   @Test
-  void aProgramThatDevAsRunsHasItsCallersEnvironment(Cluster cluster) throws Exception {
+  void aProgramThatDevAsRunsHasItsCallersEnvironment(ProcessCluster cluster) throws Exception {
     String script = "\"$0\" dev --data .spike as spiffe://spike.ist/workload/shop -- sh -c"
         + " 'echo \"${LC_ALL-none} ${JDK_JAVA_OPTIONS-none}\"'";
     assertThat(said(cluster, "LC_ALL=C", script)).isEqualTo("C none\n");
@@ -49,12 +49,12 @@ class BareEnvironmentIT {
 
   /** As where {@code sudo -u} took somebody whose home the other user may not enter. */
   @Test
-  void aDirectoryThatCannotBeEnteredAgainKeepsNobodyOut(Cluster cluster) throws Exception {
+  void aDirectoryThatCannotBeEnteredAgainKeepsNobodyOut(ProcessCluster cluster) throws Exception {
     assertThat(said(cluster, "LC_ALL=C", "mkdir gone && cd gone && rmdir ../gone && \"$0\" version"))
         .as("behind what the shells say of it").contains("\nSPIKE v");
   }
 
-  private static String said(Cluster cluster, String variable, String script) throws IOException, InterruptedException {
+  private static String said(ProcessCluster cluster, String variable, String script) throws IOException, InterruptedException {
     ProcessBuilder shell = new ProcessBuilder(
         List.of("bash", "-c", script, Spike.root().resolve("spike").toString()))
         .directory(cluster.directory().resolveSibling("").toFile()).redirectErrorStream(true);

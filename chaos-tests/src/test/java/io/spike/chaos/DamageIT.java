@@ -3,9 +3,9 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
 import io.spike.chaos.load.PutLoad;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ class DamageIT {
 
   @Test
   void aNodeWithRottenFilesComesBackByItself() throws Exception {
-    try (Cluster cluster = Cluster.start(directory.resolve("cluster")); Cluster.Client client = cluster.client()) {
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster")); ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
       PutLoad load = PutLoad.start(client.spike(), "chaos/damage/", CALLERS, Duration.ofMillis(150));
       try (load) {
@@ -56,7 +56,7 @@ class DamageIT {
     }
   }
 
-  private static Duration comesBack(Cluster cluster, Cluster.Client client, PutLoad load, String name, String says,
+  private static Duration comesBack(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load, String name, String says,
       Predicate<Path> damaged, Path below) throws Exception {
     cluster.stop(name);
     List<Path> files = files(below, damaged);
@@ -72,7 +72,7 @@ class DamageIT {
     assertThat(cluster.log(name).substring(logged)).contains(says);
     long before = load.count();
     await().atMost(Duration.ofSeconds(60)).until(() -> load.count() > before + 50);
-    try (Cluster.Client alone = cluster.client(name)) {
+    try (ProcessCluster.Client alone = cluster.client(name)) {
       load.verify(alone.spike());
     }
     return back;

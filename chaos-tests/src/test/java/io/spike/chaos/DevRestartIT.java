@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.spike.api.RotateRequest;
 import io.spike.api.SecretValues;
-import io.spike.chaos.cluster.Cluster;
+import io.spike.testkit.process.ProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,8 +27,8 @@ class DevRestartIT {
 
   @Test
   void theSameDirectoryBringsBackTheDataAndNoProcessOutlivesItsParent() throws Exception {
-    try (Cluster cluster = start();
-        Cluster.Client client = cluster.client();
+    try (ProcessCluster cluster = start();
+        ProcessCluster.Client client = cluster.client();
         SecretValues values = SecretValues.of(Map.of("value", "kept"))) {
       client.spike().put("dev/restart", values);
       // The end comes at once after that of the old root key.
@@ -37,7 +37,7 @@ class DevRestartIT {
           .until(() -> Objects.requireNonNull(client.spike().cluster().rootKey()).rotation() == null);
     }
     List<Long> children;
-    try (Cluster cluster = start()) {
+    try (ProcessCluster cluster = start()) {
       isThere(cluster);
       endsByItself(cluster);
       children = cluster.processes().entrySet().stream().filter(process -> !process.getKey().equals("dev"))
@@ -47,26 +47,26 @@ class DevRestartIT {
       await("that no process outlives it").atMost(END)
           .until(() -> children.stream().noneMatch(pid -> ProcessHandle.of(pid).isPresent()));
     }
-    try (Cluster cluster = start()) {
+    try (ProcessCluster cluster = start()) {
       isThere(cluster);
     }
   }
 
   @Test
   void afterARestartReadyMeansThatEveryNodeServesAndALoginWorks() throws Exception {
-    Cluster.start(directory.resolve("three"), "--keepers", "1").close();
-    try (Cluster cluster = Cluster.start(directory.resolve("three"))) {
+    ProcessCluster.start(directory.resolve("three"), "--keepers", "1").close();
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("three"))) {
       assertThat(cluster.spike("dev", "ps").orFail().out()).doesNotContain(" sealed ", " starting ", " candidate ");
       assertThat(cluster.environment()).containsKey("VAULT_TOKEN");
     }
   }
 
-  private Cluster start() throws Exception {
-    return Cluster.start(directory.resolve("cluster"), "--nodes", "1", "--keepers", "1");
+  private ProcessCluster start() throws Exception {
+    return ProcessCluster.start(directory.resolve("cluster"), "--nodes", "1", "--keepers", "1");
   }
 
   /** As a node does that finds its files or its replication broken. */
-  private static void endsByItself(Cluster cluster) throws Exception {
+  private static void endsByItself(ProcessCluster cluster) throws Exception {
     Long before = cluster.processes().get(NODE);
     cluster.signal(NODE, "KILL");
     await("that it is started again").atMost(START)
@@ -74,8 +74,8 @@ class DevRestartIT {
     await("that it serves").atMost(START).ignoreExceptions().untilAsserted(() -> isThere(cluster));
   }
 
-  private static void isThere(Cluster cluster) throws Exception {
-    try (Cluster.Client client = cluster.client();
+  private static void isThere(ProcessCluster cluster) throws Exception {
+    try (ProcessCluster.Client client = cluster.client();
         SecretValues found = Objects.requireNonNull(client.spike().get("dev/restart", 0))) {
       assertThat(found.toMap()).isEqualTo(Map.of("value", "kept"));
     }

@@ -8,10 +8,10 @@ import io.spike.api.HealthAnswer;
 import io.spike.api.NodeRole;
 import io.spike.api.Routes;
 import io.spike.api.wire.ClusterCodecs;
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
-import io.spike.chaos.cluster.SharedCluster;
-import io.spike.chaos.cluster.Spike;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,7 +33,7 @@ class DevStartIT {
   private static final int FAILED = 2;
 
   @Test
-  void everyServerUsesTheAotCacheOfTheDistribution(Cluster cluster) throws Exception {
+  void everyServerUsesTheAotCacheOfTheDistribution(ProcessCluster cluster) throws Exception {
     Map<String, Long> processes = new TreeMap<>(cluster.processes());
     processes.keySet().removeIf(name -> !name.startsWith("nexus-") && !name.startsWith("keeper-"));
     assertThat(processes).hasSize(6);
@@ -44,8 +44,8 @@ class DevStartIT {
 
   /** Somebody else may be another development cluster. */
   @Test
-  void whoeverAnswersOnThePortOfAStoppedNodeIsNotTakenForIt(Cluster cluster) throws Exception {
-    try (Cluster.Client client = cluster.client()) {
+  void whoeverAnswersOnThePortOfAStoppedNodeIsNotTakenForIt(ProcessCluster cluster) throws Exception {
+    try (ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
       String port = Objects.requireNonNull(cluster.environmentOf(NODE).get("SPIKE_NEXUS_HEALTH_PORT"));
       cluster.stop(NODE);
@@ -65,7 +65,7 @@ class DevStartIT {
   }
 
   @Test
-  void whoeverEndsACommandUnderAnotherIdentityEndsTheCommandItself(Cluster cluster) throws Exception {
+  void whoeverEndsACommandUnderAnotherIdentityEndsTheCommandItself(ProcessCluster cluster) throws Exception {
     Process as = Spike.command("dev", "as", "--data", cluster.directory().toString(), "spiffe://spike.ist/workload/web",
         "--", "sh", "-c", "trap 'echo told; exit 7' TERM; echo runs; while :; do sleep 0.1; done").start();
     try (BufferedReader out = as.inputReader()) {
@@ -77,7 +77,7 @@ class DevStartIT {
   }
 
   @Test
-  void aCommandUnderAnotherIdentityHasNoTokenOfTheSuperuser(Cluster cluster) throws Exception {
+  void aCommandUnderAnotherIdentityHasNoTokenOfTheSuperuser(ProcessCluster cluster) throws Exception {
     String id = "spiffe://spike.ist/workload/web";
     ProcessBuilder as = Spike.command("dev", "as", "--data", cluster.directory().toString(), id, "--", "sh", "-c",
         "curl -sS --cacert \"$VAULT_CACERT\" -H \"X-Vault-Token: $VAULT_TOKEN\" \"$VAULT_ADDR/v1/auth/token/lookup-self\"");

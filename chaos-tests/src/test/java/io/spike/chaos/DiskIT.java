@@ -1,21 +1,20 @@
 package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.spike.api.AuditQuery;
 import io.spike.api.Reason;
 import io.spike.api.SecretValues;
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Disk;
-import io.spike.chaos.cluster.Health;
-import io.spike.chaos.cluster.Spike;
 import io.spike.chaos.load.PutLoad;
 import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import io.spike.testkit.Prerequisites;
+import io.spike.testkit.process.Disk;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.Spike;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 class DiskIT {
 
   /** CI sets it: there the test must not be passed over. */
-  private static final boolean REQUIRED = "true".equals(System.getenv("SPIKE_REQUIRE_MOUNT"));
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final int WRITES_WITHOUT_IT = 100;
   /** Small, so that a node needs a new file, hence space, soon. */
@@ -50,22 +48,19 @@ class DiskIT {
 
   private void requireDisks() throws Exception {
     Optional<String> obstacle = Disk.obstacle(directory);
-    if (obstacle.isPresent() && REQUIRED) {
-      fail("SPIKE_REQUIRE_MOUNT is set, but " + obstacle.get());
-    }
-    assumeTrue(obstacle.isEmpty(), () -> "no file system can be mounted: " + obstacle.orElse(""));
+    Prerequisites.require(obstacle.isEmpty(), "mounting (" + obstacle.orElse("") + ")");
   }
 
   @Test
   void aFullDiskStopsNoWriteAndLosesNoneAndAReadOnlyOneIsRefusedByItsPath() throws Exception {
     requireDisks();
     Path home = directory.resolve("cluster");
-    Cluster.start(home, "--set", SEGMENT).close();
+    ProcessCluster.start(home, "--set", SEGMENT).close();
     try {
       for (int i = 1; i <= 3; i++) {
         disks.put("nexus-" + i, Disk.under(home.resolve("nexus-" + i)));
       }
-      try (Cluster cluster = Cluster.start(home, "--set", SEGMENT); Cluster.Client client = cluster.client()) {
+      try (ProcessCluster cluster = ProcessCluster.start(home, "--set", SEGMENT); ProcessCluster.Client client = cluster.client()) {
         PutLoad load = PutLoad.start(client.spike(), "chaos/disk/", 4, Duration.ofMillis(50));
         try (load) {
           Health.awaitWhole(client.spike());
@@ -83,7 +78,7 @@ class DiskIT {
     }
   }
 
-  private static String leader(Cluster.Client client) {
+  private static String leader(ProcessCluster.Client client) {
     return Objects.requireNonNull(client.spike().cluster().leader());
   }
 
@@ -92,7 +87,7 @@ class DiskIT {
   }
 
   /** Its process ends by itself, the others go on, and once there is space it comes back and has it all. */
-  private void fill(Cluster cluster, Cluster.Client client, PutLoad load, String name, String role) throws Exception {
+  private void fill(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load, String name, String role) throws Exception {
     long before = System.nanoTime();
     disk(name).fill();
     await().atMost(LIMIT).until(() -> cluster.log(name).contains("No space left on device"));
@@ -109,7 +104,7 @@ class DiskIT {
     disk(name).makeRoom();
     cluster.start(name);
     Health.awaitWhole(client.spike());
-    try (Cluster.Client alone = cluster.client(name)) {
+    try (ProcessCluster.Client alone = cluster.client(name)) {
       load.verify(alone.spike());
     }
     Evidence.keep("the disk of the %s was full: %d puts acknowledged so far, all there once, on that node too; longest"
@@ -117,7 +112,7 @@ class DiskIT {
         full.err().strip());
   }
 
-  private void readOnly(Cluster cluster, Cluster.Client client, String name) throws Exception {
+  private void readOnly(ProcessCluster cluster, ProcessCluster.Client client, String name) throws Exception {
     cluster.stop(name);
     disk(name).makeReadOnly();
     Spike.Result refused = cluster.spike("dev", "start", name);
@@ -136,10 +131,10 @@ class DiskIT {
     requireDisks();
     String path = "tenants/disk/secret";
     Path home = directory.resolve("journal-cluster");
-    Cluster.start(home, "--nodes", "1").close();
+    ProcessCluster.start(home, "--nodes", "1").close();
     try (Disk disk = Disk.under(home.resolve("nexus-1").resolve("journal"));
-        Cluster cluster = Cluster.start(home);
-        Cluster.Client client = cluster.client()) {
+        ProcessCluster cluster = ProcessCluster.start(home);
+        ProcessCluster.Client client = cluster.client()) {
       SpikeClient spike = client.spike();
       try (SecretValues values = SecretValues.of(Map.of("v", "x"))) {
         spike.put(path, values);

@@ -2,9 +2,9 @@ package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.SharedCluster;
-import io.spike.chaos.cluster.Spike;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class FirstSecretIT {
   private Path home = Path.of("");
 
   @BeforeEach
-  void openAShell(Cluster cluster) {
+  void openAShell(ProcessCluster cluster) {
     home = cluster.directory().resolveSibling("");
   }
 
@@ -56,7 +56,7 @@ class FirstSecretIT {
   }
 
   @Test
-  void aLiteWorkloadEncryptsWhatTheOperatorDecryptsAndABrokenBlobLeavesNothing(Cluster cluster) throws IOException {
+  void aLiteWorkloadEncryptsWhatTheOperatorDecryptsAndABrokenBlobLeavesNothing(ProcessCluster cluster) throws IOException {
     Path plain = Files.writeString(home.resolve("plain"), "a text\n");
     Path blob = home.resolve("blob");
     String lite = "spiffe://spike.ist/spike/workload/role/lite";
@@ -91,7 +91,7 @@ class FirstSecretIT {
   }
 
   @Test
-  void aWorkloadSeesWhatAPolicySaysAndNothingElse(Cluster cluster) throws IOException {
+  void aWorkloadSeesWhatAPolicySaysAndNothingElse(ProcessCluster cluster) throws IOException {
     String path = "tenants/acme/shop/db";
     String shop = "spiffe://spike.ist/workload/shop";
     run("secret", "put", path, "v=1");
@@ -115,7 +115,7 @@ class FirstSecretIT {
 
   /** A Nexus of ours speaks SPIKE's interface as a source, too; what comes from here is here. */
   @Test
-  void anImportFromTheClusterItselfReadsEverythingAndChangesNothing(Cluster cluster) {
+  void anImportFromTheClusterItselfReadsEverythingAndChangesNothing(ProcessCluster cluster) {
     run("secret", "put", "first/import", "v=1");
     run("secret", "put", "first/import", "v=2");
     run("policy", "create", "--name", "first-import", "--spiffeid-pattern", "^spiffe://spike\\.ist/workload/import$",

@@ -7,9 +7,9 @@ import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterNode;
 import io.spike.api.MemberDetails;
 import io.spike.api.SealState;
-import io.spike.chaos.cluster.Cluster;
 import io.spike.chaos.load.PutLoad;
 import io.spike.client.SpikeClient;
+import io.spike.testkit.process.ProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ class GrowthIT {
   private static final Duration PAUSE = Duration.ofMillis(20);
   private static final int NODES = 5;
 
-  private static void add(Cluster cluster, SpikeClient client, String name) {
+  private static void add(ProcessCluster cluster, SpikeClient client, String name) {
     cluster.spike("dev", "add").orFail();
     await(name + " asks to join").atMost(TIMEOUT).until(() -> state(client, name).equals(MemberDetails.ASKING));
     client.members().add(name);
@@ -43,7 +43,7 @@ class GrowthIT {
   }
 
   /** Restarts a node; how often the leader changed meanwhile. */
-  private static long restart(Cluster cluster, SpikeClient client, String name) {
+  private static long restart(ProcessCluster cluster, SpikeClient client, String name) {
     long term = client.cluster().term();
     cluster.stop(name);
     cluster.start(name);
@@ -53,8 +53,8 @@ class GrowthIT {
 
   @Test
   void growsAndIsRestartedNodeByNodeWithoutAFailedCall(@TempDir Path directory) throws Exception {
-    try (Cluster cluster = Cluster.start(directory.resolve("cluster"), "--nodes", "1");
-        Cluster.Client client = cluster.client()) {
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"), "--nodes", "1");
+        ProcessCluster.Client client = cluster.client()) {
       SpikeClient spike = client.spike();
       PutLoad load = PutLoad.start(spike, "growth/", 4, PAUSE);
       try (load) {

@@ -2,7 +2,8 @@ package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.chaos.cluster.Spike;
+import io.spike.testkit.Prerequisites;
+import io.spike.testkit.process.Spike;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 class InstalledIT {
 
   @Test
-  void packagesStoreASecretInAnEmptyPlace(@TempDir Path directory) {
+  void packagesStoreASecretInAnEmptyPlace(@TempDir Path directory) throws InterruptedException {
+    Prerequisites.requireCommand("dpkg-deb", "dpkg-deb", "--version");
     String caches = Scale.NIGHTLY ? "" : "no";
     Spike.run(Map.of("SPIKE_PACKAGE_CACHES", caches), "package", directory.toString()).orFail();
     // The local repository of the Maven that runs this: what the build needed is not fetched again.
@@ -20,7 +22,7 @@ class InstalledIT {
         "SPIKE_PACKAGE_CACHES", caches);
     String out = Spike.script(environment, "deploy/check.sh", directory.toString()).orFail().out();
 
-    assertThat(out).contains("the archive stored a secret\n", "the Java program stored a secret\n")
-        .containsAnyOf("the Debian package stored a secret\n", "there is no Debian package");
+    assertThat(out).contains("the archive stored a secret\n", "the Java program stored a secret\n",
+        "the Debian package stored a secret\n");
   }
 }

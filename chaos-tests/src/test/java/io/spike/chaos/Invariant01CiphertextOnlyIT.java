@@ -3,9 +3,9 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.SecretValues;
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
-import io.spike.chaos.cluster.SharedCluster;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -28,12 +28,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class Invariant01CiphertextOnlyIT {
 
   @Test
-  void neitherValueNorKeyNorPathOfASecretIsAnywhereOnTheDisk(Cluster cluster) throws Exception {
+  void neitherValueNorKeyNorPathOfASecretIsAnywhereOnTheDisk(ProcessCluster cluster) throws Exception {
     String path = "canary-path-" + UUID.randomUUID();
     String key = "canary-key-" + UUID.randomUUID();
     String value = "canary-value-" + UUID.randomUUID();
     String name;
-    try (Cluster.Client client = cluster.client(); SecretValues values = SecretValues.of(Map.of(key, value))) {
+    try (ProcessCluster.Client client = cluster.client(); SecretValues values = SecretValues.of(Map.of(key, value))) {
       client.spike().put("tenants/canary/" + path, values);
       client.spike().put(path, values);
       client.spike().get(path);
@@ -60,7 +60,7 @@ class Invariant01CiphertextOnlyIT {
     } finally {
       cluster.start(name);
     }
-    try (Cluster.Client client = cluster.client()) {
+    try (ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
     }
     assertThat(files).isGreaterThan(10);
@@ -70,7 +70,7 @@ class Invariant01CiphertextOnlyIT {
 
   /** The names of the nodes are in the clear in the Raft log: its first entry lists the members. */
   @Test
-  void theSearchWouldFindACanary(Cluster cluster) throws IOException {
+  void theSearchWouldFindACanary(ProcessCluster cluster) throws IOException {
     List<String> found = new ArrayList<>();
     search(cluster.directory(), (file, content) -> {
       if (indexOf(content, "nexus-1".getBytes(StandardCharsets.UTF_8)) >= 0) {

@@ -3,10 +3,10 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
-import io.spike.chaos.cluster.SharedCluster;
 import io.spike.chaos.load.PutLoad;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,8 +21,8 @@ class Invariant09NoHumanIT {
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   @Test
-  void allAcknowledgedPutsAreThereAndNobodyHadToUnseal(Cluster cluster) throws Exception {
-    try (Cluster.Client client = cluster.client()) {
+  void allAcknowledgedPutsAreThereAndNobodyHadToUnseal(ProcessCluster cluster) throws Exception {
+    try (ProcessCluster.Client client = cluster.client()) {
       PutLoad load = PutLoad.start(client.spike(), "chaos/restart/", 8, PAUSE);
       try (load) {
         await().atMost(Duration.ofSeconds(30)).until(() -> load.count() > 500);

@@ -8,13 +8,13 @@ import io.spike.api.ErrorCode;
 import io.spike.api.RootKeyStatus;
 import io.spike.api.RotateRequest;
 import io.spike.api.SecretValues;
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
-import io.spike.chaos.cluster.SharedCluster;
 import io.spike.chaos.load.GetLoad;
 import io.spike.chaos.load.PutLoad;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,8 +48,8 @@ class KeyRotationIT {
   private Path directory = Path.of("");
 
   @Test
-  void rotationsUnderLoadCostNoRequest(Cluster cluster) throws Exception {
-    try (Cluster.Client client = cluster.client()) {
+  void rotationsUnderLoadCostNoRequest(ProcessCluster cluster) throws Exception {
+    try (ProcessCluster.Client client = cluster.client()) {
       underLoad(client.spike());
     }
   }
@@ -58,7 +58,7 @@ class KeyRotationIT {
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true")
   void whateverIsKilledAtWhateverStepTheClusterUnsealsItself() throws Exception {
-    try (Cluster cluster = Cluster.start(directory.resolve("cluster")); Cluster.Client client = cluster.client()) {
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster")); ProcessCluster.Client client = cluster.client()) {
       PutLoad load = PutLoad.start(client.spike(), "chaos/root-killed/", 2, Duration.ofMillis(100));
       try (load) {
         atEveryStep(cluster, client.spike());
@@ -97,7 +97,7 @@ class KeyRotationIT {
   }
 
   /** A Keeper that is asleep holds the rotation up where the others have their new shard and it has its old one alone. */
-  private void atEveryStep(Cluster cluster, SpikeClient client) throws Exception {
+  private void atEveryStep(ProcessCluster cluster, SpikeClient client) throws Exception {
     cluster.signal("keeper-3", "STOP");
     client.rotate(RotateRequest.root(false));
     await().atMost(TIMEOUT).until(() -> taken(cluster, "keeper-1") == taken(cluster, "keeper-2")
@@ -118,7 +118,7 @@ class KeyRotationIT {
   }
 
   /** So many tenants that their keys take several entries, some of which are there when all nodes end. */
-  private static void whileKeysAreWrappedAnew(Cluster cluster, SpikeClient client) {
+  private static void whileKeysAreWrappedAnew(ProcessCluster cluster, SpikeClient client) {
     try (SecretValues values = SecretValues.of(Map.of("k", "v"))) {
       for (int i = 0; i < TENANTS; i++) {
         client.put("tenants/rewrapped-" + i + "/a", values);
@@ -138,7 +138,7 @@ class KeyRotationIT {
   }
 
   /** Each rotation leaves entries of these kinds, several of the second one; all nodes end when the first of a kind is there. */
-  private static void atEveryStepOfATenants(Cluster cluster, SpikeClient client) {
+  private static void atEveryStepOfATenants(ProcessCluster cluster, SpikeClient client) {
     try (SecretValues values = SecretValues.of(Map.of("k", "v".repeat(LARGE)))) {
       for (int i = 0; i < LARGE_SECRETS; i++) {
         client.put("tenants/rotated/" + i, values);
@@ -168,7 +168,7 @@ class KeyRotationIT {
     return client.log(from, 0, kind).entries().size();
   }
 
-  private static void anyTime(Cluster cluster, SpikeClient client) {
+  private static void anyTime(ProcessCluster cluster, SpikeClient client) {
     Random random = new Random(7);
     StringBuilder steps = new StringBuilder();
     int tenantRotations = 0;
@@ -188,14 +188,14 @@ class KeyRotationIT {
         tenantRotations, steps);
   }
 
-  private static void killAndStart(Cluster cluster, SpikeClient client, String keeper) {
+  private static void killAndStart(ProcessCluster cluster, SpikeClient client, String keeper) {
     NODES.forEach(cluster::kill);
     cluster.kill(keeper);
     cluster.start(keeper);
     startAll(cluster, client);
   }
 
-  private static void startAll(Cluster cluster, SpikeClient client) {
+  private static void startAll(ProcessCluster cluster, SpikeClient client) {
     NODES.forEach(cluster::start);
     Health.awaitWhole(client);
   }
@@ -219,7 +219,7 @@ class KeyRotationIT {
   }
 
   /** How often a Keeper said that it took a shard beside what it held. */
-  private static long taken(Cluster cluster, String keeper) throws Exception {
+  private static long taken(ProcessCluster cluster, String keeper) throws Exception {
     return cluster.log(keeper).lines().filter(line -> line.contains("took a shard from")).count();
   }
 }

@@ -3,10 +3,10 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
-import io.spike.chaos.cluster.SharedCluster;
 import io.spike.chaos.load.PutLoad;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +23,9 @@ class LeaderKillIT {
   private static final int WRITES_AFTER = 100;
 
   @Test
-  void aLoopOfPutsGoesOnAndEveryAcknowledgedPutIsThereOnce(Cluster cluster) throws Exception {
+  void aLoopOfPutsGoesOnAndEveryAcknowledgedPutIsThereOnce(ProcessCluster cluster) throws Exception {
     List<Duration> gaps = new ArrayList<>();
-    try (Cluster.Client client = cluster.client()) {
+    try (ProcessCluster.Client client = cluster.client()) {
       PutLoad load = PutLoad.start(client.spike(), "chaos/kill/", CALLERS, PAUSE);
       try (load) {
         for (int i = 0; i < Scale.KILLS; i++) {
@@ -40,7 +40,7 @@ class LeaderKillIT {
   }
 
   /** Kills it, waits until writes go on, starts it again and waits until it is unsealed and has caught up. */
-  private static Duration killLeader(Cluster cluster, Cluster.Client client, PutLoad load) {
+  private static Duration killLeader(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load) {
     Health.awaitWhole(client.spike());
     await().atMost(RECOVERY).until(() -> load.count() > 0);
     long before = System.nanoTime();

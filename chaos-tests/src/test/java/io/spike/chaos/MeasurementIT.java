@@ -2,10 +2,10 @@ package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
-import io.spike.chaos.cluster.SharedCluster;
-import io.spike.chaos.cluster.Spike;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,13 +27,13 @@ class MeasurementIT {
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "more of the same: part of scripts/nightly.sh")
   @ValueSource(strings = {"mix --concurrency 4", "connect --concurrency 4 --bare", "list --concurrency 4",
       "cipher --concurrency 4 --value-bytes 4096"})
-  void otherScenariosDoSoToo(String scenario, Cluster cluster) {
+  void otherScenariosDoSoToo(String scenario, ProcessCluster cluster) {
     theBenchmarkDrivesARunningClusterAndShowsItsReferences(scenario, cluster);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"write --concurrency 64", "read --concurrency 4 --also followers --connection-each"})
-  void theBenchmarkDrivesARunningClusterAndShowsItsReferences(String scenario, Cluster cluster) {
+  void theBenchmarkDrivesARunningClusterAndShowsItsReferences(String scenario, ProcessCluster cluster) {
     List<String> words = new ArrayList<>(List.of("bench"));
     words.addAll(List.of(scenario.split(" ")));
     words.addAll(List.of("--running", "--seconds", "1", "--warm-up", "0", "--secrets", "50"));
@@ -45,7 +45,7 @@ class MeasurementIT {
   }
 
   @Test
-  void atAFixedRateAsManyOperationsAreMeasuredAsWereDue(Cluster cluster, @TempDir Path directory) throws IOException {
+  void atAFixedRateAsManyOperationsAreMeasuredAsWereDue(ProcessCluster cluster, @TempDir Path directory) throws IOException {
     Path json = directory.resolve("rate.json");
     Spike.run(cluster.environment(), "bench", "read", "--running", "--rate", "20", "--concurrency", "2", "--seconds",
         "1",
@@ -55,19 +55,19 @@ class MeasurementIT {
   }
 
   @Test
-  void howLongPutsStandStillWithoutTheLeaderIsMeasured(Cluster cluster, @TempDir Path directory) throws IOException {
+  void howLongPutsStandStillWithoutTheLeaderIsMeasured(ProcessCluster cluster, @TempDir Path directory) throws IOException {
     measurePause(List.of("failover", "--times", "1"), "failover", "the leader is killed", cluster, directory);
   }
 
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "more of the same: part of scripts/nightly.sh")
-  void soIsAHandOver(Cluster cluster, @TempDir Path directory) throws IOException {
+  void soIsAHandOver(ProcessCluster cluster, @TempDir Path directory) throws IOException {
     measurePause(List.of("failover", "--times", "1", "--planned"), "transfer", "the leader is asked to stop", cluster,
         directory);
   }
 
   /** On a slow machine puts may fail meanwhile, which are told beside it. */
-  private static void measurePause(List<String> scenario, String key, String title, Cluster cluster, Path directory)
+  private static void measurePause(List<String> scenario, String key, String title, ProcessCluster cluster, Path directory)
       throws IOException {
     Path json = directory.resolve("pause.json");
     List<String> words = new ArrayList<>(List.of("bench"));
@@ -76,7 +76,7 @@ class MeasurementIT {
     Spike.Result result = Spike.in(cluster.directory().resolveSibling(""), "", words.toArray(String[]::new));
     assertThat(result.out()).as(result.err()).contains(title + ", 1 of 1 times measured");
     assertThat(Files.readString(json)).contains("\"what\":\"" + key + "\",\"inFlight\":8,\"completed\":1,");
-    try (Cluster.Client client = cluster.client()) {
+    try (ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
     }
   }
@@ -96,7 +96,7 @@ class MeasurementIT {
 
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "wants a quiet machine: part of scripts/nightly.sh")
-  void aColdCommandIsWithinTheLimitOfAnEmptyMain(Cluster cluster) {
+  void aColdCommandIsWithinTheLimitOfAnEmptyMain(ProcessCluster cluster) {
     Spike.Result result = Spike.script(cluster.environment(), "scripts/cold-start.sh", "20").orFail();
     assertThat(result.out()).containsPattern("median of 20 [0-9]+ ms; empty main: [0-9]+ ms");
     Evidence.keep("%s", result.out().strip());

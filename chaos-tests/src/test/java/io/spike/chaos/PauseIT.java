@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.spike.api.SecretMetadataAnswer;
 import io.spike.api.SecretValues;
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
-import io.spike.chaos.cluster.SharedCluster;
 import io.spike.chaos.load.PutLoad;
 import io.spike.client.SpikeException;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,8 +38,8 @@ class PauseIT {
   private Path directory = Path.of("");
 
   @Test
-  void itsOldProposalsLandOnceOrNotAtAllAndItAnswersNothingOfThePast(Cluster cluster) throws Exception {
-    try (Cluster.Client client = cluster.client()) {
+  void itsOldProposalsLandOnceOrNotAtAllAndItAnswersNothingOfThePast(ProcessCluster cluster) throws Exception {
+    try (ProcessCluster.Client client = cluster.client()) {
       PutLoad load = PutLoad.start(client.spike(), "chaos/pause/", 8, Duration.ofMillis(20));
       try (load) {
         for (int i = 0; i < Scale.PAUSES; i++) {
@@ -58,12 +58,12 @@ class PauseIT {
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.pause-seconds", matches = "[1-9].*")
   void whatItHeldWhenItFellAsleepNeverLandsOnceTheLogHasForgottenTheRequests() throws Exception {
-    try (Cluster cluster = Cluster.start(directory.resolve("cluster")); Cluster.Client client = cluster.client()) {
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster")); ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
       String leader = Objects.requireNonNull(client.spike().cluster().leader());
       AtomicBoolean asleep = new AtomicBoolean();
       AtomicInteger sent = new AtomicInteger();
-      try (Cluster.Client alone = cluster.client(leader);
+      try (ProcessCluster.Client alone = cluster.client(leader);
           ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
         for (int i = 0; i < WRITERS; i++) {
           writers.execute(() -> {
@@ -97,7 +97,7 @@ class PauseIT {
     }
   }
 
-  private static void putOnce(Cluster.Client alone, String path) {
+  private static void putOnce(ProcessCluster.Client alone, String path) {
     try (SecretValues values = SecretValues.of(Map.of("value", "v"))) {
       alone.spike().put(path, values);
     } catch (SpikeException _) {
@@ -105,7 +105,7 @@ class PauseIT {
     }
   }
 
-  private static Optional<SecretMetadataAnswer> metadata(Cluster.Client client, String path) {
+  private static Optional<SecretMetadataAnswer> metadata(ProcessCluster.Client client, String path) {
     try {
       return Optional.of(client.spike().metadata(path, 0));
     } catch (SpikeException e) {
@@ -116,11 +116,11 @@ class PauseIT {
     }
   }
 
-  private static void pauseLeader(Cluster cluster, Cluster.Client client, PutLoad load, String value)
+  private static void pauseLeader(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load, String value)
       throws Exception {
     Health.awaitWhole(client.spike());
     String leader = Objects.requireNonNull(client.spike().cluster().leader());
-    try (Cluster.Client alone = cluster.client(leader)) {
+    try (ProcessCluster.Client alone = cluster.client(leader)) {
       cluster.signal(leader, "STOP");
       long before = load.count();
       await().atMost(RECOVERY).until(() -> load.count() > before + WRITES_WHILE_PAUSED);
@@ -136,7 +136,7 @@ class PauseIT {
     }
   }
 
-  private static String read(Cluster.Client alone) {
+  private static String read(ProcessCluster.Client alone) {
     try (SecretValues found = alone.spike().get("chaos/paused")) {
       return found == null ? "absent" : String.valueOf(found.text("value"));
     } catch (SpikeException _) {

@@ -3,10 +3,10 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
-import io.spike.chaos.cluster.SharedCluster;
-import io.spike.chaos.cluster.Spike;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,7 @@ class QuickStartIT {
   private Path directory = Path.of("");
 
   @Test
-  void aSecretAPolicyACipherAndTheLossOfEverythingInMemory(Cluster cluster) throws Exception {
+  void aSecretAPolicyACipherAndTheLossOfEverythingInMemory(ProcessCluster cluster) throws Exception {
     Map<String, String> superuser = cluster.environment();
     Spike.run(superuser, "secret", "put", SECRET, "user=shop", "password=s3cret").orFail();
     assertThat(get(cluster).status()).as("a workload without a policy").isNotZero();
@@ -49,16 +49,16 @@ class QuickStartIT {
     assertThat(restore(cluster, shards, 1).out()).contains("Shards remaining:  1");
     assertThat(restore(cluster, shards, 3).out()).contains("restored");
     await().atMost(RECOVERY).untilAsserted(() -> assertThat(get(cluster).orFail().out()).contains("s3cret"));
-    try (Cluster.Client client = cluster.client()) {
+    try (ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
     }
   }
 
-  private static Spike.Result get(Cluster cluster) {
+  private static Spike.Result get(ProcessCluster cluster) {
     return cluster.spikeAs(WORKLOAD, "secret", "get", SECRET);
   }
 
-  private void cipher(Cluster cluster) throws Exception {
+  private void cipher(ProcessCluster cluster) throws Exception {
     Path plain = Files.writeString(directory.resolve("plain"), "a text to be kept from others");
     Path blob = directory.resolve("blob");
     Path back = directory.resolve("back");
@@ -69,7 +69,7 @@ class QuickStartIT {
   }
 
   /** Keepers hold their shards in memory alone. */
-  private static void loseEverything(Cluster cluster) {
+  private static void loseEverything(ProcessCluster cluster) {
     KEEPERS.forEach(cluster::kill);
     NODES.forEach(cluster::kill);
     cluster.start(KEEPERS);
@@ -78,7 +78,7 @@ class QuickStartIT {
         .as("nobody has the root key").isNotZero();
   }
 
-  private static Spike.Result restore(Cluster cluster, Path shards, int index) {
+  private static Spike.Result restore(ProcessCluster cluster, Path shards, int index) {
     return Spike.run(Map.of(), "dev", "as", "--data", cluster.directory().toString(), RESTORE, "--", "sh", "-c",
         Spike.root().resolve("spike") + " operator restore < " + shards.resolve("spike.recovery." + index + ".txt"))
         .orFail();

@@ -2,7 +2,7 @@ package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.chaos.cluster.Cluster;
+import io.spike.testkit.process.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +26,7 @@ class QuietLogIT {
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "waits for a minute: part of scripts/nightly.sh")
   void aNodeSaysThatOthersAreAwayAndNothingMoreAboutIt(@TempDir Path directory) throws Exception {
-    try (Cluster cluster = Cluster.start(directory.resolve("cluster"))) {
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"))) {
       assertThat(saidWithout(cluster, "keeper-3", "nexus-3")).as("with a majority").hasSizeLessThan(FEW);
       assertThat(saidWithout(cluster, "nexus-2")).as("alone").hasSizeLessThan(FEW)
           .filteredOn(line -> line.contains("no leader is there")).hasSize(1);
@@ -34,7 +34,7 @@ class QuietLogIT {
   }
 
   /** What the first node says when these are stopped; it says nothing later. */
-  private static List<String> saidWithout(Cluster cluster, String... others) throws Exception {
+  private static List<String> saidWithout(ProcessCluster cluster, String... others) throws Exception {
     int before = said(cluster).size();
     for (String other : others) {
       cluster.stop(other);
@@ -46,7 +46,7 @@ class QuietLogIT {
     return noticed;
   }
 
-  private static List<String> said(Cluster cluster) throws IOException {
+  private static List<String> said(ProcessCluster cluster) throws IOException {
     return cluster.log("nexus-1").lines().filter(line -> !BUSY.matcher(line).find()).toList();
   }
 }

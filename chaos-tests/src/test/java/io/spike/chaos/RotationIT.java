@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.spike.api.SecretValues;
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
 import io.spike.chaos.load.GetLoad;
 import io.spike.chaos.load.PutLoad;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,8 +27,8 @@ class RotationIT {
 
   @Test
   void noRequestFailsAndNoProcessRestartsWhileIdentitiesRotate() throws Exception {
-    try (Cluster cluster = Cluster.start(directory.resolve("cluster"), "--svid-ttl", "10");
-        Cluster.Client client = cluster.client();
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"), "--svid-ttl", "10");
+        ProcessCluster.Client client = cluster.client();
         SecretValues values = SecretValues.of(Map.of("value", "read while identities rotate"))) {
       client.spike().put("chaos/rotation", values);
       Map<String, Long> processes = cluster.processes();

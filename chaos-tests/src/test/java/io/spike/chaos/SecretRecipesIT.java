@@ -3,9 +3,9 @@ package io.spike.chaos;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.SharedCluster;
-import io.spike.chaos.cluster.Spike;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ class SecretRecipesIT {
   private record Step(String command, String output) {}
 
   @Test
-  void everyRecipePrintsWhatThePageSays(Cluster cluster) throws Exception {
+  void everyRecipePrintsWhatThePageSays(ProcessCluster cluster) throws Exception {
     List<Step> steps = steps(Files.readString(Spike.root().resolve("docs/secrets.md")));
     assertThat(steps).hasSizeGreaterThan(40);
     Path home = Files.createDirectories(cluster.directory().resolveSibling("recipes"));

@@ -2,10 +2,10 @@ package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
-import io.spike.chaos.cluster.SharedCluster;
-import io.spike.chaos.cluster.Spike;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -34,8 +34,8 @@ class ServerStartIT {
   private static final int FAILED = 2;
 
   @Test
-  void aServerThatCannotStartSaysWhy(Cluster cluster) throws Exception {
-    try (Cluster.Client client = cluster.client()) {
+  void aServerThatCannotStartSaysWhy(ProcessCluster cluster) throws Exception {
+    try (ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
       Map<String, String> environment = cluster.environmentOf(NODE);
       Map<String, String> other = cluster.environmentOf("nexus-1");
@@ -53,8 +53,8 @@ class ServerStartIT {
   }
 
   @Test
-  void aSecondBootstrapChangesNothingAndSaysSo(Cluster cluster) throws Exception {
-    try (Cluster.Client client = cluster.client()) {
+  void aSecondBootstrapChangesNothingAndSaysSo(ProcessCluster cluster) throws Exception {
+    try (ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
       String id = client.spike().cluster().clusterId();
       Spike.Result again = cluster.spikeAs("spiffe://spike.ist/spike/bootstrap",
@@ -77,7 +77,7 @@ class ServerStartIT {
         "/no/such/socket");
   }
 
-  private static void takenPorts(Cluster cluster, Map<String, String> environment, Map<String, String> other) {
+  private static void takenPorts(ProcessCluster cluster, Map<String, String> environment, Map<String, String> other) {
     for (String variable : List.of("SPIKE_NEXUS_TLS_PORT", "SPIKE_NEXUS_HEALTH_PORT")) {
       String taken = Objects.requireNonNull(other.get(variable));
       refused(nexus(cluster, with(environment, variable, taken)), FAILED, NEXUS, taken);
@@ -87,7 +87,7 @@ class ServerStartIT {
         "127.0.0.1:0", "--health", taken), FAILED, KEEPER, taken);
   }
 
-  private static Spike.Result nexus(Cluster cluster, Map<String, String> environment) {
+  private static Spike.Result nexus(ProcessCluster cluster, Map<String, String> environment) {
     return cluster.spikeAs("spiffe://spike.ist/spike/nexus/" + NODE, environment, "nexus");
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.spike.api.SecretValues;
-import io.spike.chaos.cluster.Cluster;
+import io.spike.testkit.process.ProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -23,17 +23,17 @@ class SleepIT {
 
   @Test
   void everyNodeSurvivesASleepAndServesAgainByItself(@TempDir Path directory) throws Exception {
-    try (Cluster cluster = Cluster.start(directory.resolve("cluster"), "--svid-ttl", "30")) {
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"), "--svid-ttl", "30")) {
       Map<String, Long> before = cluster.processes();
       cluster.sleep(ASLEEP);
       long woken = System.nanoTime();
-      try (SecretValues values = SecretValues.of(Map.of("value", "awake")); Cluster.Client client = cluster.client()) {
+      try (SecretValues values = SecretValues.of(Map.of("value", "awake")); ProcessCluster.Client client = cluster.client()) {
         await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> client.spike().put(PATH, values));
       }
       Evidence.keep("all processes asleep for %d s: the first write after %d ms", ASLEEP.toSeconds(),
           Duration.ofNanos(System.nanoTime() - woken).toMillis());
       for (String node : new String[]{"nexus-1", "nexus-2", "nexus-3"}) {
-        try (Cluster.Client client = cluster.client(node)) {
+        try (ProcessCluster.Client client = cluster.client(node)) {
           await(node).atMost(TIMEOUT).ignoreExceptions().until(() -> {
             try (SecretValues found = Objects.requireNonNull(client.spike().get(PATH, 0))) {
               return found.toMap().equals(Map.of("value", "awake"));

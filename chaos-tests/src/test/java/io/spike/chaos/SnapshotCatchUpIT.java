@@ -3,9 +3,9 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.Health;
 import io.spike.chaos.load.PutLoad;
+import io.spike.testkit.process.Health;
+import io.spike.testkit.process.ProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -25,9 +25,9 @@ class SnapshotCatchUpIT {
   @Test
   void itComesBackByASnapshotUnsealsItselfAndServes() throws Exception {
     int segment = Scale.MISSED_WRITES * MIN_BYTES / 4;
-    try (Cluster cluster = Cluster.start(directory.resolve("cluster"), "--set", "SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES=20",
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"), "--set", "SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES=20",
         "--set", "SPIKE_NEXUS_RAFT_KEPT_ENTRIES=5", "--set", "SPIKE_NEXUS_RAFT_SEGMENT_BYTES=" + segment);
-        Cluster.Client client = cluster.client()) {
+        ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
       String away = cluster.kill(Health.follower(client.spike()));
       int logged = cluster.log(away).length();
@@ -41,7 +41,7 @@ class SnapshotCatchUpIT {
       Duration back = Duration.ofNanos(System.nanoTime() - from);
       assertThat(cluster.log(away).substring(logged)).contains("took over snapshot");
       assertThat(load.failures()).isEmpty();
-      try (Cluster.Client alone = cluster.client(away)) {
+      try (ProcessCluster.Client alone = cluster.client(away)) {
         load.verify(alone.spike());
       }
       Evidence.keep("%s was away for %d writes, came back by a snapshot and served after %d ms", away, load.count(),

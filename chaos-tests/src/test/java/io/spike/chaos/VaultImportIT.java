@@ -2,10 +2,10 @@ package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.SharedCluster;
-import io.spike.chaos.cluster.Spike;
 import io.spike.identity.Tls;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,7 +26,7 @@ class VaultImportIT {
   private static final int NOT_ALL = 5;
 
   @Test
-  void versionsComeWithTheirNumbersAndTheSecondTimeThereIsNothingToDo(Cluster cluster) throws Exception {
+  void versionsComeWithTheirNumbersAndTheSecondTimeThereIsNothingToDo(ProcessCluster cluster) throws Exception {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     assertThat(environment).containsKeys("VAULT_ADDR", "VAULT_CACERT", "VAULT_TOKEN");
     environment.put("VAULT_NAMESPACE", "leaves");
@@ -45,7 +45,7 @@ class VaultImportIT {
   }
 
   @Test
-  void aSecretKeepsAsManyVersionsAfterwardsAsItWouldThere(Cluster cluster) throws Exception {
+  void aSecretKeepsAsManyVersionsAfterwardsAsItWouldThere(ProcessCluster cluster) throws Exception {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("VAULT_NAMESPACE", "few");
     Spike.run(environment, "secret", "put", "tenants/few/one", "v=1").orFail();
@@ -60,7 +60,7 @@ class VaultImportIT {
   }
 
   @Test
-  void aSecretThatIsDeletedThereIsGoneHereAndItsOlderVersionsAreReadByNumber(Cluster cluster) throws Exception {
+  void aSecretThatIsDeletedThereIsGoneHereAndItsOlderVersionsAreReadByNumber(ProcessCluster cluster) throws Exception {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("VAULT_NAMESPACE", "ended");
     for (String value : List.of("1", "2", "3")) {
@@ -80,7 +80,7 @@ class VaultImportIT {
   }
 
   @Test
-  void aRepeatLeavesTheMetadataThatWasChangedHereAndSaysSo(Cluster cluster) throws Exception {
+  void aRepeatLeavesTheMetadataThatWasChangedHereAndSaysSo(ProcessCluster cluster) throws Exception {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("VAULT_NAMESPACE", "said");
     Spike.run(environment, "secret", "put", "tenants/said/terms", "v=1").orFail();
@@ -96,8 +96,8 @@ class VaultImportIT {
   }
 
   /** The metadata of {@code terms} in a tenant, after it was changed by {@code json} where that is not empty. */
-  private static String vault(Cluster cluster, String tenant, String json) throws Exception {
-    try (Cluster.Client caller = cluster.client();
+  private static String vault(ProcessCluster cluster, String tenant, String json) throws Exception {
+    try (ProcessCluster.Client caller = cluster.client();
         HttpClient http = HttpClient.newBuilder()
             .sslContext(Tls.client(caller.identity(), id -> id.path().startsWith("/spike/nexus")))
             .sslParameters(Tls.parameters()).build()) {

@@ -3,11 +3,11 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.ExternalServer;
-import io.spike.chaos.cluster.SharedCluster;
-import io.spike.chaos.cluster.Spike;
 import io.spike.identity.dev.HeldPorts;
+import io.spike.testkit.process.ExternalServer;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -37,7 +37,7 @@ class VaultServerImportIT {
   private String address = "";
 
   @Test
-  void allSecretsComeThroughARateLimitAndNoRoleGetsMoreThanInVault(Cluster cluster, @TempDir Path home)
+  void allSecretsComeThroughARateLimitAndNoRoleGetsMoreThanInVault(ProcessCluster cluster, @TempDir Path home)
       throws Exception {
     try (http; HeldPorts ports = new HeldPorts()) {
       int port = ports.next();
@@ -64,7 +64,7 @@ class VaultServerImportIT {
         Spike.Result result = Spike.run(environment, "operator", "import", "--from-vault", address, "--to-tenant",
             "from-vault", "-f", "json");
         assertThat(result.status()).as(result.err()).isEqualTo(NOT_ALL);
-        try (Cluster.Client client = cluster.client()) {
+        try (ProcessCluster.Client client = cluster.client()) {
           assertThat(IntStream.range(1, SECRETS))
               .allMatch(i -> client.spike().get("tenants/from-vault/web/" + i) != null);
         }
@@ -77,12 +77,12 @@ class VaultServerImportIT {
     }
   }
 
-  private static Spike.Result get(Cluster cluster, String workload, String path) {
+  private static Spike.Result get(ProcessCluster cluster, String workload, String path) {
     return cluster.spikeAs("spiffe://spike.ist/imported/" + workload, "secret", "get", "tenants/from-vault/" + path);
   }
 
-  private static String leaf(Cluster cluster) throws Exception {
-    try (Cluster.Client client = cluster.client()) {
+  private static String leaf(ProcessCluster cluster) throws Exception {
+    try (ProcessCluster.Client client = cluster.client()) {
       return "-----BEGIN CERTIFICATE-----\n"
           + Base64.getEncoder().encodeToString(client.identity().current().chain().getFirst().getEncoded())
           + "\n-----END CERTIFICATE-----\n";

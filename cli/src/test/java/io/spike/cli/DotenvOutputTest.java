@@ -1,7 +1,6 @@
 package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.spike.api.wire.RawJson;
 import io.spike.cli.Shell.Result;
@@ -9,6 +8,7 @@ import io.spike.cli.env.Variables;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parser;
 import io.spike.api.SecretValues;
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +62,7 @@ class DotenvOutputTest {
   @Test
   @Tag("external")
   void nodeReadsEveryWrittenValueBack() throws Exception {
-    require("node", "-e", "require('dotenv')");
+    Prerequisites.requireCommand("dotenv for node", "node", "-e", "require('dotenv')");
     assertReadBack("node", "-e",
         "console.log(JSON.stringify(require('dotenv').parse(require('fs').readFileSync('.env'))))");
   }
@@ -70,20 +70,8 @@ class DotenvOutputTest {
   @Test
   @Tag("external")
   void pythonReadsEveryWrittenValueBack() throws Exception {
-    require("python3", "-c", "import dotenv");
+    Prerequisites.requireCommand("dotenv for python3", "python3", "-c", "import dotenv");
     assertReadBack("python3", "-c", "import dotenv, json; print(json.dumps(dotenv.dotenv_values('.env')))");
-  }
-
-  private static void require(String... probe) throws InterruptedException {
-    boolean installed;
-    try {
-      installed = new ProcessBuilder(probe).redirectError(ProcessBuilder.Redirect.DISCARD).start().waitFor() == 0;
-    } catch (IOException _) {
-      installed = false;
-    }
-    String missing = probe[0] + " or its dotenv library is not installed";
-    assumeTrue(installed || "true".equals(System.getenv("SPIKE_REQUIRE_TOOLS")), missing);
-    assertThat(installed).as(missing).isTrue();
   }
 
   private void assertReadBack(String... reader) throws Exception {

@@ -8,6 +8,7 @@ import io.spike.api.AuditSpan;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.audit.Bundles;
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ class ProvenQueryTest {
     List<String> command = new ArrayList<>(List.of("python3", "../examples/verify.py", log.key()));
     command.addAll(List.of(flags));
     command.add(file);
-    Process process = Python.start(new ProcessBuilder(command)
+    Process process = Prerequisites.start(new ProcessBuilder(command)
         .redirectOutput(out.toFile()).redirectErrorStream(true));
     return process.waitFor() + " " + Files.readString(out);
   }
@@ -139,7 +140,7 @@ class ProvenQueryTest {
     for (List<String> flags : List.of(List.<String>of(), List.of("--removed"))) {
       List<String> command = new ArrayList<>(List.of("python3", "../examples/verify.py", log.key()));
       command.addAll(flags);
-      assertThat(Python.start(new ProcessBuilder(command).redirectErrorStream(true)
+      assertThat(Prerequisites.start(new ProcessBuilder(command).redirectErrorStream(true)
           .redirectOutput(directory.resolve("out").toFile())).waitFor()).isEqualTo(1);
     }
   }

@@ -11,6 +11,7 @@ import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.audit.Bundles;
 import io.spike.client.audit.ProvenQuery;
 import io.spike.store.index.OperationWords;
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ class RecomputedFindingsTest {
     List<String> command = new ArrayList<>(List.of("python3", "../examples/verify.py", log.key(), "--removed"));
     command.addAll(expected.keySet());
     Path out = directory.resolve("out");
-    Python.start(new ProcessBuilder(command).redirectOutput(out.toFile()).redirectErrorStream(true)).waitFor();
+    Prerequisites.start(new ProcessBuilder(command).redirectOutput(out.toFile()).redirectErrorStream(true)).waitFor();
     String python = "\n" + Files.readString(out);
     Shell shell = Shell.real();
     expected.forEach((file, exitCode) -> {

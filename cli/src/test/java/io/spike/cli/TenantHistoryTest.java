@@ -7,6 +7,7 @@ import io.spike.api.AuditHistory;
 import io.spike.api.AuditSpan;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.audit.Bundles;
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -54,7 +55,7 @@ class TenantHistoryTest {
 
   private String python() throws Exception {
     Path out = directory.resolve("out");
-    Process process = Python.start(new ProcessBuilder("python3", "../examples/verify.py", log.key(), file.toString())
+    Process process = Prerequisites.start(new ProcessBuilder("python3", "../examples/verify.py", log.key(), file.toString())
         .redirectOutput(out.toFile()).redirectErrorStream(true));
     return process.waitFor() + " " + Files.readString(out);
   }

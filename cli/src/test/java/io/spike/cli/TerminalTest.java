@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevWorkloadApi;
 import io.spike.identity.dev.Registrations;
+import io.spike.testkit.Prerequisites;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -108,7 +109,7 @@ class TerminalTest {
       python.environment().put("LC_ALL", "C.UTF-8");
       python.environment().put("SPIFFE_ENDPOINT_SOCKET", socket);
       python.environment().put("SPIKE_ADDR", nexus.address().toString());
-      Process process = Python.start(python);
+      Process process = Prerequisites.start(python);
       String shown = new String(process.getInputStream().readAllBytes(), UTF_8);
       assertThat(process.waitFor()).as(shown).isEqualTo(exitCode);
       return shown;

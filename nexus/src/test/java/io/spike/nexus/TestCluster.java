@@ -5,16 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.spike.api.config.ConfigException;
 import io.spike.api.wire.AuditStream;
 import io.spike.identity.Roles;
-import io.spike.identity.SpiffeId;
-import io.spike.identity.SvidSource;
-import io.spike.identity.dev.DevAuthority;
-import io.spike.identity.dev.HeldPorts;
 import io.spike.identity.http.ListenAddress;
 import io.spike.keeper.Bootstrap;
 import io.spike.keeper.KeeperServer;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
+import io.spike.testkit.InProcessCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,20 +33,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Nodes and Keepers of one cluster in this JVM, on loopback, with identities straight from a development authority. */
-public final class TestCluster implements AutoCloseable {
+public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
-  static final Duration TIMEOUT = Duration.ofSeconds(30);
   static final String SUPERUSER = "spiffe://spike.ist/spike/pilot/role/superuser";
   static final String STRANGER = "spiffe://spike.ist/workload/stranger";
   /** Of JWT-SVIDs that one can log in with, and the tenant that this is for. */
@@ -64,19 +57,15 @@ public final class TestCluster implements AutoCloseable {
   private static final int KEEPERS = 3;
 
   final Roles roles = Roles.from(Map.of());
-  private final DevAuthority authority;
   private final Path data;
   private final int size;
   private final UUID group = UUID.randomUUID();
-  private final Map<String, SvidSource> identities = new HashMap<>();
   private final List<KeeperServer> keepers = new ArrayList<>();
-  private final HeldPorts held = new HeldPorts();
   private final List<Integer> keeperPorts;
   /** Where no Keeper listens. */
   private final List<Integer> nobodys;
   private final List<Integer> httpPorts;
   private final List<Integer> raftPorts;
-  private final @Nullable NexusNode[] nodes;
   /** An erasure pushes a file of the Raft log, and what is kept behind a snapshot, out of it: little here. */
   private final Map<String, String> more = new HashMap<>(
       Map.of("SPIKE_NEXUS_RAFT_SEGMENT_BYTES", "1048576", "SPIKE_NEXUS_RAFT_KEPT_ENTRIES", "100"));
@@ -94,11 +83,10 @@ public final class TestCluster implements AutoCloseable {
   private int founders;
 
   private TestCluster(Path data, int size, Duration svidLife) throws IOException {
+    super(svidLife);
     this.data = data;
     this.size = size;
     this.founders = size;
-    this.authority = DevAuthority.create(DevAuthority.DEFAULT_TRUST_DOMAIN, svidLife);
-    this.nodes = new NexusNode[size];
     this.httpPorts = held.next(size);
     this.raftPorts = held.next(size);
     this.keeperPorts = held.next(KEEPERS);
@@ -217,11 +205,6 @@ public final class TestCluster implements AutoCloseable {
     return ports.stream().map(port -> "https://127.0.0.1:" + port).collect(Collectors.joining(","));
   }
 
-  /** One identity for each ID, which renews itself. */
-  synchronized SvidSource identity(String id) {
-    return identities.computeIfAbsent(id, text -> authority.svidSource(SpiffeId.parse(text)));
-  }
-
   /** Starts a node that was stopped. */
   void startAgain(int index) throws IOException {
     awaitFree(httpPorts.get(index));
@@ -229,10 +212,10 @@ public final class TestCluster implements AutoCloseable {
   }
 
   void start(int index) throws IOException {
-    nodes[index] = NexusNode.start(config(index), identity("spiffe://spike.ist/spike/nexus/" + (index + 1)),
+    register(index, NexusNode.start(config(index), identity("spiffe://spike.ist/spike/nexus/" + (index + 1)),
         audit,
         settings -> settings.withFreeSpaceMin(needed).withClock(() -> Instant.now().plus(ahead))
-            .withHalt((sentence, cause) -> halted(index, sentence, cause)));
+            .withHalt((sentence, cause) -> halted(index, sentence, cause))));
   }
 
   /**
@@ -271,8 +254,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** A node ends as its process would: it leads no more, answers nobody, and does not come back by itself. */
   private void halted(int index, String sentence, Throwable cause) {
-    NexusNode node = nodes[index];
-    nodes[index] = null;
+    NexusNode node = unregister(index);
     if (node != null) {
       LOG.error("node {} halts: {}", index, sentence, cause);
       Thread.ofVirtual().start(() -> {
@@ -289,7 +271,7 @@ public final class TestCluster implements AutoCloseable {
 
   void stop(int index) {
     node(index).close();
-    nodes[index] = null;
+    unregister(index);
   }
 
   /** Empties a Keeper, as a restart of its process would. */
@@ -339,14 +321,6 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  NexusNode node(int index) {
-    NexusNode node = nodes[index];
-    if (node == null) {
-      throw new IllegalStateException("node " + index + " does not run");
-    }
-    return node;
-  }
-
   int port(int index) {
     return httpPorts.get(index);
   }
@@ -355,40 +329,11 @@ public final class TestCluster implements AutoCloseable {
     return data;
   }
 
-  DevAuthority authority() {
-    return authority;
-  }
-
-  int leader() {
-    int[] found = {-1};
-    await("a leader", () -> {
-      for (int i = 0; i < size; i++) {
-        NexusNode node = nodes[i];
-        if (node != null && node.raft().status().role() == Role.LEADER && node.raft().status().ready()) {
-          found[0] = i;
-        }
-      }
-      return found[0] >= 0;
-    });
-    return found[0];
-  }
-
   /** The leader's store once it shows all that anybody was answered. */
   EventStore shown() {
     NexusNode leader = node(leader());
     leader.raft().confirmRead(Instant.now().plusSeconds(30)).join();
     return leader.store();
-  }
-
-  /** Any running node that does not lead. */
-  int follower() {
-    int leader = leader();
-    for (int i = 0; i < size; i++) {
-      if (i != leader && nodes[i] != null) {
-        return i;
-      }
-    }
-    throw new IllegalStateException("no node follows");
   }
 
   /** A client of node {@code index} with the identity {@code id}. */
@@ -405,7 +350,7 @@ public final class TestCluster implements AutoCloseable {
   SSLContext plainTls(KeyManager... keys) throws GeneralSecurityException, IOException {
     KeyStore known = KeyStore.getInstance(KeyStore.getDefaultType());
     known.load(null, null);
-    known.setCertificateEntry("authority", authority.x509Bundle().getFirst());
+    known.setCertificateEntry("authority", authority().x509Bundle().getFirst());
     TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     trust.init(known);
     SSLContext tls = SSLContext.getInstance("TLS");
@@ -424,34 +369,24 @@ public final class TestCluster implements AutoCloseable {
   }
 
   void awaitServing() {
-    await("all nodes serve", () -> {
-      for (NexusNode node : nodes) {
-        if (node != null && !node.state().serves()) {
-          return false;
-        }
-      }
-      return true;
-    });
+    await("all nodes serve", () -> runningNodes().stream().allMatch(node -> node.state().serves()));
   }
 
-  static void await(String what, BooleanSupplier condition) {
-    Awaitility.await(what).atMost(TIMEOUT).pollInterval(Duration.ofMillis(20)).until(condition::getAsBoolean);
-  }
-
-  /** Stops what still runs, all at once. */
   @Override
-  public void close() {
+  protected boolean isLeader(NexusNode node) {
+    return node.raft().status().role() == Role.LEADER && node.raft().status().ready();
+  }
+
+  @Override
+  protected void shutDown(NexusNode node) {
+    node.close();
+  }
+
+  @Override
+  protected void release() {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (int i = 0; i < size; i++) {
-        int index = i;
-        if (nodes[index] != null) {
-          threads.execute(() -> stop(index));
-        }
-      }
       keepers.forEach(keeper -> threads.execute(keeper::close));
     }
     audit.close();
-    identities.values().forEach(SvidSource::close);
-    held.close();
   }
 }

@@ -4,9 +4,9 @@ import static io.spike.nexus.VaultCalls.call;
 import static io.spike.nexus.VaultCalls.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.spike.identity.Identity;
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,12 +80,7 @@ class VaultAgentTest {
     command.environment().keySet().removeIf(name -> name.startsWith("VAULT_"));
     command.environment().putAll(Map.of("HOME", directory.toString(), "VAULT_ADDR", cluster.vaultAddress(0).toString(),
         "VAULT_CACERT", "ca.pem", "VAULT_CLIENT_CERT", "svid.pem", "VAULT_CLIENT_KEY", "key.pem"));
-    try {
-      return command.start();
-    } catch (IOException e) {
-      assumeTrue("true".equals(System.getenv("SPIKE_REQUIRE_TOOLS")), "vault is not installed");
-      throw e;
-    }
+    return Prerequisites.start(command);
   }
 
   private String read(String file) throws IOException {

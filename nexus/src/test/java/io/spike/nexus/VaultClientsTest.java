@@ -2,7 +2,6 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jopenlibs.vault.SslConfig;
 import io.github.jopenlibs.vault.Vault;
@@ -11,6 +10,7 @@ import io.github.jopenlibs.vault.api.Logical;
 import io.github.jopenlibs.vault.response.LogicalResponse;
 import io.spike.identity.Identity;
 import io.spike.nexus.RawHttps.Answer;
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -194,7 +194,7 @@ class VaultClientsTest {
   /** The same as in {@code scripts/vault-clients.sh}; passed over where {@code python3} has no hvac, which CI installs. */
   @Test
   void hvac_works_with_versions_metadata_and_odd_names(@TempDir Path directory) throws Exception {
-    assumeTrue(python(directory, "-c", "import hvac") == 0, "hvac is not installed");
+    Prerequisites.requireCommand("hvac", "python3", "-c", "import hvac");
     int status = python(directory, "../scripts/vault-clients.py");
     assertThat(status).as(Files.readString(directory.resolve("out"))).isZero();
   }
@@ -209,12 +209,7 @@ class VaultClientsTest {
     python.command().addAll(List.of(arguments));
     python.environment().putAll(Map.of("VAULT_ADDR", cluster.vaultAddress(0).toString(), "VAULT_CACERT",
         bundle.toString(), "VAULT_TOKEN", token()));
-    try {
-      return python.start().waitFor();
-    } catch (IOException e) {
-      assumeTrue(false, "python3 is not installed");
-      throw e;
-    }
+    return Prerequisites.start(python).waitFor();
   }
 
   private String token0() {

@@ -53,7 +53,7 @@ class RotationTest {
           PeerChannel channel = new PeerChannel(settings.me().raftAddress(), Transport.client(peer, _ -> true),
               Grpc.addressedTo(settings.groupId(), name))) {
         assertThatThrownBy(() -> askNewest(channel)).hasMessageContaining("the newest snapshot here covers");
-        cluster.identity(name).replaceBundles(
+        cluster.identityOf(name).replaceBundles(
             Map.of("spike.ist", DevAuthority.create("spike.ist", Duration.ofHours(1)).x509Bundle()));
         assertThatThrownBy(() -> askNewest(channel)).hasMessageContaining("UNAUTHENTICATED");
       }

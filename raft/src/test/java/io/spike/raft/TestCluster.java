@@ -1,12 +1,12 @@
 package io.spike.raft;
 
 import io.spike.identity.SpiffeId;
-import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.DevSvidSource;
-import io.spike.identity.dev.HeldPorts;
 import io.spike.raft.model.Member;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.TransferCandidates;
+import io.spike.testkit.InProcessCluster;
+import io.spike.testkit.Link;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,19 +25,14 @@ import java.util.function.UnaryOperator;
 import org.apache.ratis.server.RaftServer;
 import org.awaitility.Awaitility;
 
-/** Three nodes in this process, each with its own directory, port, SVID and view of the cables to the others. */
-public final class TestCluster implements AutoCloseable {
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+/** Three Raft nodes that replicate a {@link FileReplica}, connected by {@link Link}s that a test can cut. */
+public final class TestCluster extends InProcessCluster<String, RaftNode> {
 
   private final UUID group = UUID.randomUUID();
   private final Path root;
   private final UnaryOperator<RaftSettings> tune;
-  private final DevAuthority authority;
   private final Map<String, Integer> ports = new TreeMap<>();
-  private final HeldPorts held = new HeldPorts();
   private final Map<String, Link> links = new TreeMap<>();
-  private final Map<String, RaftNode> nodes = new ConcurrentSkipListMap<>();
   private final Map<String, FileReplica> replicas = new ConcurrentSkipListMap<>();
   private final Map<String, DevSvidSource> identities = new ConcurrentSkipListMap<>();
   private boolean cables = true;
@@ -48,9 +43,9 @@ public final class TestCluster implements AutoCloseable {
 
   /** Nothing is started yet. */
   public TestCluster(Path root, Duration svidLife, UnaryOperator<RaftSettings> tune) throws IOException {
+    super(svidLife);
     this.root = root;
     this.tune = tune;
-    authority = DevAuthority.create("spike.ist", svidLife);
     for (int i = 1; i <= 3; i++) {
       ports.put("node-" + i, held.next());
     }
@@ -87,12 +82,8 @@ public final class TestCluster implements AutoCloseable {
     return List.copyOf(ports.keySet());
   }
 
-  DevAuthority authority() {
-    return authority;
-  }
-
   /** The identity of a running node. */
-  DevSvidSource identity(String name) {
+  DevSvidSource identityOf(String name) {
     return Optional.ofNullable(identities.get(name)).orElseThrow();
   }
 
@@ -163,14 +154,14 @@ public final class TestCluster implements AutoCloseable {
       replica.close();
       throw e;
     }
-    nodes.put(name, node);
+    register(name, node);
     replicas.put(name, replica);
     identities.put(name, identity);
     return node;
   }
 
   public DevSvidSource identify(String name) {
-    return authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus/" + name));
+    return authority().svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus/" + name));
   }
 
   private boolean isHeard(String name, SpiffeId peer) {
@@ -217,7 +208,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   private void forget(String name) {
-    nodes.remove(name);
+    unregister(name);
     replicas.remove(name);
     Optional.ofNullable(identities.remove(name)).ifPresent(DevSvidSource::close);
   }
@@ -227,16 +218,8 @@ public final class TestCluster implements AutoCloseable {
     return node(name).ratis();
   }
 
-  public RaftNode node(String name) {
-    return Optional.ofNullable(nodes.get(name)).orElseThrow();
-  }
-
   public FileReplica replica(String name) {
     return Optional.ofNullable(replicas.get(name)).orElseThrow();
-  }
-
-  public List<String> running() {
-    return List.copyOf(nodes.keySet());
   }
 
   public Link link(String from, String to) {
@@ -274,24 +257,6 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** The node that leads and is ready; waits for one. */
-  public String leader() {
-    return leaderAmong(running());
-  }
-
-  /** The node of these that leads and is ready; waits for one. */
-  String leaderAmong(List<String> some) {
-    Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(20))
-        .until(() -> some.stream().anyMatch(name -> node(name).status().ready()));
-    return some.stream().filter(name -> node(name).status().ready()).findFirst().orElseGet(() -> leaderAmong(some));
-  }
-
-  /** One that runs and does not lead. */
-  public String follower() {
-    String leader = leader();
-    return running().stream().filter(name -> !name.equals(leader)).findFirst().orElseThrow();
-  }
-
   public static Instant soon() {
     return Instant.now().plus(TIMEOUT);
   }
@@ -322,13 +287,21 @@ public final class TestCluster implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    heal();
-    running().parallelStream().forEach(name -> node(name).closeNow());
-    running().forEach(this::forget);
+  protected boolean isLeader(RaftNode node) {
+    return node.status().ready();
+  }
+
+  @Override
+  protected void shutDown(RaftNode node) {
+    links.values().forEach(Link::resume);
+    node.closeNow();
+  }
+
+  @Override
+  protected void release() throws IOException {
+    identities.values().forEach(DevSvidSource::close);
     for (Link link : links.values()) {
       link.close();
     }
-    held.close();
   }
 }

@@ -2,8 +2,8 @@ package io.spike.bench.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,7 +12,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Passed over where there is no etcd, unless {@code SPIKE_REQUIRE_ETCD} is set. */
 class EtcdTest {
 
   @TempDir
@@ -21,7 +20,7 @@ class EtcdTest {
   @Test
   void whatIsPutIsGotBackAndNoProcessIsLeft() throws Exception {
     Optional<Path> program = Etcd.program();
-    assumeTrue(program.isPresent() || System.getenv("SPIKE_REQUIRE_ETCD") != null, "etcd is not installed");
+    Prerequisites.require(program.isPresent(), "etcd");
     List<ProcessHandle> processes;
     try (Etcd etcd = Etcd.start(program.orElseThrow(), directory, 3)) {
       processes = etcd.processes().toList();

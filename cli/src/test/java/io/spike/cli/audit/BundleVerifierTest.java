@@ -8,12 +8,12 @@ import io.spike.api.AuditBundle;
 import io.spike.api.AuditBundle.AuditRecord;
 import io.spike.api.AuditBundle.OpenedPart;
 import io.spike.api.wire.AuditCodecs;
-import io.spike.cli.Python;
 import io.spike.client.audit.BundleVerifier;
 import io.spike.client.audit.EntryKinds;
 import io.spike.client.audit.UnprovenException;
 import io.spike.client.audit.VerifierKey;
 import io.spike.store.entry.EntryKind;
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -255,7 +255,7 @@ class BundleVerifierTest {
       command.add(file.toString());
     }
     Path out = directory.resolve("verdicts");
-    Process process = Python.start(new ProcessBuilder(command).redirectOutput(out.toFile())
+    Process process = Prerequisites.start(new ProcessBuilder(command).redirectOutput(out.toFile())
         .redirectError(ProcessBuilder.Redirect.INHERIT));
     assertThat(process.waitFor()).isEqualTo(8);
     List<String> lines = Files.readAllLines(out);

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.AuditSpan;
 import io.spike.api.wire.AuditCodecs;
-import io.spike.cli.Python;
 import io.spike.client.audit.SpanVerifier;
 import io.spike.client.audit.UnprovenException;
 import io.spike.client.audit.VerifierKey;
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ class SpanVerifierTest {
   private static String python(String key, byte[] json) throws Exception {
     Path file = Files.write(directory.resolve("span.json"), json);
     Path out = directory.resolve("out");
-    Process process = Python.start(new ProcessBuilder("python3", "../examples/verify.py", key, file.toString())
+    Process process = Prerequisites.start(new ProcessBuilder("python3", "../examples/verify.py", key, file.toString())
         .redirectOutput(out.toFile()).redirectErrorStream(true));
     return process.waitFor() + " " + Files.readString(out);
   }

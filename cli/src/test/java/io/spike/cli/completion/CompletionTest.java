@@ -3,12 +3,12 @@ package io.spike.cli.completion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.CommandTree;
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,10 +33,10 @@ class CompletionTest {
     return Files.writeString(directory.resolve("script"), text);
   }
 
-  private static void assumeInstalled(String shell) {
+  private static void requireShell(String shell) {
     boolean found = List.of("/bin/", "/usr/bin/", "/usr/local/bin/").stream()
         .anyMatch(place -> Files.isExecutable(Path.of(place + shell)));
-    Assumptions.assumeTrue(found, shell + " is not installed");
+    Prerequisites.require(found, shell);
   }
 
   @Test
@@ -70,13 +70,13 @@ class CompletionTest {
 
   @Test
   void zshTakesTheScript() throws Exception {
-    assumeInstalled("zsh");
+    requireShell("zsh");
     assertThat(run("zsh", "-n", script(ZshScript.of(nodes)).toString())).isEmpty();
   }
 
   @Test
   void fishTakesTheScript() throws Exception {
-    assumeInstalled("fish");
+    requireShell("fish");
     assertThat(run("fish", "--no-execute", script(FishScript.of(nodes)).toString())).isEmpty();
   }
 

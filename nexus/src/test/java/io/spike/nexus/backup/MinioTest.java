@@ -3,7 +3,6 @@ package io.spike.nexus.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevAuthority;
@@ -12,6 +11,7 @@ import io.spike.identity.dev.IssuedSvid;
 import io.spike.nexus.TestCluster;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.store.log.LogPosition;
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -69,12 +69,7 @@ class MinioTest {
         .redirectOutput(directory.resolve("minio.log").toFile());
     command.environment().putAll(Map.of("MINIO_ROOT_USER", "testkey1", "MINIO_ROOT_PASSWORD", "testsecret1",
         "MINIO_BROWSER", "off", "MINIO_UPDATE", "off", "HOME", directory.toString()));
-    try {
-      minio = command.start();
-    } catch (IOException e) {
-      assumeTrue("true".equals(System.getenv("SPIKE_REQUIRE_TOOLS")), "minio is not installed");
-      throw e;
-    }
+    minio = Prerequisites.start(command);
     s3 = new BucketClient(settings("admin", keys, ca.toString()).bucket(), keys, ca, TIMEOUT).call("connect",
         client -> client);
     await().atMost(TIMEOUT).ignoreExceptions().until(() -> s3.listBuckets().buckets().isEmpty());

@@ -1,4 +1,4 @@
-package io.spike.chaos.cluster;
+package io.spike.testkit.process;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.spike.chaos.cluster;
+package io.spike.testkit.process;
 
 import static org.awaitility.Awaitility.await;
 

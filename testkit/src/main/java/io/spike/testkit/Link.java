@@ -1,4 +1,4 @@
-package io.spike.raft;
+package io.spike.testkit;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,8 +12,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The cable from one node to another. Cut, it swallows everything and keeps connections open, as a real one does. Refusing, it
- * ends connections and takes no new ones, as the host of a process does that has ended.
+ * A TCP proxy between two nodes. When cut, it holds back all traffic and keeps connections open, like a network partition. When
+ * refusing, it closes connections and accepts no new ones, like the host of a dead process.
  */
 public final class Link implements AutoCloseable {
 
@@ -27,7 +27,7 @@ public final class Link implements AutoCloseable {
   private volatile ServerSocket listener;
 
   /** Listens on {@code port}, which others leave alone, also while it is closed. */
-  Link(int port, int target) throws IOException {
+  public Link(int port, int target) throws IOException {
     this.port = port;
     this.target = target;
     this.listener = listen();
@@ -39,7 +39,7 @@ public final class Link implements AutoCloseable {
     return fresh;
   }
 
-  int port() {
+  public int port() {
     return port;
   }
 
@@ -60,7 +60,7 @@ public final class Link implements AutoCloseable {
   }
 
   /** From now on nothing passes. */
-  void cut() {
+  public void cut() {
     lock.lock();
     try {
       cut = true;
@@ -70,14 +70,15 @@ public final class Link implements AutoCloseable {
   }
 
   /** What was held back passes now, late, and connections are taken again. */
-  void heal() throws IOException {
+  public void heal() throws IOException {
     if (listener.isClosed()) {
       listener = listen();
     }
-    mend();
+    resume();
   }
 
-  private void mend() {
+  /** Ends a {@link #cut}. */
+  public void resume() {
     lock.lock();
     try {
       cut = false;
@@ -162,7 +163,7 @@ public final class Link implements AutoCloseable {
   @Override
   public void close() throws IOException {
     listener.close();
-    mend();
+    resume();
     for (Socket socket : sockets) {
       socket.close();
     }

@@ -1,8 +1,8 @@
-package io.spike.chaos.cluster;
+package io.spike.testkit.process;
 
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** A third-party server from PATH, on loopback. Without the program a test is skipped, unless {@code SPIKE_REQUIRE_TOOLS} is true. */
+/** A third-party server from PATH, on loopback. */
 public final class ExternalServer implements AutoCloseable {
 
   private final Process process;
@@ -25,13 +25,7 @@ public final class ExternalServer implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true)
         .redirectOutput(log.toFile());
     builder.environment().put("HOME", home.toString());
-    Process process;
-    try {
-      process = builder.start();
-    } catch (IOException e) {
-      assumeTrue("true".equals(System.getenv("SPIKE_REQUIRE_TOOLS")), command[0] + " is not installed");
-      throw e;
-    }
+    Process process = Prerequisites.start(builder);
     try {
       await().atMost(Duration.ofSeconds(30)).ignoreExceptions().failFast(() -> !process.isAlive())
           .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());

@@ -1,4 +1,4 @@
-package io.spike.chaos.cluster;
+package io.spike.testkit.process;
 
 import io.spike.api.ClusterNode;
 import io.spike.client.ClientSettings;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * A development cluster that runs as real processes in a directory of its own, side by side with any other. Closing it
  * stops all of them and fails when one would not go. For one thread, but {@link #client} may be shared.
  */
-public final class Cluster implements AutoCloseable {
+public final class ProcessCluster implements AutoCloseable {
 
   private static final Duration READY_LIMIT = Duration.ofMinutes(3);
   private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
@@ -44,7 +44,7 @@ public final class Cluster implements AutoCloseable {
   /** What clients find, which stays for as long as the cluster runs: to ask takes a process. */
   private @Nullable Map<String, String> known;
 
-  private Cluster(Path directory, Process dev) {
+  private ProcessCluster(Path directory, Process dev) {
     this.directory = directory;
     this.dev = dev;
     this.said = new CompletableFuture<>();
@@ -58,13 +58,13 @@ public final class Cluster implements AutoCloseable {
    *
    * @param options of {@code spike dev}
    */
-  public static Cluster start(Path directory, String... options) throws IOException, InterruptedException {
+  public static ProcessCluster start(Path directory, String... options) throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(List.of("dev", "--data", directory.toString()));
     arguments.addAll(Arrays.asList(options));
     Process dev = Spike.command(arguments.toArray(String[]::new))
         .redirectError(ProcessBuilder.Redirect.appendTo(standardError(directory).toFile()))
         .start();
-    Cluster cluster = new Cluster(directory, dev);
+    ProcessCluster cluster = new ProcessCluster(directory, dev);
     try {
       cluster.said.get(READY_LIMIT.toSeconds(), TimeUnit.SECONDS);
       return cluster;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.spike.testkit;
+
+import org.jspecify.annotations.NullMarked;
