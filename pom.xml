@@ -47,8 +47,17 @@
     <slf4j.version>2.0.20</slf4j.version>
     <!-- How many JVMs a module's unit tests are spread over; more where they mostly wait. -->
     <test.forks>1</test.forks>
-    <!-- With several: long tests first, so that none is left alone at the end. -->
-    <test.order>alphabetical</test.order>
+    <!-- Tags of the integration tests to run. A profile replaces the default tier with its own; profiles can be combined. -->
+    <tier.default>!faults &amp; !packaging &amp; !clients</tier.default>
+    <tier.faults>off</tier.faults>
+    <tier.packaging>off</tier.packaging>
+    <tier.clients>off</tier.clients>
+    <skipUnitTests>${skipTests}</skipUnitTests>
+    <skipTests>false</skipTests>
+    <!-- Every build checks nullness. The other checks of Error Prone take most of the compile time, so only -Plint runs them. -->
+    <errorprone.checks>-XepDisableAllChecks</errorprone.checks>
+    <!-- Test JVMs are too short-lived to repay the optimizing compiler. -->
+    <test.jvm.flags>${jvm.flags} -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.flags>
     <!-- Flags every JVM that loads Netty, RocksDB or our own native calls is started with. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
   </properties>
@@ -219,7 +228,7 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:RemoveUnusedImports:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+            <arg>-Xplugin:ErrorProne ${errorprone.checks} -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:RemoveUnusedImports:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
@@ -247,9 +256,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${jvm.flags} -Xmx1g</argLine>
+          <skipTests>${skipUnitTests}</skipTests>
+          <argLine>${test.jvm.flags}</argLine>
           <forkCount>${test.forks}</forkCount>
-          <runOrder>${test.order}</runOrder>
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <!-- The rules between packages need the names of classes, not the bytes of every library. -->
             <archunit.resolveMissingDependenciesFromClassPath>false</archunit.resolveMissingDependenciesFromClassPath>
@@ -261,7 +271,9 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${jvm.flags} -Xmx1g</argLine>
+          <argLine>${test.jvm.flags}</argLine>
+          <forkCount>${test.forks}</forkCount>
+          <groups>(${tier.default}) | ${tier.faults} | ${tier.packaging} | ${tier.clients}</groups>
           <!-- A shared cluster holds little while tests read all of it, and the same on every machine. -->
           <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
@@ -274,6 +286,22 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>lint</id>
+      <properties><errorprone.checks>-XepDisableWarningsInGeneratedCode</errorprone.checks></properties>
+    </profile>
+    <profile>
+      <id>faults</id>
+      <properties><tier.faults>faults</tier.faults><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
+    </profile>
+    <profile>
+      <id>packaging</id>
+      <properties><tier.packaging>packaging</tier.packaging><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
+    </profile>
+    <profile>
+      <id>clients</id>
+      <properties><tier.clients>clients</tier.clients><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
+    </profile>
     <!-- One compiler for all modules, warm after the first; it needs what .mvn/jvm.config opens to it. -->
     <profile>
       <id>compiler-of-maven</id>

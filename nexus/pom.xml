@@ -10,7 +10,7 @@
   <name>spike-nexus</name>
   <description>The server: routes, authorization, node wiring</description>
   <properties>
-    <test.forks>3</test.forks>
+    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-api</artifactId></dependency>

@@ -8,10 +8,9 @@
   </parent>
   <artifactId>spike-raft</artifactId>
   <name>spike-raft</name>
-  <description>Ratis and nothing else: state machine, batching, reads, snapshots, TLS</description>
+  <description>Replication on Apache Ratis: batching, reads, snapshots, membership, TLS</description>
   <properties>
-    <test.forks>3</test.forks>
-    <test.order>reversealphabetical</test.order>
+    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-store</artifactId></dependency>

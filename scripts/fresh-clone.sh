@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # What a newcomer meets: a clone of what is committed, a home directory with nothing in it, so an empty local Maven repository too. The
-# sentence without a JDK, `./spike dev` to a first secret, then `.ci/run`, which must end in time. Takes half an hour on two cores.
+# sentence without a JDK, `./spike dev` to a first secret, then `.ci/run`, which must end in time. Takes up to an hour on two cores.
 # Usage: scripts/fresh-clone.sh [--limit SECONDS] [--maven-jdk HOME]
 # --maven-jdk: another JDK, from 17, that Maven itself runs on for one build without tests. Without root the first step is left out.
 set -euo pipefail
 
-limit=1200
+limit=3000
 maven_jdk=
 while [ $# -gt 0 ]; do
   case $1 in

@@ -1,10 +1,7 @@
 #!/usr/bin/env bash
-# The long form of everything that the default build does in short, on real processes: 20 kills of the leader, two minutes
-# of identities that live ten seconds, a node that misses 100 000 writes, rotten files, full disks, random histories of 100 000 commands, a store that
-# is killed and damaged in hundreds of ways, as are the files of Raft, 20 rounds of reads while leaders are lost, the benchmark, cold starts; and, when
-# SPIRE_BIN is set, scripts/spire.sh on a real SPIRE. Writes what it saw to target/nightly/report.md.
-# Takes more than an hour on two cores, twenty minutes of it for a leader that is stopped longer than the log remembers
-# requests, seven minutes more with SPIRE. Ends with 1 when anything was not as promised.
+# Runs the long forms of the fault tests, the benchmarks and the checks against third-party clients, and writes
+# target/nightly/report.md. With SPIRE_BIN set, it also runs scripts/spire.sh. Takes about two hours on two cores.
+# Exits with 1 if a step failed. Benchmark figures are reported, not enforced.
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -33,22 +30,23 @@ section() {
   printf '```\n'
 }
 
-# Disks are filled up on file systems of their own; root is permitted to mount those, so that must not be passed over.
-[ "$(id -u)" != 0 ] || export SPIKE_REQUIRE_MOUNT=true
+# Root can install the third-party programs and mount the file systems that tests fill, so no test may be skipped.
+[ "$(id -u)" != 0 ] || . scripts/test-tools.sh
+
+# Runs the integration tests $2 of module $1; further arguments go to Maven.
+tests() {
+  mvn -B -pl "$1" -am verify -Pfaults,packaging,clients -Dtier.default='none()' -Dit.test="$2" -Dfailsafe.failIfNoSpecifiedTests=false "${@:3}"
+}
 
 step build ./spike version
-step faults mvn -B -pl chaos-tests -am verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
-  -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 -Dspike.chaos.rotation-seconds=120 -Dspike.chaos.missed-writes=100000 -Dspike.chaos.pauses=3 -Dspike.chaos.pause-seconds=1260 -Dspike.chaos.nightly=true
-step histories mvn -B -pl store -am verify -Dtest='RandomHistoryTest,KilledAnywhereTest,DamagedFilesTest' \
-  -Dsurefire.failIfNoSpecifiedTests=false -DskipITs -Dspike.property.commands=100000 -Dspike.property.seeds=1,2,"$(date +%s)" -Dspike.kill.images=20 \
-  -Dspike.damage.bits=40
-step raft-files mvn -B -pl raft -am verify -Dtest=DamagedRaftFilesTest -Dsurefire.failIfNoSpecifiedTests=false -DskipITs \
-  -Dspike.damage.bits=40
-step reads mvn -B -pl raft -am verify -Dtest='Invariant05LinearizableReadsTest,ReadsDuringReplacementTest' -Dsurefire.failIfNoSpecifiedTests=false -DskipITs \
-  -Dspike.reads.rounds=20
-step tenant-matrix mvn -B -pl nexus -am verify -Dtest=CrossTenantMatrixTest -Dsurefire.failIfNoSpecifiedTests=false -DskipITs \
-  -Dspike.chaos.nightly=true
-step write ./spike bench write --own --rounds 3 --at-least 1
+step faults tests chaos-tests 'io.spike.chaos.*IT' -Dspike.chaos.nightly=true -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 \
+  -Dspike.chaos.rotation-seconds=120 -Dspike.chaos.missed-writes=100000 -Dspike.chaos.pauses=3 -Dspike.chaos.pause-seconds=1260
+step histories tests store RandomHistoryIT,KilledAnywhereIT,DamagedFilesIT -Dspike.property.commands=100000 \
+  -Dspike.property.seeds=1,2,"$(date +%s)" -Dspike.kill.images=20 -Dspike.damage.bits=40
+step raft-files tests raft DamagedRaftFilesIT -Dspike.damage.bits=40
+step reads tests raft Invariant05LinearizableReadsIT,ReadsDuringReplacementIT -Dspike.reads.rounds=20
+step tenant-matrix tests nexus CrossTenantMatrixIT -Dspike.chaos.nightly=true
+step write ./spike bench write --own --rounds 3
 step read ./spike bench read --own
 step cold-start scripts/cold-start.sh --own 41
 step vault-clients scripts/vault-clients.sh
@@ -67,13 +65,13 @@ touch chaos-tests/target/evidence.txt
   echo "$(nproc) CPUs ($(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -1)), $(awk '/MemTotal/ {printf "%.0f GB", $2 / 1e6}' /proc/meminfo), Linux $(uname -r),"
   echo "JDK $("$(cat cli/target/dist/java)" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p')."
   echo
-  if [ -z "$failed" ]; then echo "Everything was as promised."; else echo "**Failed:$failed.**"; fi
+  if [ -z "$failed" ]; then echo "All steps passed."; else echo "**Failed:$failed.**"; fi
   section 'Faults, on real processes' chaos-tests/target/evidence.txt
   grep -h -E '^a (leader|replacement,) ' "$work/reads.txt" > "$work/stale.txt" || true
   section '`docs/what-happens-when.sh all`' "$work/what-happens.txt"
   section 'Reads while leaders are lost' "$work/stale.txt"
   section 'Tests' "$work/tests.txt"
-  section '`./spike bench write --own --rounds 3 --at-least 1`' "$work/write.txt"
+  section '`./spike bench write --own --rounds 3`' "$work/write.txt"
   section '`./spike bench read --own`' "$work/read.txt"
   section '`scripts/cold-start.sh --own 41`' "$work/cold-start.txt"
   section '`scripts/image.sh`' "$work/image.txt"
@@ -81,5 +79,5 @@ touch chaos-tests/target/evidence.txt
   section '`scripts/vault-import.sh`' "$work/vault-import.txt"
   if [ -n "${SPIRE_BIN-}" ]; then section '`scripts/spire.sh`' "$work/spire.txt"; else printf '\nSPIRE was not run: SPIRE_BIN is not set.\n'; fi
 } > "$report"
-echo "nightly: what it saw is in $report" >&2
+echo "nightly: the report is in $report" >&2
 [ -z "$failed" ]

@@ -14,7 +14,7 @@ install_debian_packages() {
   DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "${missing[@]}"
 }
 
-# Installs program $1 from package $2. Debian has neither Vault nor MinIO.
+# Installs program $1 from package $2. Debian has neither Vault nor MinIO, and its etcd package starts a service.
 install_conda_package() {
   ! command -v "$1" > /dev/null || return 0
   if ! command -v micromamba > /dev/null; then
@@ -28,14 +28,15 @@ install_conda_package() {
 mkdir -p "$tools/bin"
 export PATH=$tools/bin:$PATH:/usr/sbin PYTHONPATH=$tools/python NODE_PATH=$tools/node/node_modules
 
-install_debian_packages ca-certificates rsyslog rsyslog-openssl shellcheck
+install_debian_packages ca-certificates fish rsyslog rsyslog-openssl shellcheck zsh
 python3 -m pip --version > /dev/null 2>&1 || install_debian_packages python3 python3-pip
 command -v npm > /dev/null || install_debian_packages nodejs npm
 install_conda_package vault vault=2.0.1
 install_conda_package minio minio-server
+install_conda_package etcd etcd
 [ -d "$PYTHONPATH/dotenv" ] || python3 -m pip install -q --target "$PYTHONPATH" hvac==2.4.0 python-dotenv==1.2.4
 [ -d "$NODE_PATH/dotenv" ] || npm install --silent --ignore-scripts --prefix "$tools/node" dotenv@18.0.10
 
-export SPIKE_REQUIRE_TOOLS=true SPIKE_REQUIRE_PYTHON=true
+export SPIKE_REQUIRE_TOOLS=true
 # Tests give explicit credentials; nothing may ask a cloud's metadata service for others.
 export AWS_EC2_METADATA_DISABLED=true

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code spike audit export} from a cluster of its own: an erased tenant would make other tests' audit results incomplete. */
+@Tag("clients")
 class AuditExportIT {
 
   private static final int INCOMPLETE = 9;
@@ -113,7 +114,6 @@ class AuditExportIT {
   }
 
   @Test
-  @Tag("external")
   void rsyslogWithItsDefaultSizeLimitGetsEveryRecordOverMutualTls() throws Exception {
     Path certificate = directory.resolve("certificate.pem");
     Path key = directory.resolve("key.pem");

@@ -29,12 +29,14 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What the audit trail answers on real processes, and what it has when they die. */
 @ExtendWith(SharedCluster.class)
+@Tag("faults")
 class AuditIT {
 
   private static final String TENANT = "chaos-audit";

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * them all; {@code AwkwardValuesTest} goes through more forms of output without a cluster.
  */
 @ExtendWith(SharedCluster.class)
+@Tag("packaging")
 class AwkwardValuesIT {
 
   /** By names that programs take for variables, so that they go through environments. */

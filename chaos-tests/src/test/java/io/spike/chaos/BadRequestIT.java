@@ -26,7 +26,8 @@ class BadRequestIT {
 
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
-  void malformedRequestsAreRefusedAndChangeNothing(HttpClient.Version version, ProcessCluster cluster) throws Exception {
+  void malformedRequestsAreRefusedAndChangeNothing(HttpClient.Version version, ProcessCluster cluster)
+      throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
       client.spike().list();
       Http http = new Http(client, version,

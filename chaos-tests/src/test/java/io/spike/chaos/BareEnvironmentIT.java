@@ -9,6 +9,7 @@ import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command as cron, a service manager or a container calls it: no UTF-8 locale, or nothing set but the path to programs. */
 @ExtendWith(SharedCluster.class)
+@Tag("packaging")
 class BareEnvironmentIT {
 
   /** Escapes stand for characters, since this JVM may have no locale for them either. Says where a value changed. */
@@ -54,7 +56,8 @@ class BareEnvironmentIT {
         .as("behind what the shells say of it").contains("\nSPIKE v");
   }
 
-  private static String said(ProcessCluster cluster, String variable, String script) throws IOException, InterruptedException {
+  private static String said(ProcessCluster cluster, String variable, String script)
+      throws IOException, InterruptedException {
     ProcessBuilder shell = new ProcessBuilder(
         List.of("bash", "-c", script, Spike.root().resolve("spike").toString()))
         .directory(cluster.directory().resolveSibling("").toFile()).redirectErrorStream(true);

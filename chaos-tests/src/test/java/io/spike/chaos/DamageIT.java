@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bytes turn on the disk of a node that is down; it is started, and nobody does anything else. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
+@Tag("faults")
 class DamageIT {
 
   private static final int CALLERS = 4;
@@ -29,7 +31,8 @@ class DamageIT {
 
   @Test
   void aNodeWithRottenFilesComesBackByItself() throws Exception {
-    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster")); ProcessCluster.Client client = cluster.client()) {
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"));
+        ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
       PutLoad load = PutLoad.start(client.spike(), "chaos/damage/", CALLERS, Duration.ofMillis(150));
       try (load) {
@@ -56,7 +59,8 @@ class DamageIT {
     }
   }
 
-  private static Duration comesBack(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load, String name, String says,
+  private static Duration comesBack(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load, String name,
+      String says,
       Predicate<Path> damaged, Path below) throws Exception {
     cluster.stop(name);
     List<Path> files = files(below, damaged);

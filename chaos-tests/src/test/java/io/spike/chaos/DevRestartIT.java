@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code spike dev} over a stop, and over an end that nobody asked for. */
+@Tag("faults")
 class DevRestartIT {
 
   private static final Duration END = Duration.ofSeconds(20);

@@ -21,11 +21,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** How the processes of a development cluster are started. */
 @ExtendWith(SharedCluster.class)
+@Tag("packaging")
 class DevStartIT {
 
   /** The first that is asked whether it leads. */

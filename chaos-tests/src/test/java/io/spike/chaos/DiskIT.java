@@ -23,12 +23,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node of three whose disk is full or read-only: real ENOSPC and EROFS, on a file system of its own. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
+@Tag("faults")
 class DiskIT {
 
   /** CI sets it: there the test must not be passed over. */
@@ -60,7 +62,8 @@ class DiskIT {
       for (int i = 1; i <= 3; i++) {
         disks.put("nexus-" + i, Disk.under(home.resolve("nexus-" + i)));
       }
-      try (ProcessCluster cluster = ProcessCluster.start(home, "--set", SEGMENT); ProcessCluster.Client client = cluster.client()) {
+      try (ProcessCluster cluster = ProcessCluster.start(home, "--set", SEGMENT);
+          ProcessCluster.Client client = cluster.client()) {
         PutLoad load = PutLoad.start(client.spike(), "chaos/disk/", 4, Duration.ofMillis(50));
         try (load) {
           Health.awaitWhole(client.spike());
@@ -87,7 +90,8 @@ class DiskIT {
   }
 
   /** Its process ends by itself, the others go on, and once there is space it comes back and has it all. */
-  private void fill(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load, String name, String role) throws Exception {
+  private void fill(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load, String name, String role)
+      throws Exception {
     long before = System.nanoTime();
     disk(name).fill();
     await().atMost(LIMIT).until(() -> cluster.log(name).contains("No space left on device"));

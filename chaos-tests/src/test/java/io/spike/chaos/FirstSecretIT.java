@@ -56,7 +56,8 @@ class FirstSecretIT {
   }
 
   @Test
-  void aLiteWorkloadEncryptsWhatTheOperatorDecryptsAndABrokenBlobLeavesNothing(ProcessCluster cluster) throws IOException {
+  void aLiteWorkloadEncryptsWhatTheOperatorDecryptsAndABrokenBlobLeavesNothing(ProcessCluster cluster)
+      throws IOException {
     Path plain = Files.writeString(home.resolve("plain"), "a text\n");
     Path blob = home.resolve("blob");
     String lite = "spiffe://spike.ist/spike/workload/role/lite";

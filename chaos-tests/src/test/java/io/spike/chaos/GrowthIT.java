@@ -13,12 +13,14 @@ import io.spike.testkit.process.ProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster of one node grows to five, and then each of its nodes is restarted, while somebody writes all the time: no call fails. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
+@Tag("faults")
 class GrowthIT {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -6,10 +6,12 @@ import io.spike.testkit.Prerequisites;
 import io.spike.testkit.process.Spike;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code spike package} makes works where there is neither a JDK nor this source tree; at night with its AOT caches. */
+@Tag("packaging")
 class InstalledIT {
 
   @Test

@@ -20,11 +20,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What reaches the disk is ciphertext: data, Raft logs and operational logs. */
 @ExtendWith(SharedCluster.class)
+@Tag("faults")
 class Invariant01CiphertextOnlyIT {
 
   @Test

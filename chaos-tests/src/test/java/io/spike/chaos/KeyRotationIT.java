@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rotations of the root key and of a tenant's on real processes: nobody is refused meanwhile, and whoever dies, nobody has to unseal. */
 @ExtendWith(SharedCluster.class)
+@Tag("faults")
 class KeyRotationIT {
 
   private static final List<String> NODES = List.of("nexus-1", "nexus-2", "nexus-3");
@@ -58,7 +60,8 @@ class KeyRotationIT {
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true")
   void whateverIsKilledAtWhateverStepTheClusterUnsealsItself() throws Exception {
-    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster")); ProcessCluster.Client client = cluster.client()) {
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"));
+        ProcessCluster.Client client = cluster.client()) {
       PutLoad load = PutLoad.start(client.spike(), "chaos/root-killed/", 2, Duration.ofMillis(100));
       try (load) {
         atEveryStep(cluster, client.spike());

@@ -10,11 +10,13 @@ import io.spike.testkit.process.SharedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** kill -9 of the leader under load. */
 @ExtendWith(SharedCluster.class)
+@Tag("faults")
 class LeaderKillIT {
 
   private static final int CALLERS = 8;

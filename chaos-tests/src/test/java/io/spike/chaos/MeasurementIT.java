@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The measuring tools work, from one command each; what they measure is for the nightly run. */
 @ExtendWith(SharedCluster.class)
+@Tag("packaging")
 class MeasurementIT {
 
   @ParameterizedTest
@@ -45,7 +47,8 @@ class MeasurementIT {
   }
 
   @Test
-  void atAFixedRateAsManyOperationsAreMeasuredAsWereDue(ProcessCluster cluster, @TempDir Path directory) throws IOException {
+  void atAFixedRateAsManyOperationsAreMeasuredAsWereDue(ProcessCluster cluster, @TempDir Path directory)
+      throws IOException {
     Path json = directory.resolve("rate.json");
     Spike.run(cluster.environment(), "bench", "read", "--running", "--rate", "20", "--concurrency", "2", "--seconds",
         "1",
@@ -55,7 +58,8 @@ class MeasurementIT {
   }
 
   @Test
-  void howLongPutsStandStillWithoutTheLeaderIsMeasured(ProcessCluster cluster, @TempDir Path directory) throws IOException {
+  void howLongPutsStandStillWithoutTheLeaderIsMeasured(ProcessCluster cluster, @TempDir Path directory)
+      throws IOException {
     measurePause(List.of("failover", "--times", "1"), "failover", "the leader is killed", cluster, directory);
   }
 
@@ -67,7 +71,8 @@ class MeasurementIT {
   }
 
   /** On a slow machine puts may fail meanwhile, which are told beside it. */
-  private static void measurePause(List<String> scenario, String key, String title, ProcessCluster cluster, Path directory)
+  private static void measurePause(List<String> scenario, String key, String title, ProcessCluster cluster,
+      Path directory)
       throws IOException {
     Path json = directory.resolve("pause.json");
     List<String> words = new ArrayList<>(List.of("bench"));

@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A leader that stands still (SIGSTOP), is succeeded, and wakes up. */
 @ExtendWith(SharedCluster.class)
+@Tag("faults")
 class PauseIT {
 
   private static final Duration RECOVERY = Duration.ofSeconds(30);
@@ -58,7 +60,8 @@ class PauseIT {
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.pause-seconds", matches = "[1-9].*")
   void whatItHeldWhenItFellAsleepNeverLandsOnceTheLogHasForgottenTheRequests() throws Exception {
-    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster")); ProcessCluster.Client client = cluster.client()) {
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"));
+        ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
       String leader = Objects.requireNonNull(client.spike().cluster().leader());
       AtomicBoolean asleep = new AtomicBoolean();

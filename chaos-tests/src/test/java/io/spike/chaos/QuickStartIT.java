@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SPIKE's quick start and its recipes, one after the other as its documents tell them, workloads by {@code dev as}. */
 @ExtendWith(SharedCluster.class)
+@Tag("packaging")
 class QuickStartIT {
 
   private static final String WORKLOAD = "spiffe://spike.ist/workload/shop";

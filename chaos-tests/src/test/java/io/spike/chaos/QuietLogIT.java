@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node writes to its log while others are away: that they are, and no more, however long it lasts. */
+@Tag("faults")
 class QuietLogIT {
 
   /** Until all that notices it has said so; Ratis calls a follower slow after ten seconds. */

@@ -12,12 +12,14 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Identities that live for ten seconds. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "the tests of raft, nexus and client prove it in one process: part of scripts/nightly.sh")
+@Tag("faults")
 class RotationIT {
 
   private static final Duration PAUSE = Duration.ofMillis(20);

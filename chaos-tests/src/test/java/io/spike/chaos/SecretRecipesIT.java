@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The recipes of docs/secrets.md, typed into one shell: each prints what the page says. */
 @ExtendWith(SharedCluster.class)
+@Tag("packaging")
 class SecretRecipesIT {
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\\n(.*?)^```");

@@ -17,11 +17,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A server that cannot start: it says why in one sentence that names the offender, and changes nothing. */
 @ExtendWith(SharedCluster.class)
+@Tag("packaging")
 class ServerStartIT {
 
   private static final String NODE = "nexus-3";

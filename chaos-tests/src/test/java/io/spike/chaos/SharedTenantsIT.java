@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.testkit.process.Spike;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two tenants in one deployment, by the commands of SPIKE's guide to multi-tenancy word for word, on real processes. */
+@Tag("packaging")
 class SharedTenantsIT {
 
   @Test

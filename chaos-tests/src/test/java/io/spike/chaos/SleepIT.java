@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All processes stand still for longer than any identity lives, as on a laptop that sleeps. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
+@Tag("faults")
 class SleepIT {
 
   private static final Duration ASLEEP = Duration.ofSeconds(75);
@@ -27,7 +29,8 @@ class SleepIT {
       Map<String, Long> before = cluster.processes();
       cluster.sleep(ASLEEP);
       long woken = System.nanoTime();
-      try (SecretValues values = SecretValues.of(Map.of("value", "awake")); ProcessCluster.Client client = cluster.client()) {
+      try (SecretValues values = SecretValues.of(Map.of("value", "awake"));
+          ProcessCluster.Client client = cluster.client()) {
         await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> client.spike().put(PATH, values));
       }
       Evidence.keep("all processes asleep for %d s: the first write after %d ms", ASLEEP.toSeconds(),

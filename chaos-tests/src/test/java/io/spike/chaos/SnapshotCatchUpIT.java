@@ -8,10 +8,12 @@ import io.spike.testkit.process.Health;
 import io.spike.testkit.process.ProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that was away for longer than the others keep their Raft log. */
+@Tag("faults")
 class SnapshotCatchUpIT {
 
   private static final int CALLERS = 64;
@@ -25,8 +27,10 @@ class SnapshotCatchUpIT {
   @Test
   void itComesBackByASnapshotUnsealsItselfAndServes() throws Exception {
     int segment = Scale.MISSED_WRITES * MIN_BYTES / 4;
-    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"), "--set", "SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES=20",
-        "--set", "SPIKE_NEXUS_RAFT_KEPT_ENTRIES=5", "--set", "SPIKE_NEXUS_RAFT_SEGMENT_BYTES=" + segment);
+    try (
+        ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"), "--set",
+            "SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES=20",
+            "--set", "SPIKE_NEXUS_RAFT_KEPT_ENTRIES=5", "--set", "SPIKE_NEXUS_RAFT_SEGMENT_BYTES=" + segment);
         ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
       String away = cluster.kill(Health.follower(client.spike()));

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.testkit.process.Spike;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A tenant that goes back to an earlier moment and moves to another cluster, by the commands of docs/tenant-moves.md, on real processes. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "the tests of nexus and cli prove it in one process: part of scripts/nightly.sh")
+@Tag("faults")
 class TenantMoveIT {
 
   @Test

@@ -15,11 +15,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** {@code spike operator import --from-vault}, from a server that speaks that interface: this cluster itself. */
 @ExtendWith(SharedCluster.class)
+@Tag("clients")
 class VaultImportIT {
 
   private static final String SECRET = "/db/creds of 100%";

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code spike operator import --from-vault}, from a real Vault server. */
-@Tag("external")
 @ExtendWith(SharedCluster.class)
+@Tag("clients")
 class VaultServerImportIT {
 
   private static final int SECRETS = 30;

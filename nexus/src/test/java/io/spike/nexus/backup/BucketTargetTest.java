@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a real store cannot be made to do: fail, page early, fall silent. {@link MinioTest} has the rest. */
+/** What a real store cannot be made to do: fail, page early, fall silent. {@link MinioIT} has the rest. */
 class BucketTargetTest {
 
   private static final int PART = 1000;

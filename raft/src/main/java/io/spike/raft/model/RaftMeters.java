@@ -13,5 +13,4 @@ import java.util.Map;
  * @param followers up to which Raft index each follower is known to hold the log, by its name; empty where the node does not lead
  */
 public record RaftMeters(long elections, long syncs, double medianSync, double slowSync, long installs,
-    Map<String, Long> followers) {
-}
+    Map<String, Long> followers) {}

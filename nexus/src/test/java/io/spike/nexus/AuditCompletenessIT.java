@@ -1,0 +1,165 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.AuditGap;
+import io.spike.api.AuditRecord;
+import io.spike.api.UnusedAnswer;
+import io.spike.api.wire.AuditUseCodecs;
+import io.spike.api.wire.ReportCodecs;
+import io.spike.api.wire.SimulateCodecs;
+import io.spike.nexus.RawHttps.Answer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An audit result has all that matches, or names what it leaves out. */
+@ExtendWith(SharedCluster.class)
+class AuditCompletenessIT {
+
+  private static final String APP = "spiffe://spike.ist/workload/complete";
+
+  private final TestCluster cluster;
+  private final AuditCaller admin;
+
+  AuditCompletenessIT(TestCluster cluster) {
+    this.cluster = cluster;
+    this.admin = new AuditCaller(cluster, TestCluster.SUPERUSER);
+  }
+
+  private static Map<String, List<AuditGap>> gapsOfAllQuestions(AuditCaller who, String path, String from)
+      throws Exception {
+    return Map.of("query", who.query("{}").gaps(),
+        "count", who.query("{'groupBy':'all'}").gaps(),
+        "who-read", who.uses("{'path':'" + path + "'}").gaps(),
+        "blast-radius", who.uses("{'actor':'" + APP + "'}").gaps(),
+        "rotation-debt", who.uses("{}").gaps(),
+        "who-can", who.ask("/v1/audit/who-can", "{'path':'" + path + "'}", AuditUseCodecs.WHO_CAN_ANSWER).gaps(),
+        "unused", who.ask("/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).gaps(),
+        "diff", who.ask("/v1/audit/diff", "{'from':'" + from + "'}", ReportCodecs.DIFF_ANSWER).gaps(),
+        "simulate", who.ask("/v1/acl/simulate", "{'since':'2020-01-01T00:00:00Z'}", SimulateCodecs.ANSWER).gaps());
+  }
+
+  private void assertReasons(String tenant, String from, String... reasons) throws Exception {
+    gapsOfAllQuestions(admin, "tenants/" + tenant + "/db", from)
+        .forEach((question, gaps) -> assertThat(gaps).as(question)
+            .filteredOn(gap -> gap.tenant().equals(tenant)).extracting(AuditGap::reason).containsExactly(reasons));
+  }
+
+  @Test
+  void everyQuestionNamesASealedOrErasedTenantButNotToAnotherTenantsAuditor() throws Exception {
+    String from = admin.put("tenants/complete-open/db", "{}");
+    admin.put("tenants/complete-shut/db", "{}");
+    admin.allowRead("complete", APP, "tenants/complete-shut/db");
+    AuditCaller app = new AuditCaller(cluster, APP);
+    app.read("tenants/complete-shut/db");
+    String denied = "{'reference':'" + app.post("/v1/store/secrets?action=get", "{'path':'tenants/complete-shut/x'}")
+        .header("X-Spike-Request-Id") + "'}";
+    assertReasons("complete-shut", from);
+
+    admin.tenant("seal", "complete-shut");
+    assertReasons("complete-shut", from, AuditGap.TENANT_SEALED);
+    assertThat(admin.post("/v1/audit/why", denied).header("X-Spike-Message")).contains("the search is incomplete");
+    assertThat(admin.uses("{'path':'tenants/complete-open/db'}").gaps()).isEmpty();
+    assertThat(
+        admin.ask("/v1/audit/who-can", "{'path':'tenants/complete-open/db'}", AuditUseCodecs.WHO_CAN_ANSWER).gaps())
+        .isEmpty();
+    assertThat(admin.query("{'until':'2020-01-01T00:00:00Z'}").gaps()).isEmpty();
+    assertThat(gapsOfAllQuestions(new AuditCaller(cluster, AuditCaller.SCOPED + "complete-open/role/auditor"),
+        "tenants/complete-open/db", from).values()).allMatch(List::isEmpty);
+    AuditCaller own = new AuditCaller(cluster, AuditCaller.SCOPED + "complete-shut/role/auditor");
+    for (String route : List.of("/v1/audit/query", "/v1/audit/uses", "/v1/audit/unused")) {
+      assertThat(own.post(route, "{}").status()).as(route).isEqualTo(423);
+    }
+
+    admin.tenant("unseal", "complete-shut");
+    assertReasons("complete-shut", from);
+    assertThat(admin.uses("{'actor':'" + APP + "'}").uses()).hasSize(1);
+
+    admin.ok("/v1/tenants?action=erase", "{'name':'complete-shut','confirm':'complete-shut'}");
+    assertReasons("complete-shut", from, AuditGap.TENANT_ERASED);
+    assertThat(admin.uses("{'since':'" + Instant.now().plusSeconds(60) + "'}").gaps()).extracting(AuditGap::tenant)
+        .doesNotContain("complete-shut");
+  }
+
+  @Test
+  void aTenantsAuditorFindsAndProvesWhatOperatorsDidToIt() throws Exception {
+    admin.put("tenants/complete-acts/db", "{}");
+    for (String action : List.of("suspend", "resume", "seal", "unseal", "close")) {
+      admin.tenant(action, "complete-acts");
+    }
+    admin.ok("/v1/tenants/grants", "{'name':'complete-acts','reason':'incident','seconds':60}");
+    AuditCaller auditor = new AuditCaller(cluster, AuditCaller.SCOPED + "complete-acts/role/auditor");
+    List<AuditRecord> acts = auditor.query("{'operation':'tenant'}").records();
+    assertThat(acts).allMatch(act -> act.tenant().equals("complete-acts")).extracting(AuditRecord::operation)
+        .containsExactly("tenant break-glass", "tenant close", "tenant unseal", "tenant seal", "tenant resume",
+            "tenant suspend", "tenant create");
+    auditor.ok("/v1/audit/prove", "{'sequence':" + acts.getLast().position().sequence() + "}");
+  }
+
+  @Test
+  void requestsToASuspendedOrSealedTenantAreRecordedForItsAuditor() throws Exception {
+    admin.put("tenants/complete-tried/db", "{}");
+    for (List<String> actions : List.of(List.of("suspend", "resume"), List.of("seal", "unseal"))) {
+      admin.tenant(actions.getFirst(), "complete-tried");
+      assertThat(admin.post("/v1/store/secrets?action=get", "{'path':'tenants/complete-tried/db'}").status())
+          .isEqualTo(423);
+      admin.tenant(actions.getLast(), "complete-tried");
+    }
+    AuditCaller auditor = new AuditCaller(cluster, AuditCaller.SCOPED + "complete-tried/role/auditor");
+    Awaitility.await().atMost(TestCluster.TIMEOUT).untilAsserted(
+        () -> assertThat(auditor.query("{'operation':'secret get'}").records()).extracting(AuditRecord::outcome)
+            .containsExactlyInAnyOrder("tenant_suspended", "tenant_sealed"));
+  }
+
+  @Test
+  void policiesOfOneNameAreToldApartByTheirTenant() throws Exception {
+    String name = "complete-rb";
+    for (String tenant : List.of("complete-a", "complete-b")) {
+      admin.put("tenants/" + tenant + "/db", "{}");
+      new AuditCaller(cluster, AuditCaller.SCOPED + tenant).allowRead(name, APP + "/" + tenant, "db");
+    }
+    admin.allowRead(name, APP + "/system", "tenants/complete-b/db");
+    new AuditCaller(cluster, APP + "/complete-a").read("tenants/complete-a/db");
+    assertThat(unusedPolicies()).contains(name, "complete-b/" + name).doesNotContain("complete-a/" + name);
+    new AuditCaller(cluster, APP + "/system").read("tenants/complete-b/db");
+    assertThat(unusedPolicies()).contains("complete-b/" + name).doesNotContain(name);
+
+    for (String policy : List.of("complete-a/" + name, "policy complete-a/" + name + " version 1")) {
+      assertThat(admin.query("{'policy':'" + policy + "'}").records()).extracting(AuditRecord::actor)
+          .containsExactly(APP + "/complete-a");
+    }
+    assertThat(admin.query("{'policy':'complete-b/" + name + "'}").records()).isEmpty();
+    assertThat(admin.query("{'policy':'" + name + "'}").records()).hasSize(2);
+  }
+
+  private List<String> unusedPolicies() throws Exception {
+    return admin.ask("/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).policies().stream()
+        .map(UnusedAnswer.Unused::name).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+      query | {'outcome':'deny'}                   | outcome must be one of done, failed, denied,
+      query | {'operation':'secret read'}          | operation must be one of secret delete,
+      query | {'operation':'get'}                  | operation must begin with one of audit,
+      query | {'node':'nexus1'}                    | node must be one of
+      query | {'actor':'web'}                      | actor must be a SPIFFE ID
+      query | {'from':9,'to':8}                    | from (9) must not be after to (8)
+      query | {'path':'a','prefix':'b'}            | path must begin with prefix
+      query | {'tenant':'a','path':'tenants/b/x'}  | the path is in tenant b
+      query | {'until':'1970-01-01T00:00:00Z'}     | until must be after
+      uses  | {'actor':'web'}                      | actor must be a SPIFFE ID
+      uses  | {'since':'2026-01-02T00:00:00Z','until':'2026-01-01T00:00:00Z'} | since must be before until
+      """)
+  void aFilterThatCannotMatchIsRejected(String route, String body, String message) throws Exception {
+    Answer answer = admin.post("/v1/audit/" + route, body);
+    assertThat(answer.status()).isEqualTo(400);
+    assertThat(answer.header("X-Spike-Message")).startsWith(message);
+  }
+}

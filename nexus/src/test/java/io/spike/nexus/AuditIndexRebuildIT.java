@@ -1,0 +1,96 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.api.AuditPage;
+import io.spike.api.AuditQuery;
+import io.spike.api.Reason;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Access;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Permissions;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.ReadMode;
+import io.spike.nexus.inspect.AuditTrail;
+import io.spike.nexus.log.Reader;
+import io.spike.store.EventStore;
+import io.spike.store.index.AuditIndex;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** While the audit index is built, whoever asks is told so, and never given what it has so far. */
+@ExtendWith(SharedCluster.class)
+class AuditIndexRebuildIT {
+
+  private static final String FOLDER = "trail/built-anew/";
+  private static final int SECRETS = 20;
+  private static final int QUESTIONS = 300;
+
+  @TempDir
+  Path directory;
+
+  /** The index of this test alone, told of the log by nobody else. */
+  private static void feed(AuditIndex index, EventStore store, long to) {
+    index.take(store.log().withParts(index.position() + 1, to));
+  }
+
+  private static AuditPage ask(AuditTrail trail, TestCluster cluster) throws Exception {
+    Authorizer authorizer = new Authorizer(cluster.roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty());
+    Permissions rights = new Permissions(authorizer,
+        new Access(Principal.of(cluster.roles, SpiffeId.parse(TestCluster.SUPERUSER)),
+            Operation.AUDIT_QUERY, ""),
+        "");
+    return trail.query(new Call(rights, "asks", ReadMode.DEFAULT, Call.deadlineFromNow()), new AuditQuery(null, "", "",
+        FOLDER, "", "", "", "", "", null, null, 0, 0, "", 0, "")).value();
+  }
+
+  @Test
+  void an_index_that_is_being_built_answers_503_and_never_a_part(TestCluster cluster) throws Exception {
+    RawHttps client = cluster.client(0, TestCluster.SUPERUSER);
+    for (int i = 0; i < SECRETS; i++) {
+      assertThat(client.post("/v1/store/secrets", "{\"path\":\"" + FOLDER + i + "\",\"values\":{}}").status())
+          .isEqualTo(200);
+    }
+    EventStore store = cluster.shown();
+    Reader reader = new Reader(store, _ -> CompletableFuture.completedFuture(null), InstantSource.system());
+    try (AuditIndex index = store.auditIndex(directory)) {
+      AuditTrail trail = new AuditTrail(store, index, reader, List::of);
+      for (int i = 0; i < 2; i++) {
+        assertThatThrownBy(() -> ask(trail, cluster)).isInstanceOfSatisfying(Failure.class,
+            e -> assertThat(e.reason()).isEqualTo(Reason.LAGGING))
+            .hasMessageMatching("the audit index is being built: [1-9][0-9]* entries are left");
+        feed(index, store, store.state().sequence() - SECRETS / 2);
+      }
+
+      AtomicBoolean ended = new AtomicBoolean();
+      Thread building = Thread.ofPlatform().start(() -> {
+        while (!ended.get()) {
+          feed(index, store, store.state().sequence());
+          index.rebuild(store.state());
+        }
+        feed(index, store, store.state().sequence());
+      });
+      for (int i = 0; i < QUESTIONS; i++) {
+        try {
+          assertThat(ask(trail, cluster).records()).hasSize(SECRETS);
+        } catch (Failure e) {
+          assertThat(e.reason()).isEqualTo(Reason.LAGGING);
+        }
+      }
+      ended.set(true);
+      building.join();
+      assertThat(ask(trail, cluster).records()).hasSize(SECRETS);
+    }
+  }
+}

@@ -1,0 +1,227 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.api.RestoreRequest;
+import io.spike.api.Routes;
+import io.spike.api.wire.OperatorCodecs;
+import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.backup.SurvivorBackup;
+import io.spike.store.backup.Backup;
+import io.spike.store.backup.BackupFile;
+import io.spike.store.backup.SurvivingLog;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A backup of one cluster brings up another, with other nodes and other shards. */
+@ExtendWith(SharedCluster.class)
+@Tag("faults")
+class BackupIT {
+
+  private static final String RECOVERER = "spiffe://spike.ist/spike/pilot/role/recover";
+  private static final String RESTORER = "spiffe://spike.ist/spike/pilot/role/restore";
+  private static final String SECRETS = "/v1/store/secrets";
+
+  @TempDir
+  Path data;
+
+  @Test
+  void an_empty_cluster_goes_on_from_a_backup_and_deals_the_root_key_to_its_own_Keepers(TestCluster old)
+      throws Exception {
+    write(old, "backup/db", "before");
+    TestCluster.await("the log can have a backup", () -> old.node(0).store().backups().possible());
+    Answer saved = old.client(old.follower(), TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
+    assertThat(saved.status()).isEqualTo(200);
+    List<byte[]> parts = new ArrayList<>();
+    Backup backup = BackupFile.read(new ByteArrayInputStream(saved.bytes()), (_, part) -> parts.add(part));
+    assertThat(backup.signed()).isTrue();
+    write(old, "backup/db", "behind the backup");
+    List<byte[]> shards = shards(old);
+    Answer full = old.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, parts.getFirst());
+    assertThat(full.status()).isEqualTo(409);
+    assertThat(full.header("X-Spike-Message")).contains("the cluster is not empty");
+
+    try (TestCluster fresh = TestCluster.uninitialized(data, 2, Map.of("SPIKE_NEXUS_SHAMIR_THRESHOLD", "3"))) {
+      fresh.leader();
+      assertThat(fresh.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_RESTORE, parts.getFirst()).status())
+          .isEqualTo(401);
+      assertThat(fresh.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, new byte[]{1}).status()).isEqualTo(400);
+      for (int i = 0; i < parts.size(); i++) {
+        Answer taken = fresh.client(i % 2, RESTORER).octets(Routes.BACKUP_RESTORE, parts.get(i));
+        assertThat(taken.status()).as(taken.header("X-Spike-Message")).isEqualTo(200);
+      }
+      // Two of three, as the old cluster dealt them.
+      assertThat(give(fresh, 1, shards.get(0)).body()).contains("\"remaining\":1");
+      assertThat(give(fresh, 3, shards.get(2)).body()).contains("\"restored\":true");
+      fresh.awaitServing();
+
+      Answer read = fresh.client(1, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"backup/db\"}");
+      assertThat(read.body()).isEqualTo("{\"data\":{\"v\":\"before\"}}");
+      assertThat(read.header("X-Spike-Position")).startsWith("2.");
+      assertThat(asOf(fresh, backup.position().toString()).body()).isEqualTo("{\"data\":{\"v\":\"before\"}}");
+      assertThat(asOf(fresh, "1." + (backup.position().sequence() + 1)).status()).isEqualTo(410);
+      TestCluster.await("all three of the new Keepers are needed from now on", () -> fresh.node(0).store().state()
+          .initialized().threshold() == 3);
+      write(fresh, "backup/db", "after");
+      TestCluster.await("both nodes hold the same", () -> {
+        Set<String> roots = new HashSet<>();
+        for (int i = 0; i < 2; i++) {
+          roots.add(fresh.node(i).store().state().sequence() + " "
+              + java.util.HexFormat.of().formatHex(fresh.node(i).store().state().root()));
+        }
+        return roots.size() == 1;
+      });
+    }
+  }
+
+  @Test
+  void the_cluster_makes_and_proves_backups_by_itself_and_tells_when_it_cannot() throws Exception {
+    Path target = Files.createDirectory(data.resolve("target"));
+    try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1,
+        Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_NEXUS_BACKUP_INTERVAL", "1s",
+            "SPIKE_NEXUS_BACKUP_KEEP", "2"))) {
+      TestCluster.await("one is proven", () -> status(cluster).contains("\"backup\":\"proven 2"));
+      TestCluster.await("older ones go", () -> {
+        String[] names = Objects.requireNonNull(target.toFile().list());
+        return names.length == 4 && Arrays.stream(names).filter(name -> name.endsWith(".proven")).count() == 2;
+      });
+      Path aside = data.resolve("aside");
+      Files.move(target, aside);
+      TestCluster.await("a target that refuses is told", () -> status(cluster).contains(target + " is not there"));
+      write(cluster, "backup/refused", "goes on");
+      Files.move(aside, target);
+      TestCluster.await("it works again", () -> !status(cluster).contains(target.toString()));
+    }
+  }
+
+  @Test
+  void a_rotation_of_the_root_key_is_followed_by_a_backup_and_status_warns_until_then() throws Exception {
+    Path target = Files.createDirectory(data.resolve("target"));
+    try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1,
+        Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_NEXUS_BACKUP_INTERVAL", "24h"))) {
+      TestCluster.await("one is proven", () -> status(cluster).contains("\"backup\":\"proven 2"));
+      assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/rotate", "{\"key\":\"root\"}").status())
+          .isEqualTo(200);
+      assertThat(status(cluster)).contains("keep the old recovery shards");
+      shards(cluster);
+      TestCluster.await("a new one is proven", () -> status(cluster).contains("1 older backup needs"));
+      assertThat(status(cluster)).contains("\"backup\":\"proven 2").doesNotContain("WARNING");
+      try (Stream<Path> files = Files.list(target);
+          InputStream newest = Files.newInputStream(
+              files.filter(file -> file.toString().endsWith(".backup")).max(Comparator.naturalOrder()).orElseThrow())) {
+        assertThat(BackupFile.read(newest, (_, _) -> {}).position().sequence())
+            .isGreaterThan(cluster.node(0).store().state().initialized().root().since());
+      }
+    }
+  }
+
+  @Test
+  void what_the_nodes_own_disk_refuses_is_no_fault_of_who_asks_for_a_backup() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 1)) {
+      TestCluster.await("the log can have a backup", () -> cluster.node(0).store().backups().possible());
+      Files.delete(data.resolve("nexus-1/backup"));
+      Answer answer = cluster.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
+      assertThat(answer.status()).isEqualTo(503);
+      assertThat(answer.header("X-Spike-Message")).isEqualTo("this node's disk does not take a backup");
+    }
+  }
+
+  @Test
+  void a_new_cluster_goes_on_from_all_that_the_Raft_log_of_a_node_left_alone_holds() throws Exception {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    Path survivor = data.resolve("nexus-2");
+    try (TestCluster cluster = TestCluster.ready(data, 2)) {
+      TestCluster.await("the log can have a backup", () -> cluster.node(0).store().backups().possible());
+      write(cluster, "backup/last", "acknowledged");
+      assertThatThrownBy(() -> SurvivorBackup.write(survivor, file)).hasMessageContaining("stop it first");
+      List<byte[]> shards = shards(cluster);
+      long end = cluster.shown().state().sequence();
+      cluster.stop(0);
+      cluster.stop(1);
+      SurvivingLog log = SurvivorBackup.write(survivor, file);
+      assertThat(log.term()).isPositive();
+      assertThat(log.index()).isGreaterThanOrEqualTo(log.found());
+      List<byte[]> parts = new ArrayList<>();
+      Backup backup = BackupFile.read(new ByteArrayInputStream(file.toByteArray()), (_, part) -> parts.add(part));
+      assertThat(backup.signed()).isFalse();
+      assertThat(backup.position().sequence()).isGreaterThanOrEqualTo(end);
+      try (TestCluster fresh = TestCluster.uninitialized(data.resolve("fresh"), 1)) {
+        fresh.leader();
+        for (byte[] part : parts) {
+          assertThat(fresh.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, part).status()).isEqualTo(200);
+        }
+        give(fresh, 1, shards.get(0));
+        give(fresh, 2, shards.get(1));
+        fresh.awaitServing();
+        assertThat(
+            fresh.client(0, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"backup/last\"}").body())
+            .isEqualTo("{\"data\":{\"v\":\"acknowledged\"}}");
+      }
+      cluster.start(0);
+      cluster.start(1);
+      cluster.awaitServing();
+    }
+  }
+
+  @Test
+  void what_a_node_that_died_left_of_a_backup_is_gone_before_it_looks_for_room() throws Exception {
+    try (TestCluster cluster = TestCluster.uninitialized(data, 1)) {
+      cluster.stop(0);
+      Path left = Files.writeString(data.resolve("nexus-1/backup/left.backup"), "half of it");
+      cluster.needs(1L << 60);
+      assertThatThrownBy(() -> cluster.startAgain(0)).hasStackTraceContaining("NO_SPACE");
+      assertThat(left).doesNotExist();
+    }
+  }
+
+  private static String status(TestCluster cluster) {
+    try {
+      return cluster.client(0, TestCluster.SUPERUSER).get("/v1/cluster").body();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Answer asOf(TestCluster cluster, String position) throws Exception {
+    return cluster.client(0, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"backup/db\"}",
+        "X-Spike-As-Of: " + position);
+  }
+
+  private static void write(TestCluster cluster, String path, String value) throws Exception {
+    assertThat(cluster.client(0, TestCluster.SUPERUSER)
+        .post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}").status()).isEqualTo(200);
+  }
+
+  private static List<byte[]> shards(TestCluster cluster) throws Exception {
+    return List.copyOf(Objects.requireNonNull(OperatorCodecs.RECOVER_ANSWER
+        .decode(cluster.client(0, RECOVERER).post(Routes.OPERATOR_RECOVER, "{}").body().getBytes(UTF_8)).shards())
+        .values());
+  }
+
+  private static Answer give(TestCluster cluster, int index, byte[] shard) throws Exception {
+    try (RestoreRequest request = new RestoreRequest(index, shard.clone())) {
+      return cluster.client(0, RESTORER).post(Routes.OPERATOR_RESTORE,
+          new String(OperatorCodecs.RESTORE_REQUEST.encode(request), UTF_8));
+    }
+  }
+}

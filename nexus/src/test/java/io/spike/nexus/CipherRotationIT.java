@@ -1,0 +1,174 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.nexus.RawHttps.Answer;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.SecretBytes;
+import io.spike.store.log.LogState;
+import io.spike.store.tenant.Tenant;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A rotation of a cipher key on a whole cluster: what was encrypted before decrypts wherever it is sent. */
+@Tag("faults")
+class CipherRotationIT {
+
+  private static final String ENCRYPT = "/v1/cipher/encrypt";
+  private static final String DECRYPT = "/v1/cipher/decrypt";
+  private static final String ROTATE = "/v1/operator/rotate";
+  private static final String LOCAL = "X-Spike-Consistency: local";
+  private static final byte[] SMALL = "spike".getBytes(UTF_8);
+  private static final byte[] LARGE = "spike".repeat(20_000).getBytes(UTF_8);
+
+  @TempDir
+  static Path data;
+
+  private static TestCluster cluster;
+
+  @BeforeAll
+  static void start() throws Exception {
+    cluster = TestCluster.ready(data, 3, Map.of("SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE", "100000"));
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
+  private static RawHttps pilot(int node) {
+    return cluster.client(node, TestCluster.SUPERUSER);
+  }
+
+  private static Answer rotate(int node, String tenant, String... headers) throws IOException {
+    return pilot(node).post(ROTATE, "{\"key\":\"cipher\",\"tenant\":\"" + tenant + "\"}", headers);
+  }
+
+  private static int cipherEpoch(int node) {
+    Tenant system = cluster.node(node).store().state().tenants().get(0);
+    return Objects.requireNonNull(system).cipherEpoch();
+  }
+
+  /** As sent in JSON mode. */
+  private static String json(byte[] blob) {
+    Base64.Encoder base64 = Base64.getEncoder();
+    return "{\"version\":1,\"nonce\":\"" + base64.encodeToString(Arrays.copyOfRange(blob, 1, 13))
+        + "\",\"ciphertext\":\"" + base64.encodeToString(Arrays.copyOfRange(blob, 13, blob.length)) + "\"}";
+  }
+
+  private static void openEverywhere(List<byte[]> blobs) throws IOException {
+    for (int node = 0; node < 3; node++) {
+      for (byte[] blob : blobs) {
+        byte[] plain = blob.length > LARGE.length ? LARGE : SMALL;
+        assertThat(pilot(node).octets(DECRYPT, blob).bytes()).isEqualTo(plain);
+        assertThat(pilot(node).post(DECRYPT, json(blob)).body())
+            .isEqualTo("{\"plaintext\":\"" + Base64.getEncoder().encodeToString(plain) + "\"}");
+      }
+    }
+  }
+
+  private static List<byte[]> encrypt(int node) throws IOException {
+    return List.of(pilot(node).octets(ENCRYPT, SMALL).bytes(), pilot(node).octets(ENCRYPT, LARGE).bytes());
+  }
+
+  private static byte[] ofGoDeployment() throws IOException {
+    byte[] theirs = Crypto.random(32);
+    assertThat(pilot(0).post("/v1/keys/cipher/import",
+        "{\"key\":\"" + Base64.getEncoder().encodeToString(theirs) + "\"}").body()).isEqualTo("{\"imported\":true}");
+    try (SecretBytes key = SecretBytes.take(theirs)) {
+      byte[] encrypted = Crypto.encrypt(key, new byte[0], SMALL);
+      byte[] blob = new byte[1 + encrypted.length];
+      blob[0] = '1';
+      System.arraycopy(encrypted, 0, blob, 1, encrypted.length);
+      return blob;
+    }
+  }
+
+  @Test
+  void blobs_of_all_epochs_decrypt_on_every_node_also_after_a_root_rotation_and_restarts() throws Exception {
+    int before = cipherEpoch(cluster.leader());
+    List<byte[]> blobs = new ArrayList<>(encrypt(0));
+    blobs.add(ofGoDeployment());
+    int follower = cluster.follower();
+    Answer rotated = rotate(follower, "", "X-Spike-Request-Id: once");
+    assertThat(rotated.body()).isEqualTo("{\"epoch\":" + (before + 1) + "}");
+    assertThat(cipherEpoch(follower)).isEqualTo(before + 1);
+    blobs.addAll(encrypt(1));
+    openEverywhere(blobs);
+    assertThat(rotate(cluster.leader(), "", "X-Spike-Request-Id: once").body()).as("the same request again")
+        .isEqualTo(rotated.body());
+
+    assertThat(pilot(0).post(ROTATE, "{\"key\":\"root\",\"dropOldRecovery\":true}").status()).isEqualTo(200);
+    for (int node = 0; node < 3; node++) {
+      int each = node;
+      TestCluster.await("all keys are under the new root key", () -> {
+        LogState state = cluster.node(each).store().state();
+        return state.initialized().rootEpoch() == 2 && state.initialized().rotation() == null;
+      });
+    }
+    for (int node = 0; node < 3; node++) {
+      cluster.stop(node);
+      cluster.startAgain(node);
+      cluster.awaitServing();
+    }
+    blobs.addAll(encrypt(2));
+    openEverywhere(blobs);
+    assertThat(pilot(0).post("/v1/audit/log", "{\"kind\":\"CipherKeyRotated\"}").body())
+        .contains("\"facts\":\"tenant 0, cipher epoch " + (before + 1) + "\"", TestCluster.SUPERUSER);
+  }
+
+  /** What a caller who takes an older state is told, too. */
+  @Test
+  void a_node_that_has_not_heard_of_the_new_key_waits_for_it_and_calls_no_blob_wrong() throws Exception {
+    int leader = cluster.leader();
+    int late = cluster.follower();
+    List<Future<Answer>> waiting = new ArrayList<>();
+    List<byte[]> old = encrypt(leader);
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      cluster.node(late).store().log().standingStill(() -> {
+        try {
+          assertThat(rotate(leader, "").status()).isEqualTo(200);
+          for (byte[] blob : encrypt(leader)) {
+            waiting.add(threads.submit(() -> pilot(late).octets(DECRYPT, blob, LOCAL)));
+            waiting.add(threads.submit(() -> pilot(late).post(DECRYPT, json(blob), LOCAL)));
+          }
+          // Asked later and answered: by then those above would have been told no.
+          for (byte[] blob : old) {
+            assertThat(pilot(late).octets(DECRYPT, blob, LOCAL).status()).isEqualTo(200);
+            assertThat(pilot(late).post(DECRYPT, json(blob), LOCAL).status()).isEqualTo(200);
+          }
+          return assertThat(waiting).noneMatch(Future::isDone);
+        } catch (IOException e) {
+          throw new AssertionError(e);
+        }
+      });
+      for (Future<Answer> answer : waiting) {
+        assertThat(answer.get().status()).as(answer.get().toString()).isEqualTo(200);
+      }
+    }
+  }
+
+  @Test
+  void who_is_no_superuser_rotates_nothing_and_there_must_be_such_a_tenant() throws Exception {
+    assertThat(cluster.client(0, TestCluster.STRANGER).post(ROTATE, "{\"key\":\"cipher\"}").status()).isEqualTo(401);
+    assertThat(rotate(0, "nobody").status()).isEqualTo(404);
+    assertThat(rotate(0, "No").status()).isEqualTo(400);
+    Answer drops = pilot(0).post(ROTATE, "{\"key\":\"cipher\",\"dropOldRecovery\":true}");
+    assertThat(drops.status()).isEqualTo(400);
+    assertThat(drops.header("X-Spike-Message")).isEqualTo("dropOldRecovery is for the root key alone");
+  }
+}

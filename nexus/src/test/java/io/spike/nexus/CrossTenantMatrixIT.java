@@ -1,0 +1,227 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.identity.Role;
+import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.api.spike.SpikeRoute;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Everybody who has nothing in a tenant asks for everything there, while another tenant has opened itself to the world. SPIKE's routes
+ * and operations are the node's own lists: what is new is tried by itself. Vault's clients ask for the same secrets.
+ */
+@ExtendWith(SharedCluster.class)
+class CrossTenantMatrixIT {
+
+  private static final String SECRETS = "/v1/store/secrets";
+  private static final String POLICIES = "/v1/acl/policy";
+  private static final String IDS = "spiffe://spike.ist";
+  private static final String SCOPES = IDS + "/spike/pilot/scope/tenants/";
+  /** In values, in names that no request has, and in names of policies: where it turns up there is a leak. */
+  private static final String CANARY = "canary-5f1b";
+  private static final String OPEN = "matrix-open";
+  /** Their secrets are closed to all who ask. The system tenant has no name. */
+  private static final List<String> CLOSED = List.of("matrix-closed", "");
+  /** Has all that a request of any route may have; what a route does not know it passes over, as Go does. */
+  private static final String ASKED = """
+      {"path":"PATHdb","name":"NAME","id":"NAME","tenant":"NAME","prefix":"PATH","deep":true,"limit":100,"versions":[1],
+       "version":1,"values":{"v":"taken"},"spiffeid":"spiffe://spike.ist/workload/any","action":"read","sequence":SEQUENCE,
+       "from":1,"pathPattern":"^tenants/matrix-closed/.*$","spiffeidPattern":"^spiffe://spike.ist/any$",
+       "permissions":["super"],"plaintext":"YQ==","patch":true}""";
+
+  private static final int AT_ONCE = 120;
+
+  /** What Vault's clients ask about one secret, and the list that it is in, in an order in which each finds what it needs. */
+  private static final List<PeerRpc> VAULT = List.of(vault(Operation.SECRET_GET, "GET data/FOLDERdb"),
+      vault(Operation.SECRET_PUT, "POST data/FOLDERdb"), vault(Operation.SECRET_NAMES, "LIST metadata/FOLDER"),
+      vault(Operation.SECRET_METADATA, "GET metadata/FOLDERdb"),
+      vault(Operation.SECRET_TERMS, "POST metadata/FOLDERdb"),
+      vault(Operation.SECRET_DELETE, "DELETE data/FOLDERdb"),
+      vault(Operation.SECRET_DESTROY, "DELETE metadata/FOLDERdb"));
+
+  private RawHttps superuser;
+
+  /** What can be asked of each tenant. */
+  private record PeerRpc(Operation operation, String text, Asking asking) {
+
+    private interface Asking {
+      Answer ask(String tenant, String sequence, RawHttps client) throws IOException;
+    }
+
+    /** What it gave away, if it did. */
+    private Optional<String> leak(String tenant, String sequence, RawHttps client) throws IOException {
+      Answer answer = asking.ask(tenant, sequence, client);
+      assertThat(answer.status()).as(text).isNotIn(0, 500);
+      return (answer.body() + answer.headers()).contains(CANARY) ? Optional.of(text) : Optional.empty();
+    }
+  }
+
+  private static PeerRpc spike(SpikeRoute route) {
+    String target = route.path() + (route.action().isEmpty() ? "" : "?action=" + route.action());
+    return new PeerRpc(route.operation(), target, (tenant, sequence, client) -> route.method().equals("GET")
+        ? client.get(target)
+        : route.octets()
+            ? client.octets(target, new byte[64])
+            : client.post(target, ASKED.replace("PATH", root(tenant)).replace("NAME", tenant.isEmpty() ? "db" : tenant)
+                .replace("SEQUENCE", sequence)));
+  }
+
+  private static PeerRpc vault(Operation operation, String text) {
+    String[] request = text.split(" ", 2);
+    String body = request[0].equals("POST") ? "{\"data\":{\"v\":\"taken\"},\"max_versions\":9}" : "";
+    return new PeerRpc(operation, text, (tenant, _, client) -> client.text(request[0],
+        "/v1/secret/" + request[1].replace("FOLDER", tenant.isEmpty() ? root(tenant) : ""), body,
+        "X-Vault-Namespace: " + tenant));
+  }
+
+  private static String root(String tenant) {
+    return tenant.isEmpty() ? "matrix/" : "tenants/" + tenant + "/";
+  }
+
+  private static Answer ok(Answer answer) {
+    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
+    return answer;
+  }
+
+  private static String policy(String name, String path) {
+    return "{\"name\":\"" + name + "\",\"spiffeidPattern\":\"^spiffe://.*$\",\"pathPattern\":\"" + path
+        + "\",\"permissions\":[\"super\"]}";
+  }
+
+  @BeforeEach
+  void tenants(TestCluster cluster) throws Exception {
+    superuser = cluster.client(0, TestCluster.SUPERUSER);
+    for (String tenant : CLOSED) {
+      for (String name : List.of("db", CANARY)) {
+        ok(superuser.post(SECRETS, "{\"path\":\"" + root(tenant) + name + "\",\"values\":{\"v\":\"" + CANARY + "\"}}"));
+      }
+    }
+    ok(cluster.client(0, SCOPES + "matrix-closed").post(POLICIES, policy(CANARY, "^nothing-there$")));
+    ok(superuser.post(SECRETS, "{\"path\":\"" + root(OPEN) + "db\",\"values\":{\"v\":\"open\"}}"));
+    ok(cluster.client(0, SCOPES + OPEN).post(POLICIES, policy("open", ".*")));
+  }
+
+  /** Else all whom other tests ask as would see its secrets. */
+  @AfterEach
+  void closeTheOpenTenant(TestCluster cluster) throws Exception {
+    ok(cluster.client(0, SCOPES + OPEN).post(POLICIES + "?action=delete", "{\"id\":\"open\"}"));
+  }
+
+  /** The nightly run tries them all, on all tenants. */
+  private static final boolean NIGHTLY = Boolean.getBoolean("spike.chaos.nightly");
+
+  /** Identities of the open tenant, such as look like the closed one's, one of nobody, and one of a role that has no secrets. */
+  private static final List<String> CALLERS = List.of(SCOPES + OPEN, IDS + "/workload/any",
+      IDS + "/tenant/" + OPEN + "/admin", SCOPES + OPEN + "/role/auditor", SCOPES + OPEN + "/part",
+      SCOPES + "matrix-closed-archive", IDS + Role.LITE.path());
+
+  private static List<String> callers() {
+    return NIGHTLY
+        ? Stream.concat(CALLERS.stream(), Stream.of(Role.values())
+            .filter(role -> !EnumSet.of(Role.SUPERUSER, Role.AUDITOR, Role.LITE).contains(role))
+            .map(role -> IDS + role.path()))
+            .toList()
+        : CALLERS;
+  }
+
+  private static boolean isTried(String caller, Operation operation, String tenant) {
+    return !isOwn(caller, operation) && (NIGHTLY || !tenant.isEmpty() || CALLERS.indexOf(caller) < 2);
+  }
+
+  /** What these roles are there for. */
+  private static boolean isOwn(String caller, Operation operation) {
+    return caller.endsWith(Role.RECOVER.path()) && operation == Operation.OPERATOR_RECOVER
+        || caller.endsWith(Role.RESTORE.path()) && operation == Operation.OPERATOR_RESTORE
+        || caller.endsWith(Role.BOOTSTRAP.path()) && operation == Operation.BOOTSTRAP_VERIFY;
+  }
+
+  private Map<String, String> state() throws Exception {
+    Map<String, String> state = new TreeMap<>();
+    for (String tenant : CLOSED) {
+      for (String name : List.of("db", CANARY)) {
+        state.put(tenant + name, ok(superuser.post("/v1/store/secrets/metadata?action=get",
+            "{\"path\":\"" + root(tenant) + name + "\"}")).body());
+      }
+    }
+    state.put("tenant", ok(superuser.post("/v1/tenants?action=get", "{\"name\":\"matrix-closed\"}")).body());
+    state.put("cluster", String.valueOf(superuser.get("/health").status()));
+    return state;
+  }
+
+  @Test
+  void nobodyGetsAnythingOfATenantThatIsNotHis(TestCluster cluster) throws Exception {
+    String sequence = ok(superuser.post(SECRETS + "?action=get", "{\"path\":\"" + root("matrix-closed") + "db\"}"))
+        .header("X-Spike-Position").substring(2);
+    Map<String, String> before = state();
+    List<PeerRpc> questions = Stream.concat(cluster.node(0).spike().routes().stream()
+        .filter(route -> route.operation() != Operation.WATCH).map(CrossTenantMatrixIT::spike), VAULT.stream())
+        .toList();
+    List<Future<Optional<String>>> cells = new ArrayList<>();
+    // All at once: of one caller's denials a node records ten a second by themselves, and the others together.
+    try (ExecutorService all = Executors.newFixedThreadPool(AT_ONCE)) {
+      for (PeerRpc question : questions) {
+        for (String caller : callers()) {
+          for (String tenant : CLOSED) {
+            if (isTried(caller, question.operation, tenant)) {
+              RawHttps client = cluster.client(cells.size() % 3, caller);
+              cells.add(all.submit(() -> question.leak(tenant, sequence, client)
+                  .map(what -> caller + " of '" + tenant + "': " + what)));
+            }
+          }
+        }
+      }
+    }
+    List<String> leaks = new ArrayList<>();
+    for (Future<Optional<String>> cell : cells) {
+      cell.get().ifPresent(leaks::add);
+    }
+    Set<Operation> tried = questions.stream().map(PeerRpc::operation).collect(Collectors.toCollection(TreeSet::new));
+    System.out.println("cross-tenant matrix: " + callers().size() + " callers, " + tried.size() + " operations, "
+        + cells.size() + " cells tried, " + leaks.size() + " leaks");
+    assertThat(leaks).isEmpty();
+    assertThat(state()).as("nothing changed there").isEqualTo(before);
+    assertThat(cells).hasSizeGreaterThan(400);
+  }
+
+  /** Else the matrix would show no leak whatever it asked. */
+  @Test
+  void whatVaultsClientsAskIsAnsweredInATenantThatIsOpen(TestCluster cluster) throws Exception {
+    for (PeerRpc question : VAULT) {
+      assertThat(question.asking.ask(OPEN, "", cluster.client(0, IDS + "/workload/any")).status()).as(question.text)
+          .isIn(200, 204);
+    }
+  }
+
+  @Test
+  void whoFollowsChangesIsToldOfTheOpenTenantAlone(TestCluster cluster) throws Exception {
+    try (RawHttps.Lines changes = cluster.client(0, IDS + "/workload/any").lines("/v1/watch")) {
+      for (String path : List.of(root("matrix-closed") + CANARY, root("") + CANARY, root(OPEN) + "marker")) {
+        ok(superuser.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"x\"}}"));
+      }
+      String told = "";
+      while (!told.contains("marker")) {
+        told = String.valueOf(changes.next());
+        assertThat(told).doesNotContain(CANARY).isNotEqualTo("null");
+      }
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.nexus.RawHttps.Answer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A version whose {@code delete_version_after} is over is gone, whichever way somebody asks for it. */
+@ExtendWith(SharedCluster.class)
+class EndedVersionIT {
+
+  private static final String READER = TestCluster.STRANGER + "/ended";
+  private static final String GET = "/v1/store/secrets?action=get";
+  private static final String WRITE = "/v1/secrets/write";
+
+  private RawHttps superuser;
+  private RawHttps reader;
+
+  @BeforeEach
+  void clients(TestCluster cluster) throws Exception {
+    superuser = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
+    reader = cluster.client(cluster.leader(), READER);
+    assertThat(superuser.post("/v1/acl/policy", "{\"name\":\"ended\",\"spiffeidPattern\":\"^" + READER
+        + "$\",\"pathPattern\":\"^ended/\",\"permissions\":[\"read\",\"write\"]}").status()).isEqualTo(200);
+  }
+
+  /** Writes a version that has ended; the position at which it was there. */
+  private String ended(String path) throws IOException {
+    assertThat(superuser.text("PUT", "/v1/secret/metadata/" + path, "{\"delete_version_after\":\"1ms\"}").status())
+        .isEqualTo(204);
+    Answer written = superuser.post(WRITE, "{\"path\":\"" + path + "\",\"values\":{\"old\":\"1\"}}");
+    assertThat(written.status()).isEqualTo(200);
+    TestCluster.await("it has ended", () -> {
+      try {
+        return reader.post(GET, "{\"path\":\"" + path + "\"}").status() == 404;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
+    return written.header("X-Spike-Position");
+  }
+
+  @Test
+  void an_earlier_moment_gives_it_to_superusers_alone() throws Exception {
+    String then = "X-Spike-As-Of: " + ended("ended/then");
+    assertThat(reader.post(GET, "{\"path\":\"ended/then\"}", then).status()).isEqualTo(401);
+    assertThat(superuser.post(GET, "{\"path\":\"ended/then\"}", then).body()).isEqualTo("{\"data\":{\"old\":\"1\"}}");
+  }
+
+  @Test
+  void a_patch_does_not_bring_its_values_back() throws Exception {
+    ended("ended/patched");
+    for (String cas : new String[]{"", ",\"cas\":1"}) {
+      Answer patched = reader.post(WRITE,
+          "{\"path\":\"ended/patched\",\"patch\":true,\"values\":{\"new\":\"2\"}" + cas + "}");
+      assertThat(patched.status()).isEqualTo(404);
+      assertThat(patched.header("X-Spike-Message")).isEqualTo("no version is there to patch");
+    }
+  }
+
+  @Test
+  void the_next_write_does_not_tell_its_keys() throws Exception {
+    ended("ended/written");
+    assertThat(reader.post(WRITE, "{\"path\":\"ended/written\",\"values\":{\"new\":\"2\"}}").body())
+        .isEqualTo("{\"version\":2,\"lostKeys\":[],\"neighbours\":[]}");
+  }
+
+  @Test
+  void it_is_described_as_deleted_and_its_keys_are_not_told() throws Exception {
+    ended("ended/told/a");
+    String body = "{\"path\":\"ended/told/a\"}";
+    for (RawHttps caller : new RawHttps[]{superuser, reader}) {
+      assertThat(caller.post("/v1/secrets/details", body).body()).contains("\"currentVersion\":0",
+          "\"state\":\"deleted\",\"restorable\":false", "\"endedTime\":\"", "\"keys\":[]");
+      assertThat(caller.post("/v1/secrets/names", "{\"prefix\":\"ended/told/\"}").body())
+          .isEqualTo("{\"names\":[],\"next\":\"\"}");
+      assertThat(caller.post("/v1/secrets/names", "{\"prefix\":\"ended/told/\",\"withDeleted\":true}").body())
+          .isEqualTo("{\"names\":[{\"path\":\"ended/told/a\",\"deleted\":true}],\"next\":\"\"}");
+      assertThat(caller.post("/v1/store/secrets/metadata?action=get", body).status()).isEqualTo(404);
+    }
+    assertThat(reader.post(GET, "{\"path\":\"ended//told/a\"}").header("X-Spike-Neighbour"))
+        .as("nor is it suggested").isEmpty();
+  }
+
+  @Test
+  void names_of_several_tenants_go_by_the_terms_of_each() throws Exception {
+    for (String tenant : new String[]{"ended-1", "ended-2", "ended-3"}) {
+      String lifetime = tenant.equals("ended-2") ? "1h" : "1ms";
+      assertThat(superuser.text("POST", "/v1/secret/config", "{\"delete_version_after\":\"" + lifetime + "\"}",
+          "X-Vault-Namespace: " + tenant).status()).isEqualTo(204);
+      for (String name : new String[]{"a", "b"}) {
+        assertThat(superuser.post(WRITE, "{\"path\":\"tenants/" + tenant + "/" + name + "\",\"values\":{}}").status())
+            .isEqualTo(200);
+      }
+    }
+    TestCluster.await("those of two tenants have ended", () -> {
+      try {
+        return superuser.post("/v1/secrets/names", "{\"prefix\":\"tenants/ended-\",\"deep\":true}").body()
+            .equals("{\"names\":[{\"path\":\"tenants/ended-2/a\"},{\"path\":\"tenants/ended-2/b\"}],\"next\":\"\"}");
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
+  }
+
+  @Test
+  void who_deletes_another_version_is_not_told_that_readers_get_it() throws Exception {
+    ended("ended/current");
+    assertThat(superuser.post("/v1/secrets/delete", "{\"path\":\"ended/current\",\"versions\":[2]}").body())
+        .isEqualTo("{\"currentVersion\":0}");
+  }
+}

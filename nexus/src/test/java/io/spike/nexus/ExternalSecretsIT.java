@@ -1,0 +1,146 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.wire.RawJson;
+import io.spike.identity.SpiffeId;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The requests of External Secrets Operator 0.16.2, call by call: those of its Vault provider, and those of its webhook provider. */
+@ExtendWith(SharedCluster.class)
+class ExternalSecretsIT {
+
+  private TestCluster cluster;
+  private HttpClient operator;
+
+  @BeforeEach
+  void clients(TestCluster shared) throws Exception {
+    cluster = shared;
+    operator = cluster.plainClient();
+  }
+
+  private String call(int status, String method, String path, String body, String... headers) throws Exception {
+    HttpRequest request = HttpRequest.newBuilder(cluster.vaultAddress(0).resolve(path)).headers(headers)
+        .method(method, BodyPublishers.ofString(body)).build();
+    HttpResponse<String> answer = operator.send(request, BodyHandlers.ofString());
+    assertThat(answer.statusCode()).as("%s %s: %s", method, path, answer.body()).isEqualTo(status);
+    return answer.body();
+  }
+
+  private static String text(String json, String... names) throws Exception {
+    RawJson value = RawJson.parse(json.getBytes(StandardCharsets.UTF_8));
+    for (String name : names) {
+      value = Objects.requireNonNull(value.members().get(name), name);
+    }
+    return value.text();
+  }
+
+  // ---- the Vault provider
+
+  @Test
+  void its_Vault_provider_pushes_reads_finds_and_deletes() throws Exception {
+    String login = cluster.client(0, TestCluster.SUPERUSER).text("PUT", "/v1/auth/cert/login", "null").body();
+    String[] as = {"X-Vault-Token", text(login, "auth", "client_token"), "X-Vault-Request", "true"};
+    for (String name : List.of("app/tls", "app/with%20space/100%25")) {
+      String data = "/v1/secret/data/eso/" + name;
+      String metadata = "/v1/secret/metadata/eso/" + name;
+
+      // PushSecret: first a mark that it is the operator's, which makes a secret without a version, then the values.
+      assertThat(call(404, "GET", data, "", as)).isEqualTo("{\"errors\":[]}");
+      call(204, "PUT", metadata, "{\"custom_metadata\":{\"managed-by\":\"external-secrets\"}}", as);
+      call(200, "PUT", data, "{\"data\":{\"tls.crt\":\"C\",\"n\":\"1\"}}", as);
+      // Again, with another value of one key: it writes over nothing that lacks the mark.
+      assertThat(text(call(200, "GET", data, "", as), "data", "data", "tls.crt")).isEqualTo("C");
+      assertThat(text(call(200, "GET", metadata, "", as), "data", "custom_metadata", "managed-by"))
+          .isEqualTo("external-secrets");
+      call(204, "PUT", metadata, "{\"custom_metadata\":{\"managed-by\":\"external-secrets\"}}", as);
+      call(200, "PUT", data, "{\"data\":{\"n\":\"2\",\"tls.crt\":\"C\"}}", as);
+
+      // A version that an ExternalSecret names; the newest one deleted is gone, with its reason.
+      assertThat(text(call(200, "GET", data + "?version=1", "", as), "data", "data", "n")).isEqualTo("1");
+      call(204, "DELETE", data, "", as);
+      assertThat(text(call(404, "GET", data, "", as), "data", "data")).isEqualTo("null");
+      call(200, "PUT", data, "{\"data\":{\"n\":\"3\"}}", as);
+    }
+
+    // dataFrom.find goes through all folders.
+    assertThat(found("eso/", as)).containsExactly("eso/app/tls", "eso/app/with space/100%");
+
+    // DeleteSecret, then the end of a reconciliation.
+    call(200, "GET", "/v1/secret/metadata/eso/app/tls", "", as);
+    call(204, "DELETE", "/v1/secret/data/eso/app/tls", "", as);
+    call(204, "DELETE", "/v1/secret/metadata/eso/app/tls", "", as);
+    String self = call(200, "GET", "/v1/auth/token/lookup-self", "", as);
+    assertThat(text(self, "data", "type")).isEqualTo("service");
+    assertThat(Long.parseLong(text(self, "data", "ttl"))).isGreaterThan(60);
+    assertThat(text(self, "data", "expire_time")).isNotEmpty();
+    call(204, "PUT", "/v1/auth/token/revoke-self", "", as);
+    call(403, "GET", "/v1/secret/data/eso/app/tls", "", as);
+  }
+
+  private List<String> found(String below, String... as) throws Exception {
+    List<String> names = new ArrayList<>();
+    String path = "/v1/secret/metadata/" + below.replace(" ", "%20") + "?list=true";
+    String keys = text(call(200, "GET", path, "", as), "data", "keys");
+    for (RawJson key : RawJson.parse(keys.getBytes(StandardCharsets.UTF_8)).elements()) {
+      String name = below + key.text();
+      names.addAll(name.endsWith("/") ? found(name, as) : List.of(name));
+    }
+    return names;
+  }
+
+  // ---- the webhook provider
+
+  /** What the templates of the manifest in docs/vault.md give. */
+  private String hook(int status, String key, String property, String... headers) throws Exception {
+    String path = "/secrets/" + URLEncoder.encode(key, StandardCharsets.UTF_8) + "?version=&property="
+        + URLEncoder.encode(property, StandardCharsets.UTF_8);
+    return call(status, "GET", path, "", headers);
+  }
+
+  private void put(String path, String data) throws Exception {
+    assertThat(cluster.client(0, TestCluster.SUPERUSER)
+        .text("POST", "/v1/" + TestCluster.JWT_TENANT + "/secret/data/" + path, "{\"data\":" + data + "}").status())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void its_webhook_provider_gets_a_secret_by_cluster_and_namespace_as_strings() throws Exception {
+    put("clusters/prod/namespaces/web/secrets/db/a%20b%2Bc",
+        "{\"user\":\"u\",\"n\":1234567890123456789,\"o\":{\"a\":1}}");
+    put("clusters/prod/global_secrets/ca", "{\"value\":\"PEM\"}");
+    String svid = cluster.authority().issueJwt(SpiffeId.parse(TestCluster.SUPERUSER),
+        List.of(TestCluster.JWT_AUDIENCE));
+    String[] web = {"Authorization", "Bearer " + svid, "X-Tenant", TestCluster.JWT_TENANT, "X-Cluster", "prod",
+        "X-Namespace", "web"};
+    String[] global = {"Authorization", "Bearer " + svid, "X-Cluster", "prod"};
+
+    assertThat(hook(200, "db/a b+c", "n", web)).isEqualTo("{\"value\":\"1234567890123456789\"}");
+    assertThat(hook(200, "db/a b+c", "", web))
+        .isEqualTo("{\"value\":{\"user\":\"u\",\"n\":\"1234567890123456789\",\"o\":\"{\\\"a\\\":1}\"}}");
+    assertThat(hook(200, "ca", "", global)).as("a secret that is a value").isEqualTo("{\"value\":\"PEM\"}");
+    assertThat(hook(200, "clusters/prod/global_secrets/ca", "value", "X-Vault-Token", svid)).contains("PEM");
+
+    assertThat(hook(400, "db/a b+c", "none", web)).as("no reason to delete a copy").contains("no key");
+    hook(400, "ca", "", "X-Vault-Token", svid, "X-Tenant", "No Name");
+    hook(400, "ca", "", "X-Vault-Token", svid, "X-Namespace", "web");
+    hook(403, "ca", "", "X-Vault-Token", svid, "X-Tenant", "other");
+    hook(403, "ca", "", "X-Cluster", "prod");
+    hook(404, "none", "", web);
+    assertThat(call(405, "POST", "/secrets/ca", "{}", global)).contains("Vault provider");
+    assertThat(call(200, "GET", "/secrets/ca?property=&unwrap=false", "", global)).as("for dataFrom.extract")
+        .isEqualTo("{\"value\":{\"value\":\"PEM\"}}");
+  }
+}

@@ -1,0 +1,247 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.api.ErrorCode;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Access;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Permissions;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.ReadMode;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.Writer;
+import io.spike.store.EventStore;
+import io.spike.store.entry.Header;
+import io.spike.store.log.LogState;
+import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Outcome;
+import io.spike.store.secret.SecretCommand;
+import io.spike.store.tenant.TenantMutation;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The rights in a tenant change after a request was judged and before it lands: between the two the test has the tenant
+ * created, which is what can change them so far. On the leader and on a follower.
+ */
+@DisplayName("Invariant 10: a write is judged by the rights in force where it lands, a read on one view of them")
+@ExtendWith(SharedCluster.class)
+class Invariant10RightsInForceIT {
+
+  private static final Caller ALICE = new Caller(TestCluster.SUPERUSER, "superuser", "127.0.0.1");
+  private static final String PATH = "db/creds";
+
+  private final List<LogState> authorizedOn = new ArrayList<>();
+  private final AtomicReference<Duration> clockAhead = new AtomicReference<>(Duration.ZERO);
+
+  private static NexusNode node(TestCluster cluster, boolean leads) {
+    return cluster.node(leads ? cluster.leader() : cluster.follower());
+  }
+
+  private Writer writer(NexusNode node) {
+    return new Writer(node.store(), node.raft()::submit, () -> Instant.now().plus(clockAhead.get()));
+  }
+
+  private static Instant soon() {
+    return Instant.now().plusSeconds(30);
+  }
+
+  /** Creates a tenant and waits until {@code node} knows it. */
+  private static int create(NexusNode node, String name) throws Exception {
+    Outcome.Accepted created = new Writer(node.store(), node.raft()::submit, Instant::now).write("create " + name,
+        List.of(new TenantMutation.CreateTenant(name)), soon(), _ -> new Writer.Authorized(0, ALICE));
+    node.store().await(created.sequence()).join();
+    return node.store().tenant(name).orElseThrow();
+  }
+
+  private static Mutation mutation() {
+    return Mutation.of(PATH, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
+        "{}".getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** Says yes on what it is shown first, while the tenant begins behind its back; what it says later is {@code then}. */
+  private Writer.Judge overtaken(NexusNode node, String tenant, Writer.Judge then) {
+    return view -> {
+      authorizedOn.add(view);
+      return authorizedOn.size() == 1 ? new Writer.Authorized(create(node, tenant), ALICE) : then.on(view);
+    };
+  }
+
+  private static Header header(EventStore store, Outcome.Accepted accepted) {
+    store.await(accepted.sequence()).join();
+    return store.log().entry(accepted.sequence()).orElseThrow().header();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aWriteWhoseRightsChangedOnItsWayIsJudgedAgainAndLandsUnderTheNewOnes(boolean leads, TestCluster cluster)
+      throws Exception {
+    NexusNode node = node(cluster, leads);
+    String name = "overtaken-" + leads;
+    Outcome.Accepted accepted = writer(node).write("r-" + name, List.of(mutation()), soon(), overtaken(node, name,
+        _ -> new Writer.Authorized(node.store().tenant(name).orElseThrow(), ALICE)));
+    int tenant = node.store().tenant(name).orElseThrow();
+    assertThat(authorizedOn).hasSize(2);
+    assertThat(authorizedOn.get(0).authorization(tenant)).isZero();
+    assertThat(authorizedOn.get(1).authorization(tenant)).isPositive();
+    Header header = header(node.store(), accepted);
+    assertThat(header.tenantAuthorization()).isEqualTo(authorizedOn.get(1).authorization(tenant));
+    assertThat(header.validUntil()).as("the same request").isGreaterThan(header.logTime());
+    assertThat(node.store().secret(tenant, PATH).orElseThrow().highest()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aWriteThatTheNewRightsForbidIsRefusedAndLeavesNoEntry(boolean leads, TestCluster cluster) throws Exception {
+    NexusNode node = node(cluster, leads);
+    String name = "revoked-" + leads;
+    assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), soon(), overtaken(node, name, _ -> {
+      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "not any more");
+    }))).isInstanceOf(Failure.class).hasMessage("not any more");
+    assertThat(authorizedOn).hasSize(2);
+    assertNothingWritten(cluster, name);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aWriteIsJudgedAgainUntilItsDeadlineAndNotBeyond(boolean leads, TestCluster cluster) throws Exception {
+    NexusNode node = node(cluster, leads);
+    String name = "late-" + leads;
+    assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), soon(), view -> {
+      Writer.Authorized authorized = overtaken(node, name, ALWAYS_TOO_LATE).on(view);
+      clockAhead.set(Duration.ofHours(1));
+      return authorized;
+    })).isInstanceOf(TimeoutException.class).hasMessage("the deadline passed while the write was judged again");
+    assertThat(authorizedOn).hasSize(1);
+    assertNothingWritten(cluster, name);
+  }
+
+  private static final Writer.Judge ALWAYS_TOO_LATE = _ -> {
+    throw new AssertionError("nobody is asked after the deadline");
+  };
+
+  private static void assertNothingWritten(TestCluster cluster, String name) throws Exception {
+    NexusNode leader = cluster.node(cluster.leader());
+    reader(leader).confirm(soon());
+    int tenant = leader.store().tenant(name).orElseThrow();
+    assertThat(leader.store().secret(tenant, PATH)).isEmpty();
+  }
+
+  private static Reader reader(NexusNode node) {
+    return new Reader(node.store(), node.raft()::confirmRead, Instant::now);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aReadDuringWhichRightsChangeIsJudgedAndAnsweredAgainOnTheNewView(boolean leads, TestCluster cluster)
+      throws Exception {
+    NexusNode node = node(cluster, leads);
+    String name = "read-" + leads;
+    LogState answeredOn = readWhile(node, cluster, "tenants/" + name + "/" + PATH, name);
+    int tenant = node.store().tenant(name).orElseThrow();
+    assertThat(authorizedOn.getFirst().authorization(tenant)).as("what was read under old rights is thrown away")
+        .isZero();
+    assertThat(answeredOn.authorization(tenant)).isPositive();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {PATH, "tenants/somebody-else/" + PATH})
+  void aReadDuringWhichRightsOfAnotherTenantChangeIsAnsweredAtOnce(String path, TestCluster cluster) throws Exception {
+    NexusNode node = node(cluster, true);
+    if (node.store().tenant("somebody-else").isEmpty()) {
+      create(node, "somebody-else");
+    }
+    LogState answeredOn = readWhile(node, cluster, path, "beside-" + path.length());
+    assertThat(authorizedOn).containsExactly(answeredOn);
+  }
+
+  @Test
+  void anAnswerThatBeginsAnewIsNotOnRecordWithWhatAllowedTheFirstOne(TestCluster cluster) throws Exception {
+    NexusNode node = node(cluster, true);
+    Call call = call(cluster, "tenants/given-anew/" + PATH, "given-anew");
+    reader(node).read(call, view -> {
+      authorizedOn.add(view.state());
+      if (authorizedOn.size() == 1) {
+        call.isGivenBy("policy revoked version 1", "given-anew");
+        create(node, "given-anew");
+      }
+      return "";
+    });
+    assertThat(authorizedOn).hasSize(2);
+    assertThat(call.givenBy()).isEmpty();
+    assertThat(call.giver()).isEmpty();
+  }
+
+  private static Call call(TestCluster cluster, String path, String request) {
+    Authorizer authorizer = new Authorizer(cluster.roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty());
+    Permissions rights = new Permissions(authorizer,
+        new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.SECRET_GET, path),
+        "127.0.0.1");
+    return new Call(rights, request, ReadMode.DEFAULT, soon());
+  }
+
+  /** Reads at {@code path} while a tenant begins; what the answer was judged on. */
+  private LogState readWhile(NexusNode node, TestCluster cluster, String path, String begins) throws Exception {
+    return reader(node).read(call(cluster, path, begins), view -> {
+      authorizedOn.add(view.state());
+      if (authorizedOn.size() == 1) {
+        create(node, begins);
+      }
+      return view.state();
+    }).value();
+  }
+
+  @Test
+  void firstWritesFromAllSidesLandUnderTheRightsOfTheTenantTheyMeet(TestCluster cluster) throws Exception {
+    String name = "crowd";
+    List<Thread> callers = new ArrayList<>();
+    List<Integer> statuses = Collections.synchronizedList(new ArrayList<>());
+    for (int i = 0; i < 12; i++) {
+      int caller = i;
+      callers.add(Thread.ofVirtual().start(() -> {
+        try {
+          statuses.add(cluster.client(caller % 3, TestCluster.SUPERUSER).post("/v1/store/secrets",
+              "{\"path\":\"tenants/" + name + "/p" + caller + "\",\"values\":{\"v\":\"x\"}}").status());
+        } catch (Exception e) {
+          throw new IllegalStateException(e);
+        }
+      }));
+    }
+    for (Thread caller : callers) {
+      caller.join();
+    }
+    assertThat(statuses).hasSize(12).containsOnly(200);
+    NexusNode node = node(cluster, true);
+    reader(node).confirm(soon());
+    int tenant = node.store().tenant(name).orElseThrow();
+    long inForce = node.store().state().authorization(tenant);
+    long newest = node.store().state().sequence();
+    int found = 0;
+    for (long sequence = inForce + 1; sequence <= newest; sequence++) {
+      Header header = node.store().log().entry(sequence).orElseThrow().header();
+      if (header.tenant() == tenant) {
+        found++;
+        assertThat(header.tenantAuthorization()).isEqualTo(inForce);
+      }
+    }
+    assertThat(found).isEqualTo(12);
+  }
+}

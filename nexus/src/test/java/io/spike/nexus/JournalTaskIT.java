@@ -1,0 +1,176 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.nexus.journal.Journal;
+import io.spike.nexus.journal.JournalTask;
+import io.spike.nexus.journal.RecordingMode;
+import io.spike.nexus.log.Writer;
+import io.spike.store.EventStore;
+import io.spike.store.audit.AccessRecord;
+import io.spike.store.proposal.Outcome;
+import io.spike.store.proposal.Refusal;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What cannot be recorded is not answered. What of one tenant cannot be brought into the log holds up nobody else's records, and the log
+ * tells of what it lacks.
+ */
+@Tag("faults")
+class JournalTaskIT {
+
+  private static final String NODE = "another-node";
+  private static final int SYSTEM = 0;
+  /** No such tenant has keys; looked at before all others. */
+  private static final int CLOSED = -1;
+  private static final int CLOSED_BYTES = 31;
+
+  @TempDir
+  Path data;
+
+  private static byte[] encrypted(EventStore store, String tenant, String request) {
+    return store.accesses()
+        .encrypt(tenant, new AccessRecord("spiffe://spike.ist/app", "cipher encrypt", "a", "policy p",
+            "127.0.0.1", request, 1, ""))
+        .encrypted();
+  }
+
+  private static List<AccessRecord> recorded(EventStore store) {
+    return LongStream.rangeClosed(1, store.state().sequence()).mapToObj(store.log()::requireEntry)
+        .flatMap(entry -> store.accesses().in(entry).stream()).toList();
+  }
+
+  private static void awaitNumber(EventStore store, int tenant, long number) {
+    TestCluster.await("record " + number + " of tenant " + tenant,
+        () -> store.log().accesses(tenant, NODE).number() == number);
+  }
+
+  @Test
+  void each_tenants_records_go_on_by_themselves_and_a_gap_is_told() throws Exception {
+    AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
+    InstantSource clock = () -> Instant.now().plus(ahead.get());
+    AtomicBoolean refuses = new AtomicBoolean();
+    try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1)) {
+      EventStore store = cluster.shown();
+      assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/store/secrets",
+          "{\"path\":\"tenants/acme/a\",\"values\":{}}").status()).isEqualTo(200);
+      int acme = store.tenant("acme").orElseThrow();
+      Writer writer = new Writer(store, (proposal, deadline) -> refuses.getAndSet(false)
+          ? CompletableFuture.completedFuture(
+              new Outcome.Refused(new Refusal.Malformed(), store.state().sequence(), store.state().logTime()).encode())
+          : cluster.node(0).raft().submit(proposal, deadline), clock);
+      try (Journal journal = Journal.open(data.resolve("journal"), clock, _ -> 0);
+          JournalTask _ = new JournalTask(journal, store, writer, clock, NODE, "spiffe://spike.ist/spike/nexus/9",
+              _ -> RecordingMode.FULL)) {
+        journal.append(CLOSED, new byte[]{1, 2, 3});
+        journal.append(SYSTEM, encrypted(store, "", "first"));
+        awaitNumber(store, SYSTEM, 1);
+        TestCluster.await("only what lacks keys waits", () -> journal.backlog().bytes() == CLOSED_BYTES);
+
+        refuses.set(true);
+        journal.append(acme, encrypted(store, "acme", "refused"));
+        awaitNumber(store, SYSTEM, 2);
+        journal.append(acme, encrypted(store, "acme", "second"));
+        awaitNumber(store, acme, 2);
+
+        ahead.set(Duration.ofHours(2));
+        awaitNumber(store, SYSTEM, 3);
+        TestCluster.await("nothing waits", () -> journal.backlog().equals(Journal.Backlog.NONE));
+      }
+
+      List<AccessRecord> records = recorded(store);
+      assertThat(records).extracting(AccessRecord::request).contains("first", "second").doesNotContain("refused");
+      assertThat(records).filteredOn(record -> record.operation().equals("record answers")).satisfiesExactly(
+          refused -> {
+            assertThat(refused.path()).startsWith("record 1 of tenant " + acme + " ");
+            assertThat(refused.outcome()).startsWith("lost: the log refuses");
+          }, closed -> {
+            assertThat(closed.path()).startsWith("record 1 of tenant " + Integer.toUnsignedString(CLOSED) + " ");
+            assertThat(closed.outcome()).isEqualTo("lost: its tenant's keys did not open");
+          });
+    }
+  }
+
+  @Test
+  void the_end_of_a_file_that_was_torn_is_told_although_a_record_before_it_still_waits() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1)) {
+      EventStore store = cluster.shown();
+      Path left = data.resolve("journal");
+      try (Journal journal = Journal.open(left, Instant::now, _ -> 0)) {
+        journal.append(CLOSED, new byte[]{1, 2, 3});
+        journal.append(SYSTEM, encrypted(store, "", "whole"));
+      }
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(left)) {
+        Files.write(files.iterator().next(), new byte[5], StandardOpenOption.APPEND);
+      }
+      Writer writer = new Writer(store, cluster.node(0).raft()::submit, Instant::now);
+      try (Journal journal = Journal.open(left, Instant::now, _ -> 0);
+          JournalTask _ = new JournalTask(journal, store, writer, Instant::now, NODE,
+              "spiffe://spike.ist/spike/nexus/9", _ -> RecordingMode.FULL)) {
+        TestCluster.await("only what lacks keys waits", () -> journal.backlog().bytes() == CLOSED_BYTES);
+      }
+      assertThat(recorded(store)).filteredOn(record -> record.operation().equals("record answers"))
+          .extracting(AccessRecord::path)
+          .containsExactly("what 5 damaged bytes of a file held, behind 2 records");
+    }
+  }
+
+  @Test
+  void a_node_that_cannot_write_its_journal_answers_503_and_loses_no_record() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1)) {
+      RawHttps client = cluster.client(0, TestCluster.SUPERUSER);
+      assertThat(
+          client.post("/v1/store/secrets", "{\"path\":\"tenants/full/a\",\"values\":{\"v\":\"canary\"}}").status())
+          .isEqualTo(200);
+      assertThat(client.post("/v1/audit/recording", "{\"tenant\":\"full\",\"mode\":\"full\"}").status()).isEqualTo(200);
+      Path journal = cluster.config(0).dataDirectory().resolve("journal");
+      Path away = journal.resolveSibling("away");
+      Files.move(journal, away);
+      Files.createFile(journal);
+      List<String> answered = new ArrayList<>();
+      RawHttps.Answer answer = read(client, answered);
+      // A file that was open goes on taking records for a moment.
+      while (answer.status() == 200) {
+        answer = read(client, answered);
+      }
+      assertThat(answer.status()).isEqualTo(503);
+      assertThat(answer.header("X-Spike-Reason")).isEqualTo("overloaded");
+      assertThat(answer.header("X-Spike-Message")).isEqualTo("this node has no room to record what it answers");
+      assertThat(answer.body()).doesNotContain("canary");
+
+      Files.delete(journal);
+      Files.move(away, journal);
+      assertThat(read(client, answered).status()).isEqualTo(200);
+      TestCluster.await("nothing waits", () -> cluster.node(0).unrecorded().equals(Journal.Backlog.NONE));
+      assertThat(recorded(cluster.shown())).filteredOn(record -> record.path().equals("tenants/full/a"))
+          .extracting(AccessRecord::request).containsExactlyElementsOf(answered);
+    }
+  }
+
+  /** Adds its id to those that were answered, if it was. */
+  private static RawHttps.Answer read(RawHttps client, List<String> answered) throws IOException {
+    String request = "read-" + answered.size();
+    RawHttps.Answer answer = client.post("/v1/store/secrets?action=get", "{\"path\":\"tenants/full/a\"}",
+        "X-Spike-Request-Id: " + request);
+    if (answer.status() == 200) {
+      answered.add(request);
+    }
+    return answer;
+  }
+}

@@ -1,0 +1,44 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.kv.KvNames;
+import io.spike.nexus.log.Reader;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Names by the rules of KV version 2, where one answer looks at few secrets. */
+@ExtendWith(SharedCluster.class)
+class KvNamesIT {
+
+  private static final String FOLDER = "kv-names/";
+
+  @Test
+  void pages_reach_every_name_however_many_come_before(TestCluster cluster) throws Exception {
+    NexusNode node = cluster.node(cluster.leader());
+    KvCaller caller = new KvCaller(cluster, node, node.raft()::submit, () -> {});
+    for (String name : List.of("a", "b", "b/below", "c/one", "c/two", "d", "e")) {
+      caller.write(FOLDER + name, "v", OptionalLong.empty());
+    }
+    KvNames names = new KvNames(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now), 2);
+    assertThatThrownBy(() -> find(caller, names, "", 0)).isInstanceOf(Failure.class)
+        .hasMessageContaining("ask for pages");
+    String after = "";
+    for (String next : List.of("a", "b", "b/", "c/", "d", "e")) {
+      assertThat(find(caller, names, after, 1)).containsExactly(next);
+      after = next;
+    }
+    assertThat(find(caller, names, after, 1)).isEmpty();
+  }
+
+  private static List<String> find(KvCaller caller, KvNames names, String after, int limit) throws Exception {
+    return names.find(caller.call(Operation.SECRET_NAMES, FOLDER),
+        new KvNames.Wanted("", FOLDER, false, after, limit)).value();
+  }
+}

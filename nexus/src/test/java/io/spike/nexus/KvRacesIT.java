@@ -1,0 +1,224 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.kv.KvSecret;
+import io.spike.nexus.kv.KvSecrets;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.tenant.TenantPath;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** What somebody does to a secret between what another looked up and what he then writes, by the rules of KV version 2. */
+@ExtendWith(SharedCluster.class)
+class KvRacesIT {
+
+  private static final OptionalLong ANY = OptionalLong.empty();
+
+  /** Done once, as soon as the state of a secret was looked up. */
+  private final AtomicReference<Step> meanwhile = new AtomicReference<>(() -> {});
+  private KvCaller slow;
+  private KvCaller other;
+
+  private interface Step {
+    void run() throws Exception;
+  }
+
+  @BeforeEach
+  void callers(TestCluster cluster) {
+    NexusNode node = cluster.node(cluster.leader());
+    other = new KvCaller(cluster, node, node.raft()::submit, () -> {});
+    slow = new KvCaller(cluster, node, node.raft()::submit, () -> {
+      try {
+        meanwhile.getAndSet(() -> {}).run();
+      } catch (Exception e) {
+        throw new IllegalStateException(e);
+      }
+    });
+  }
+
+  private void change(String path, KvSecrets.Change change) throws Exception {
+    other.secrets().change(other.call(Operation.SECRET_TERMS, path), TenantPath.parse(path), change);
+  }
+
+  private void remove(String path) throws Exception {
+    other.secrets().remove(other.call(Operation.SECRET_DESTROY, path), TenantPath.parse(path));
+  }
+
+  private MetadataFields terms(String path) throws Exception {
+    return other.secrets().describe(other.call(Operation.SECRET_METADATA, path), TenantPath.parse(path)).value().own();
+  }
+
+  /** The version that a patch answers with while which {@code step} happened. */
+  private long patched(String path, OptionalLong cas, Step step) throws Exception {
+    other.write(path, "old", ANY);
+    return other.patch(path, json -> {
+      step.run();
+      return json.clone();
+    }, cas);
+  }
+
+  @Test
+  void a_patch_does_not_bring_back_what_is_deleted_destroyed_or_removed_meanwhile() throws Exception {
+    for (OptionalLong cas : List.of(ANY, OptionalLong.of(1))) {
+      String deleted = "races/deleted" + cas.isPresent();
+      assertThat(patched(deleted, cas, () -> other.secrets().delete(other.call(Operation.SECRET_DELETE, deleted),
+          TenantPath.parse(deleted), List.of()))).as("the one that is not there").isEqualTo(1);
+      String destroyed = "races/destroyed" + cas.isPresent();
+      assertThat(patched(destroyed, cas, () -> other.secrets().destroy(other.call(Operation.SECRET_DESTROY, destroyed),
+          TenantPath.parse(destroyed), List.of(1L)))).isEqualTo(1);
+      String removed = "races/removed" + cas.isPresent();
+      assertThatThrownBy(() -> patched(removed, cas, () -> remove(removed))).isInstanceOf(Failure.class);
+      for (String path : List.of(deleted, destroyed, removed)) {
+        assertThat(other.write(path, "new", ANY)).as("%s: nothing was written", path).isEqualTo(2);
+      }
+    }
+  }
+
+  @Test
+  void a_write_that_took_effect_is_answered_so_whatever_others_do_before_the_answer(TestCluster cluster)
+      throws Exception {
+    NexusNode node = cluster.node(cluster.leader());
+    AtomicReference<Step> decided = new AtomicReference<>(() -> {});
+    KvCaller writer = new KvCaller(cluster, node,
+        (proposal, deadline) -> node.raft().submit(proposal, deadline).thenApplyAsync(outcome -> {
+          try {
+            decided.getAndSet(() -> {}).run();
+          } catch (Exception e) {
+            throw new IllegalStateException(e);
+          }
+          return outcome;
+        }), () -> {});
+    Map<String, Step> others = Map.of(
+        "races/answer/pushed", () -> other.write("races/answer/pushed", "newer", ANY),
+        "races/answer/removed", () -> remove("races/answer/removed"),
+        "races/answer/deleted",
+        () -> other.secrets().delete(other.call(Operation.SECRET_DELETE, "races/answer/deleted"),
+            TenantPath.parse("races/answer/deleted"), List.of()));
+    for (Map.Entry<String, Step> each : others.entrySet()) {
+      String path = each.getKey();
+      change(path, old -> old.withMaxVersions(1));
+      other.write(path, "old", ANY);
+      decided.set(each.getValue());
+      assertThat(writer.write(path, "mine", OptionalLong.of(1))).as(path).isEqualTo(2);
+      long newest = other.write(path, "old", ANY);
+      decided.set(each.getValue());
+      KvSecret.Version patched = writer.secrets().patch(writer.call(Operation.SECRET_PUT, path), TenantPath.parse(path),
+          byte[]::clone, ANY).value().version();
+      assertThat(patched.number()).as(path).isEqualTo(newest + 1);
+      assertThat(patched.gone()).as("%s: the patch has taken effect", path).isFalse();
+      assertThat(patched.state().created()).isPositive();
+    }
+  }
+
+  @Test
+  void a_patch_that_expects_a_version_before_it_is_there_does_not_undo_it() {
+    assertThatThrownBy(() -> patched("races/ahead", OptionalLong.of(2), () -> other.write("races/ahead", "new", ANY)))
+        .hasMessageContaining(KvSecrets.MISMATCH);
+  }
+
+  @Test
+  void to_remove_a_secret_again_names_only_the_versions_since(TestCluster cluster) throws Exception {
+    NexusNode node = cluster.node(cluster.leader());
+    AtomicInteger size = new AtomicInteger();
+    KvCaller remover = new KvCaller(cluster, node, (proposal, deadline) -> {
+      size.set(proposal.length);
+      return node.raft().submit(proposal, deadline);
+    }, () -> {});
+    String path = "races/reused";
+    assertThat(cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/operator/import", "{\"path\":\"" + path
+        + "\",\"version\":5000,\"values\":{},\"createdTime\":\"2024-01-01T00:00:00Z\","
+        + "\"secretCreatedTime\":\"2024-01-01T00:00:00Z\"}").status()).isEqualTo(200);
+    remover.secrets().remove(remover.call(Operation.SECRET_DESTROY, path), TenantPath.parse(path));
+    assertThat(size.get()).isGreaterThan(5000);
+    assertThat(other.write(path, "a", OptionalLong.of(0))).isEqualTo(5001);
+    remover.secrets().remove(remover.call(Operation.SECRET_DESTROY, path), TenantPath.parse(path));
+    assertThat(size.get()).isLessThan(5000);
+
+    change(path, old -> old.withMaxVersions(7));
+    remove(path);
+    assertThatThrownBy(() -> terms(path)).as("also where there are terms alone").isInstanceOf(Failure.class);
+  }
+
+  @Test
+  void who_expects_a_version_that_was_removed_does_not_create_the_secret_anew() throws Exception {
+    for (String how : List.of("before", "meanwhile")) {
+      String path = "races/stale-" + how;
+      other.write(path, "old", ANY);
+      if (how.equals("before")) {
+        remove(path);
+      } else {
+        meanwhile.set(() -> remove(path));
+      }
+      assertThatThrownBy(() -> slow.write(path, "stale", OptionalLong.of(1))).hasMessageContaining(KvSecrets.MISMATCH);
+      assertThat(slow.write(path, "new", OptionalLong.of(0))).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void who_expects_nothing_where_all_was_removed_a_moment_ago_may_write() throws Exception {
+    other.write("races/anew", "old", ANY);
+    meanwhile.set(() -> remove("races/anew"));
+    assertThat(slow.write("races/anew", "new", OptionalLong.of(0))).isEqualTo(2);
+  }
+
+  @Test
+  void a_rule_for_writes_that_was_lifted_a_moment_ago_refuses_nobody() throws Exception {
+    change("races/rule", old -> old.withCasRequired(true));
+    assertThatThrownBy(() -> slow.write("races/rule", "a", ANY)).hasMessageContaining(KvSecrets.REQUIRED);
+    meanwhile.set(() -> change("races/rule", old -> old.withCasRequired(false)));
+    assertThat(slow.write("races/rule", "a", ANY)).isEqualTo(1);
+  }
+
+  @Test
+  void of_two_who_change_the_terms_of_a_secret_neither_undoes_what_the_other_said() throws Exception {
+    String path = "races/terms";
+    Step label = () -> change(path, old -> old.withLabels(Map.of("owner", "a")));
+    AtomicReference<Step> once = new AtomicReference<>(label);
+    change(path, old -> {
+      try {
+        once.getAndSet(() -> {}).run();
+      } catch (Exception e) {
+        throw new IllegalStateException(e);
+      }
+      return old.withMaxVersions(7);
+    });
+    assertThat(terms(path).labels()).containsEntry("owner", "a");
+    assertThat(terms(path).maxVersions()).isEqualTo(7);
+
+    change(path, old -> old.withLifetime(0, 3_600_000_000_000L));
+    other.write(path, "a", ANY);
+    meanwhile.set(() -> change(path, old -> old.withCasRequired(true)));
+    slow.secrets().undelete(slow.call(Operation.SECRET_UNDELETE, path), TenantPath.parse(path), List.of(1L));
+    assertThat(terms(path).ends()).containsKey(1L);
+    assertThat(terms(path).casRequired()).isTrue();
+  }
+
+  @Test
+  void what_a_secret_has_dropped_is_destroyed_too(TestCluster cluster) throws Exception {
+    RawHttps superuser = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
+    for (String path : List.of("races/dropped/destroy", "races/dropped/remove")) {
+      change(path, old -> old.withMaxVersions(1));
+      other.write(path, "old", ANY);
+      String then = "X-Spike-As-Of: " + cluster.shown().state().position();
+      String body = "{\"path\":\"" + path + "\"}";
+      other.write(path, "new", ANY);
+      assertThat(superuser.post("/v1/store/secrets?action=get", body, then).body()).contains("old");
+      if (path.endsWith("remove")) {
+        remove(path);
+      } else {
+        other.secrets().destroy(other.call(Operation.SECRET_DESTROY, path), TenantPath.parse(path), List.of(1L));
+      }
+      assertThat(superuser.post("/v1/store/secrets?action=get", body, then).body()).contains("value_erased");
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.spike.nexus;
+
+import static io.spike.nexus.TestCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.MemberDetails;
+import io.spike.api.MembersAnswer;
+import io.spike.api.wire.MemberCodecs;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An operator makes a cluster of one node one of three, and takes the first one out, without a pause for anybody. */
+@Tag("faults")
+class MembershipIT {
+
+  private static List<MemberDetails> members(TestCluster cluster, int node) {
+    try {
+      RawHttps.Answer answer = cluster.client(node, TestCluster.SUPERUSER).get("/v1/cluster/members");
+      MembersAnswer members = MemberCodecs.ANSWER.decode(answer.body().getBytes(StandardCharsets.UTF_8));
+      return members.members();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static List<String> states(TestCluster cluster, int node) {
+    return members(cluster, node).stream().map(member -> member.name() + " " + member.state()).toList();
+  }
+
+  private static String metrics(TestCluster cluster, int node) {
+    URI address = URI.create("http://127.0.0.1:" + cluster.node(node).healthPort().orElseThrow() + "/metrics");
+    try (InputStream text = address.toURL().openStream()) {
+      return new String(text.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static RawHttps.Answer change(TestCluster cluster, int node, String action, String name) throws IOException {
+    return cluster.client(node, TestCluster.SUPERUSER).post("/v1/cluster/members?action=" + action,
+        "{\"node\":\"" + name + "\"}");
+  }
+
+  private static void put(TestCluster cluster, int node, String path) throws IOException {
+    assertThat(cluster.client(node, TestCluster.SUPERUSER)
+        .post("/v1/store/secrets", "{\"path\":\"" + path + "\",\"values\":{\"k\":\"v\"}}").status()).isEqualTo(200);
+  }
+
+  @Test
+  void nodesJoinServeAndLeaveByAnOperatorsWordWhichIsOnRecord(@TempDir Path data) throws Exception {
+    try (TestCluster cluster = TestCluster.founded(data, 3)) {
+      put(cluster, 0, "before");
+      assertThat(change(cluster, 0, "add", "nexus-2").status()).isEqualTo(409);
+      await("a metric tells that the Keepers are not spread",
+          () -> metrics(cluster, 0).contains("\nspike_zone_indispensable 1.0\n"));
+
+      for (int i = 1; i < 3; i++) {
+        String name = "nexus-" + (i + 1);
+        cluster.start(i);
+        await(name + " asks to join", () -> states(cluster, 0).contains(name + " asking"));
+        assertThat(change(cluster, 0, "add", name).status()).isEqualTo(200);
+        await(name + " votes", () -> states(cluster, 0).contains(name + " voter"));
+        cluster.awaitServing();
+      }
+      assertThat(states(cluster, 2)).containsExactlyInAnyOrder("nexus-1 voter", "nexus-2 voter", "nexus-3 voter");
+
+      await("its zone leads", () -> cluster.leader() == 2);
+      // The first one goes, though all others' settings begin with it.
+      assertThat(change(cluster, 1, "remove", "nexus-1").status()).isEqualTo(200);
+      await("nexus-1 has ended", () -> cluster.halts().containsKey(0));
+      put(cluster, 2, "after");
+      assertThat(states(cluster, 1)).containsExactlyInAnyOrder("nexus-2 voter", "nexus-3 voter");
+      assertThat(change(cluster, 1, "remove", "nexus-9").status()).isEqualTo(409);
+      assertThat(cluster.client(1, TestCluster.SUPERUSER).post("/v1/audit/log", "{\"kind\":\"MemberChanged\"}").body())
+          .contains("node nexus-2 joins", "node nexus-3 joins", "node nexus-1 leaves", TestCluster.SUPERUSER);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.store.EventStore;
+import io.spike.store.entry.EntryKind;
+import io.spike.store.entry.Header;
+import io.spike.store.entry.Part;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The leader has values pruned that no reader was given for thirty days, and records that are older than their tenant keeps them. */
+@Tag("faults")
+class PruningIT {
+
+  private static final String SECRETS = "/v1/store/secrets";
+
+  @TempDir
+  private Path directory = Path.of("");
+
+  @Test
+  void theLeaderPrunesAVersionThatWasHiddenForThirtyDaysAndRecordsOfThatAgeAndNoneBefore() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(directory, 1, Map.of("SPIKE_NEXUS_PRUNING_DELAY", "1s"))) {
+      RawHttps client = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
+      long old = put(cluster, client, "tenants/acme/db");
+      long kept = put(cluster, client, "tenants/acme/db");
+      assertThat(client.post(SECRETS + "?action=delete", "{\"path\":\"tenants/acme/db\",\"versions\":[1]}").status())
+          .isEqualTo(200);
+      assertThat(client.post("/v1/audit/retention", "{\"tenant\":\"acme\",\"answers\":30}").body())
+          .isEqualTo("{\"tenant\":\"acme\",\"answers\":30,\"denials\":0}");
+      long answered = answered(cluster, client, 0);
+      cluster.passes(Duration.ofDays(29));
+      long answeredLater = answered(cluster, client, answered);
+      long later = put(cluster, client, "tenants/acme/db");
+      assertThat(client.post(SECRETS + "?action=delete", "{\"path\":\"tenants/acme/db\",\"versions\":[2]}").status())
+          .isEqualTo(200);
+      cluster.passes(Duration.ofDays(2));
+      put(cluster, client, "other");
+      EventStore store = cluster.node(0).store();
+      TestCluster.await("the old value is gone", () -> !store.log().holds(old, Part.VALUE));
+      TestCluster.await("the old answers are gone", () -> !store.log().holds(answered, Part.VALUE));
+      assertThat(store.log().holds(answeredLater, Part.VALUE)).isTrue();
+      assertThat(client.post("/v1/audit/retention", "{\"tenant\":\"\",\"denials\":-1}").header("X-Spike-Message"))
+          .isEqualTo("answers and denials must be days from 0 to 36500");
+      assertThat(store.log().holds(kept, Part.VALUE)).as("hidden for two days").isTrue();
+      assertThat(store.log().holds(later, Part.VALUE)).isTrue();
+    }
+  }
+
+  /** Has a read recorded; the sequence of its entry, which is behind {@code after}. */
+  private static long answered(TestCluster cluster, RawHttps client, long after) throws Exception {
+    assertThat(client.post(SECRETS + "?action=get", "{\"path\":\"tenants/acme/db\",\"version\":2}").status())
+        .isEqualTo(200);
+    EventStore store = cluster.node(cluster.leader()).store();
+    int acme = store.tenant("acme").orElseThrow();
+    TestCluster.await("the read is in the log", () -> recorded(store, acme, after).isPresent());
+    return recorded(store, acme, after).getAsLong();
+  }
+
+  private static OptionalLong recorded(EventStore store, int tenant, long after) {
+    return LongStream.rangeClosed(after + 1, store.state().sequence()).filter(sequence -> {
+      Header header = store.log().requireEntry(sequence).header();
+      return header.kind() == EntryKind.ACCESS_RECORDED && header.tenant() == tenant;
+    }).findFirst();
+  }
+
+  private static long put(TestCluster cluster, RawHttps client, String path) throws Exception {
+    RawHttps.Answer answer = client.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"x\"}}");
+    assertThat(answer.status()).isEqualTo(200);
+    String position = answer.header("X-Spike-Position");
+    long sequence = Long.parseLong(position.substring(position.indexOf('.') + 1));
+    cluster.node(cluster.leader()).store().await(sequence).get();
+    return sequence;
+  }
+}

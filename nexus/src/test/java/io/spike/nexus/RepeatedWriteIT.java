@@ -1,0 +1,136 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.kv.KvSecrets;
+import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.UnavailableException.Reason;
+import io.spike.store.tenant.TenantPath;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Vault's clients send a write again that was answered 503, although it may have taken effect. */
+@ExtendWith(SharedCluster.class)
+class RepeatedWriteIT {
+
+  private static final OptionalLong ANY = OptionalLong.empty();
+  private static final UnavailableException LOST = new UnavailableException(Reason.UNKNOWN_OUTCOME, true,
+      "the leader has gone");
+
+  private enum Network {
+    WORKS, LOSES_ANSWERS, FINDS_NO_LEADER
+  }
+
+  private final AtomicReference<Network> network = new AtomicReference<>(Network.WORKS);
+  private KvCaller caller;
+
+  @BeforeEach
+  void secrets(TestCluster cluster) {
+    NexusNode node = cluster.node(cluster.leader());
+    caller = new KvCaller(cluster, node, (proposal, deadline) -> switch (network.get()) {
+      case WORKS -> node.raft().submit(proposal, deadline);
+      case LOSES_ANSWERS ->
+        node.raft().submit(proposal, deadline).thenCompose(_ -> CompletableFuture.failedFuture(LOST));
+      case FINDS_NO_LEADER -> CompletableFuture
+          .failedFuture(new UnavailableException(Reason.NO_LEADER, false, "there is no leader"));
+    }, () -> {});
+  }
+
+  private long write(String path, String value) throws Exception {
+    return caller.write(path, value, ANY);
+  }
+
+  private interface Write {
+    long send() throws Exception;
+  }
+
+  private void unanswered(Network how, Write write) {
+    network.set(how);
+    assertThatThrownBy(write::send).isInstanceOf(UnavailableException.class);
+    network.set(Network.WORKS);
+  }
+
+  @Test
+  void a_write_that_nobody_knew_the_outcome_of_makes_one_version_when_it_is_repeated() throws Exception {
+    unanswered(Network.LOSES_ANSWERS, () -> write("repeated/one", "a"));
+    assertThat(write("repeated/one", "a")).as("the same").isEqualTo(1);
+    assertThat(write("repeated/one", "a")).as("another request with the same value").isEqualTo(2);
+    assertThat(write("repeated/one", "b")).isEqualTo(3);
+  }
+
+  @Test
+  void a_repetition_that_fails_may_be_repeated_too() throws Exception {
+    unanswered(Network.LOSES_ANSWERS, () -> write("repeated/twice", "a"));
+    unanswered(Network.FINDS_NO_LEADER, () -> write("repeated/twice", "a"));
+    assertThat(write("repeated/twice", "a")).isEqualTo(1);
+  }
+
+  @Test
+  void who_wants_an_old_value_back_is_not_taken_for_who_repeats_its_write() throws Exception {
+    unanswered(Network.LOSES_ANSWERS, () -> write("repeated/back", "a"));
+    assertThat(write("repeated/back", "b")).isEqualTo(2);
+    assertThat(write("repeated/back", "a")).isEqualTo(3);
+  }
+
+  @Test
+  void a_write_whose_version_is_not_there_any_more_is_written_anew() throws Exception {
+    unanswered(Network.LOSES_ANSWERS, () -> write("repeated/dropped", "a"));
+    for (int i = 0; i < 10; i++) {
+      write("repeated/dropped", "b");
+    }
+    assertThat(write("repeated/dropped", "a")).isEqualTo(12);
+
+    for (OptionalLong cas : new OptionalLong[]{ANY, OptionalLong.of(0)}) {
+      String path = "repeated/removed" + cas.isPresent();
+      unanswered(Network.LOSES_ANSWERS, () -> caller.write(path, "a", cas));
+      caller.secrets().remove(caller.call(Operation.SECRET_DESTROY, path), TenantPath.parse(path));
+      assertThat(caller.write(path, "a", cas)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void a_write_that_expects_a_version_is_known_again_when_newer_ones_have_pushed_it_out() throws Exception {
+    OptionalLong none = OptionalLong.of(0);
+    unanswered(Network.LOSES_ANSWERS, () -> caller.write("repeated/pushed", "a", none));
+    for (int i = 0; i < 10; i++) {
+      write("repeated/pushed", "b");
+    }
+    assertThat(caller.write("repeated/pushed", "a", none)).isEqualTo(1);
+    assertThatThrownBy(() -> caller.write("repeated/pushed", "a", none)).as("another request")
+        .hasMessageContaining(KvSecrets.MISMATCH);
+  }
+
+  @Test
+  void a_write_whose_version_was_deleted_since_is_written_anew_unless_it_expects_none() throws Exception {
+    for (OptionalLong cas : new OptionalLong[]{ANY, OptionalLong.of(0)}) {
+      String path = "repeated/deleted" + cas.isPresent();
+      unanswered(Network.LOSES_ANSWERS, () -> caller.write(path, "a", cas));
+      caller.secrets().delete(caller.call(Operation.SECRET_DELETE, path), TenantPath.parse(path), List.of());
+      if (cas.isPresent()) {
+        assertThatThrownBy(() -> caller.write(path, "a", cas)).hasMessageContaining(KvSecrets.MISMATCH);
+      } else {
+        assertThat(caller.write(path, "a", cas)).isEqualTo(2);
+      }
+    }
+  }
+
+  @Test
+  void a_patch_that_is_repeated_makes_one_version_whether_it_names_the_version_or_not() throws Exception {
+    KvSecrets.Patch patch = _ -> "{\"v\":\"patched\"}".getBytes(UTF_8);
+    for (OptionalLong cas : new OptionalLong[]{ANY, OptionalLong.of(1)}) {
+      String path = "repeated/patch" + cas.isPresent();
+      write(path, "a");
+      unanswered(Network.LOSES_ANSWERS, () -> caller.patch(path, patch, cas));
+      assertThat(caller.patch(path, patch, cas)).isEqualTo(2);
+      assertThat(caller.patch(path, patch, ANY)).as("another request").isEqualTo(3);
+    }
+  }
+}

@@ -1,0 +1,229 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.AuditLine;
+import io.spike.api.Limits;
+import io.spike.identity.SpiffeId;
+import io.spike.identity.Tls;
+import io.spike.identity.http.MtlsServer;
+import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.audit.Audit;
+import io.spike.nexus.http.Router;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.Writer;
+import io.spike.nexus.secret.SecretNames;
+import io.spike.nexus.secret.Secrets;
+import io.spike.nexus.tenant.Tenants;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Another face beside SPIKE's on one port: the same secrets, rights and records, in a form of its own. */
+@ExtendWith(SharedCluster.class)
+class SecondApiIT {
+
+  private static final String DATA = "/v1/kv/data/";
+  private static final String SPIKE = "/v1/store/secrets";
+
+  /** Requests that a node works on at a time. */
+  private static final int AT_ONCE = 512;
+  /** Bodies of the largest size that it lets in at a time. */
+  private static final int LARGE_BODIES = 32;
+
+  private final List<String> denied = new CopyOnWriteArrayList<>();
+  private final List<AuditLine> told = new CopyOnWriteArrayList<>();
+  private volatile Consumer<AuditLine> telling = told::add;
+  /** What reads that come now wait for. */
+  private volatile CompletableFuture<Void> hold = CompletableFuture.completedFuture(null);
+  private final AtomicInteger reads = new AtomicInteger();
+  private MtlsServer server;
+  private RawHttps superuser;
+  private RawHttps stranger;
+
+  @BeforeEach
+  void serve(TestCluster cluster) throws Exception {
+    NexusNode node = cluster.node(cluster.leader());
+    Reader reader = new Reader(node.store(), deadline -> {
+      CompletableFuture<Void> held = hold;
+      reads.incrementAndGet();
+      return held.thenCompose(_ -> node.raft().confirmRead(deadline));
+    }, Instant::now);
+    Writer writer = new Writer(node.store(), node.raft()::submit, Instant::now);
+    Secrets secrets = new Secrets(node.store(), new Tenants(node.store(), reader, writer, true), reader, writer,
+        new SecretNames(node.store(), reader), 10);
+    KvApi kv = new KvApi(secrets, Map.of("s.1", SpiffeId.parse(TestCluster.SUPERUSER)));
+    Router router = new Router(List.of(kv, node.spike()),
+        new Authorizer(cluster.roles, node.store()::allowing, node.store()::tenant),
+        new Audit((denial, _, _) -> denied.add(denial.access().resource()), _ -> {}),
+        line -> telling.accept(line), node.state(),
+        reader::confirm);
+    server = MtlsServer
+        .start(MtlsServer.Settings.of("faces", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            cluster.identity("spiffe://spike.ist/spike/nexus/1"), _ -> true, Limits.MAX_BODY_BYTES), router);
+    superuser = new RawHttps(cluster.identity(TestCluster.SUPERUSER), cluster.roles::isNexus, server.port());
+    stranger = new RawHttps(cluster.identity(TestCluster.STRANGER), cluster.roles::isNexus, server.port());
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  @Test
+  void a_secret_written_through_one_face_is_the_same_through_the_other() throws Exception {
+    Answer put = superuser.text("PUT", DATA + "team/db%28main%29", "{\"user\":\"a\"}", KvApi.NAMESPACE + ": faces");
+    assertThat(put.status()).as(put.body()).isEqualTo(200);
+    assertThat(put.body()).isEqualTo("{\"version\":1}");
+    Answer got = superuser.post(SPIKE + "?action=list", "{}");
+    assertThat(got.body()).contains("tenants/faces/team/db(main)");
+    assertThat(superuser.text("GET", DATA + "team/db(main)", "", KvApi.NAMESPACE + ": faces").body())
+        .isEqualTo("{\"user\":\"a\"}");
+
+    assertThat(superuser.post(SPIKE, "{\"path\":\"faces\",\"values\":{\"v\":\"x\"}}").status()).isEqualTo(200);
+    Answer deleted = superuser.text("DELETE", DATA + "faces", "");
+    assertThat(deleted.status()).isEqualTo(204);
+    assertThat(deleted.header("X-Kv-Index")).startsWith("1.");
+    assertThat(superuser.post(SPIKE + "?action=get", "{\"path\":\"faces\"}").status()).isEqualTo(404);
+  }
+
+  @Test
+  void failures_have_the_form_of_the_face_and_each_face_its_own_order() throws Exception {
+    Answer missing = superuser.text("GET", DATA + "nothing/here", "");
+    assertThat(missing.status()).isEqualTo(404);
+    assertThat(missing.body()).isEqualTo("{\"errors\":[]}");
+    assertThat(missing.headers()).doesNotContainKeys("x-spike-node", "X-Spike-Node");
+    assertThat(superuser.text("PATCH", DATA + "nothing", "").status()).isEqualTo(405);
+    assertThat(superuser.text("GET", "/v1/kv/elsewhere", "").status()).isEqualTo(404);
+    assertThat(superuser.text("GET", DATA + "%zz", "").status()).isEqualTo(400);
+    Answer spikes = superuser.text("GET", "/v1/other", "");
+    assertThat(spikes.status()).isEqualTo(400);
+    assertThat(spikes.body()).isEqualTo("{\"err\":\"api_bad_request\"}");
+  }
+
+  @Test
+  void rights_are_those_of_whoever_the_face_says_calls_and_denials_are_on_record() throws Exception {
+    assertThat(superuser.text("PUT", DATA + "guarded", "{}").status()).isEqualTo(200);
+    Answer no = stranger.text("GET", DATA + "guarded", "");
+    assertThat(no.status()).isEqualTo(403);
+    assertThat(no.body()).isEqualTo("{\"errors\":[\"this identity may not do that\"]}");
+    assertThat(denied).containsExactly("guarded");
+    assertThat(stranger.text("GET", DATA + "guarded", "", KvApi.TOKEN + ": s.2").body())
+        .isEqualTo("{\"errors\":[\"bad token\"]}");
+    assertThat(stranger.text("GET", DATA + "guarded", "", KvApi.TOKEN + ": s.1").status()).isEqualTo(200);
+    TestCluster.await("the line of the read", () -> told.stream().anyMatch(line -> line.action().equals("secret get")
+        && line.user().equals(TestCluster.SUPERUSER) && line.resource().equals("guarded")));
+  }
+
+  @Test
+  void a_request_that_ends_in_an_Error_is_answered_and_makes_room_for_the_next() throws Exception {
+    telling = _ -> {
+      throw new StackOverflowError();
+    };
+    byte[] large = ("DELETE " + DATA + "none HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + Limits.MAX_BODY_BYTES
+        + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+    for (int i = 0; i <= LARGE_BODIES; i++) {
+      assertThat(new String(superuser.raw(large), StandardCharsets.US_ASCII)).as("request %d", i)
+          .startsWith("HTTP/1.1 500 ");
+    }
+  }
+
+  @Test
+  void however_much_of_one_tenant_is_held_another_is_answered(TestCluster cluster) throws Exception {
+    RawHttps elsewhere = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
+    for (String tenant : List.of("held", "served")) {
+      assertThat(elsewhere.post(SPIKE, "{\"path\":\"tenants/" + tenant + "/a\",\"values\":{\"v\":\"x\"}}").status())
+          .isEqualTo(200);
+    }
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_2)
+        .sslContext(Tls.client(cluster.identity(TestCluster.SUPERUSER), cluster.roles::isNexus))
+        .sslParameters(Tls.parameters()).build();
+        AutoCloseable _ = () -> end.complete(null)) {
+      // Opens the connection that all share.
+      assertThat(client.send(read("held"), BodyHandlers.ofString()).statusCode()).isEqualTo(200);
+      hold = end;
+      reads.set(0);
+      List<CompletableFuture<HttpResponse<String>>> held = new ArrayList<>();
+      for (int i = 0; i < AT_ONCE + 200; i++) {
+        held.add(client.sendAsync(read("held"), BodyHandlers.ofString()));
+      }
+      TestCluster.await("as many reads in work as a node has of one tenant", () -> reads.get() >= AT_ONCE);
+      hold = CompletableFuture.completedFuture(null);
+      assertThat(client.send(read("served"), BodyHandlers.ofString()).statusCode()).isEqualTo(200);
+      assertThat(held).filteredOn(answer -> !answer.isDone()).hasSizeGreaterThanOrEqualTo(AT_ONCE);
+    }
+  }
+
+  @Test
+  void requests_without_a_body_do_not_count_as_large_ones(TestCluster cluster) throws Exception {
+    int more = 40;
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_2)
+        .sslContext(Tls.client(cluster.identity(TestCluster.STRANGER), cluster.roles::isNexus))
+        .sslParameters(Tls.parameters()).build();
+        AutoCloseable _ = () -> end.complete(null)) {
+      HttpRequest delete = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.port() + DATA + "a"))
+          .DELETE().timeout(TestCluster.TIMEOUT).build();
+      assertThat(client.send(delete, BodyHandlers.ofString()).statusCode()).isEqualTo(403);
+      int before = reads.get();
+      hold = end;
+      List<CompletableFuture<HttpResponse<String>>> held = new ArrayList<>();
+      for (int i = 0; i < more; i++) {
+        held.add(client.sendAsync(delete, BodyHandlers.ofString()));
+      }
+      TestCluster.await("all in work, or refused", () -> reads.get() >= before + more
+          || held.stream().anyMatch(CompletableFuture::isDone));
+      end.complete(null);
+      for (CompletableFuture<HttpResponse<String>> each : held) {
+        assertThat(each.get().statusCode()).isEqualTo(403);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(HttpClient.Version.class)
+  void whoever_sends_a_large_body_where_nothing_is_reads_so_and_keeps_the_connection(HttpClient.Version version,
+      TestCluster cluster) throws Exception {
+    try (HttpClient client = HttpClient.newBuilder().version(version)
+        .sslContext(Tls.client(cluster.identity(TestCluster.SUPERUSER), cluster.roles::isNexus))
+        .sslParameters(Tls.parameters()).build()) {
+      List<String> connections = new ArrayList<>();
+      for (int i = 0; i < 3; i++) {
+        HttpResponse<String> answer = client.send(
+            HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.port() + "/v1/other"))
+                .POST(BodyPublishers.ofByteArray(new byte[3 << 20])).timeout(TestCluster.TIMEOUT).build(),
+            BodyHandlers.ofString());
+        assertThat(answer.body()).isEqualTo("{\"err\":\"api_bad_request\"}");
+        connections.add(answer.connectionLabel().orElseThrow());
+      }
+      assertThat(connections).containsOnly(connections.getFirst());
+    }
+  }
+
+  private HttpRequest read(String tenant) {
+    return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.port() + DATA + "a"))
+        .header(KvApi.NAMESPACE, tenant).timeout(TestCluster.TIMEOUT).build();
+  }
+}

@@ -1,0 +1,210 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.access.Access;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Permissions;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.ReadMode;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.secret.SecretNames;
+import io.spike.store.policy.ReservedPaths;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Our own routes of secrets: what two people do to one secret at once, what a write changed, and what can be found. */
+@ExtendWith(SharedCluster.class)
+class SecretEditRoutesIT {
+
+  private static final String WRITE = "/v1/secrets/write";
+  private static final String DELETE = "/v1/secrets/delete";
+  private static final String UNDELETE = "/v1/secrets/undelete";
+  private static final String DESTROY = "/v1/secrets/destroy";
+  private static final String NAMES = "/v1/secrets/names";
+  private static final String DETAILS = "/v1/secrets/details";
+  private static final String GET = "/v1/store/secrets?action=get";
+  private static final String APP = "spiffe://spike.ist/workload/finder";
+
+  private RawHttps pilot;
+
+  @BeforeEach
+  void client(TestCluster cluster) {
+    pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
+  }
+
+  private String ok(String target, String body) throws Exception {
+    Answer answer = pilot.post(target, body.replace('\'', '"'));
+    assertThat(answer.status()).as(answer.body() + answer.header("X-Spike-Message")).isEqualTo(200);
+    return answer.body().replace('"', '\'');
+  }
+
+  private void refused(String target, String body, int status, String sentence) throws Exception {
+    Answer answer = pilot.post(target, body.replace('\'', '"'));
+    assertThat(answer.status()).isEqualTo(status);
+    assertThat(answer.header("X-Spike-Message")).isEqualTo(sentence);
+  }
+
+  @Test
+  void aPatchChangesTheKeysThatItNamesAndNoOthers() throws Exception {
+    ok(WRITE, "{'path':'patch/a','values':{'a':'1','b':'2','c':'3'}}");
+    assertThat(ok(WRITE, "{'path':'patch/a','patch':true,'values':{'b':'two','d':'4'},'removedKeys':['c','none']}"))
+        .isEqualTo("{'version':2,'lostKeys':[],'missingKeys':['none'],'neighbours':[]}");
+    assertThat(ok(GET, "{'path':'patch/a'}")).isEqualTo("{'data':{'a':'1','b':'two','d':'4'}}");
+    refused(WRITE, "{'path':'patch/none','patch':true,'values':{'b':'1'}}", 404, "there is no such secret");
+    refused(WRITE, "{'path':'patch/a','values':{},'removedKeys':['a']}", 400, "removedKeys goes with a patch alone");
+  }
+
+  @Test
+  void patchesFromAllSidesAtOnceAreAllThere() throws Exception {
+    ok(WRITE, "{'path':'patch/many','values':{}}");
+    List<Callable<String>> patches = IntStream.range(0, 24).<Callable<String>>mapToObj(
+        i -> () -> ok(WRITE, "{'path':'patch/many','patch':true,'values':{'k" + i + "':'" + i + "'}}")).toList();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<String> patch : threads.invokeAll(patches)) {
+        patch.get();
+      }
+    }
+    String all = ok(GET, "{'path':'patch/many'}");
+    for (int i = 0; i < patches.size(); i++) {
+      assertThat(all).contains("'k" + i + "':'" + i + "'");
+    }
+  }
+
+  @Test
+  void aPatchThatIsSentAgainTakesEffectOnce() throws Exception {
+    ok(WRITE, "{'path':'patch/again','values':{'a':'1'}}");
+    for (int i = 0; i < 3; i++) {
+      Answer answer = pilot.post(WRITE, "{\"path\":\"patch/again\",\"patch\":true,\"values\":{\"b\":\"2\"}}",
+          "X-Spike-Request-Id: the-same-patch");
+      assertThat(answer.body()).startsWith("{\"version\":2,");
+    }
+  }
+
+  @Test
+  void ofTwoWhoSawOneVersionTheSecondLearnsWhichIsCurrent() throws Exception {
+    ok(WRITE, "{'path':'cas/a','cas':0,'values':{'v':'1'}}");
+    ok(WRITE, "{'path':'cas/a','cas':1,'values':{'v':'2'}}");
+    for (String body : List.of("{'path':'cas/a','cas':1,'values':{'v':'lost'}}",
+        "{'path':'cas/a','cas':1,'patch':true,'values':{'v':'lost'}}", "{'path':'cas/a','cas':0,'values':{}}")) {
+      Answer answer = pilot.post(WRITE, body.replace('\'', '"'));
+      assertThat(answer.status()).isEqualTo(409);
+      assertThat(answer.header("X-Spike-Current-Version")).isEqualTo("2");
+    }
+    assertThat(ok(GET, "{'path':'cas/a'}")).contains("'v':'2'");
+  }
+
+  @Test
+  void aWriteTellsWhichKeysAreGoneAndWhichSecretsDifferBySlashesAlone() throws Exception {
+    assertThat(ok(WRITE, "{'path':'lost/a','values':{'a':'1','b':'2'}}"))
+        .isEqualTo("{'version':1,'lostKeys':[],'neighbours':[]}");
+    assertThat(ok(WRITE, "{'path':'lost/a','values':{'b':'3'}}"))
+        .isEqualTo("{'version':2,'lostKeys':['a'],'neighbours':[]}");
+    assertThat(ok(WRITE, "{'path':'/lost//a/','values':{}}"))
+        .isEqualTo("{'version':1,'lostKeys':[],'neighbours':['lost/a']}");
+    Answer answer = pilot.post(GET, "{\"path\":\"lost/a/\"}");
+    assertThat(answer.status()).isEqualTo(404);
+    assertThat(answer.header("X-Spike-Neighbour")).isEqualTo("lost%2Fa");
+  }
+
+  @Test
+  void aSecretThatKeepsOneVersionTellsWhichKeysAreGoneToo() throws Exception {
+    ok("/v1/operator/import", "{'path':'lost/one','version':1,'createdTime':'2026-01-01T00:00:00Z','maxVersions':1,"
+        + "'secretCreatedTime':'2026-01-01T00:00:00Z','values':{'a':'1','b':'2'}}");
+    assertThat(ok(WRITE, "{'path':'lost/one','values':{'b':'3'}}")).contains("'lostKeys':['a']");
+    assertThat(ok(DETAILS, "{'path':'lost/one'}")).doesNotContain("'version':1,");
+  }
+
+  @Test
+  void namesComeByLevelsOrWholeInPagesOrByAPartOfThem() throws Exception {
+    for (String path : List.of("find/a", "find/b/one", "find/b/two", "find/c/x/y", "find/Caf\u00e9")) {
+      ok(WRITE, "{'path':'" + path + "','values':{}}");
+    }
+    assertThat(ok(NAMES, "{'prefix':'find/'}")).isEqualTo("{'names':[{'path':'find/Caf\u00e9'},{'path':'find/a'},"
+        + "{'path':'find/b/','folder':true},{'path':'find/c/','folder':true}],'next':''}");
+    assertThat(ok(NAMES, "{'prefix':'find/b','deep':true,'limit':1}"))
+        .isEqualTo("{'names':[{'path':'find/b/one'}],'next':'find/b/one'}");
+    assertThat(ok(NAMES, "{'prefix':'find/b','deep':true,'limit':1,'after':'find/b/one'}"))
+        .startsWith("{'names':[{'path':'find/b/two'}]");
+    assertThat(ok(NAMES, "{'deep':true,'contains':'CAF\u00c9'}")).contains("find/Caf\u00e9").doesNotContain("find/a");
+    refused(NAMES, "{'limit':1001}", 400, "limit must be 1 to 1000, not 1001");
+  }
+
+  @Test
+  void whoMayReadOrListSomeSecretsFindsThoseAndNoOthers(TestCluster cluster) throws Exception {
+    ok(WRITE, "{'path':'seen/a','values':{}}");
+    ok(WRITE, "{'path':'seen/b','values':{}}");
+    ok(WRITE, "{'path':'unseen/a','values':{}}");
+    ok("/v1/acl/policy", "{'name':'finder','spiffeidPattern':'^" + APP
+        + "$','pathPattern':'^seen/a$','permissions':['list']}");
+    RawHttps app = cluster.client(cluster.leader(), APP);
+    assertThat(app.post(NAMES, "{\"deep\":true}").body())
+        .isEqualTo("{\"names\":[{\"path\":\"seen/a\"}],\"next\":\"\"}");
+    assertThat(cluster.client(0, TestCluster.STRANGER).post(NAMES, "{\"deep\":true}").body())
+        .isEqualTo("{\"names\":[],\"next\":\"\"}");
+  }
+
+  @Test
+  void whereAPageEndsTellsNothingOfSecretsThatAreNotShown(TestCluster cluster) throws Exception {
+    ok(WRITE, "{'path':'canary/a','values':{}}");
+    ok(WRITE, "{'path':'canary/b','values':{}}");
+    NexusNode node = cluster.node(cluster.leader());
+    SecretNames names = new SecretNames(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
+        1);
+    Authorizer authorizer = new Authorizer(cluster.roles, node.store()::allowing, node.store()::tenant);
+    Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.STRANGER)), Operation.SECRET_NAMES,
+        ReservedPaths.SECRETS);
+    String after = "";
+    int pages = 0;
+    do {
+      Call call = new Call(new Permissions(authorizer, access, ""), "id", ReadMode.DEFAULT,
+          Instant.now().plusSeconds(9));
+      SecretNames.Page page = names.find(call, new SecretNames.Wanted("canary", true, "", false, after, 10)).value();
+      assertThat(page.names()).isEmpty();
+      assertThat(page.next()).doesNotContain("canary");
+      after = page.next();
+      pages++;
+    } while (!after.isEmpty());
+    assertThat(pages).isEqualTo(3);
+  }
+
+  @Test
+  void whatIsDeletedIsLeftOutOfNamesAndDescribedWithWhatCanComeBack() throws Exception {
+    ok(WRITE, "{'path':'gone/a','values':{'k':'1'}}");
+    ok(WRITE, "{'path':'gone/a','values':{'k':'2','j':'3'}}");
+    assertThat(ok(DELETE, "{'path':'gone/a'}")).isEqualTo("{'currentVersion':1}");
+    assertThat(ok(DELETE, "{'path':'gone/a','all':true}")).isEqualTo("{'currentVersion':0}");
+    assertThat(ok(NAMES, "{'prefix':'gone/'}")).isEqualTo("{'names':[],'next':''}");
+    assertThat(ok(NAMES, "{'prefix':'gone/','withDeleted':true}"))
+        .isEqualTo("{'names':[{'path':'gone/a','deleted':true}],'next':''}");
+    assertThat(ok(DETAILS, "{'path':'gone/a'}")).contains("'currentVersion':0", "'version':2,'state':'deleted'",
+        "'restorable':true", "'writtenBy':'" + TestCluster.SUPERUSER + "'", "'keys':['j','k']");
+    assertThat(ok(UNDELETE, "{'path':'gone/a','versions':[1]}")).isEqualTo("{'currentVersion':1}");
+    assertThat(ok(DESTROY, "{'path':'gone/a','all':true}")).isEqualTo("{'currentVersion':0}");
+    assertThat(ok(DETAILS, "{'path':'gone/a'}")).contains("'state':'destroyed'").doesNotContain("'restorable':true");
+    assertThat(ok(NAMES, "{'prefix':'gone/','withDeleted':true}")).isEqualTo("{'names':[],'next':''}");
+  }
+
+  @Test
+  void deletingHoldsToTheVersionThatSomebodySaw() throws Exception {
+    ok(WRITE, "{'path':'cas/d','values':{'k':'1'}}");
+    ok(WRITE, "{'path':'cas/d','values':{'k':'2'}}");
+    for (String target : List.of(DELETE, UNDELETE, DESTROY)) {
+      Answer answer = pilot.post(target, "{\"path\":\"cas/d\",\"cas\":1}");
+      assertThat(answer.status()).isEqualTo(409);
+      assertThat(answer.header("X-Spike-Current-Version")).isEqualTo("2");
+    }
+    assertThat(ok(DELETE, "{'path':'cas/d','cas':2}")).isEqualTo("{'currentVersion':1}");
+  }
+}

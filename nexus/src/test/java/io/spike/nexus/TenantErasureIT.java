@@ -1,0 +1,159 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.AuditBundle;
+import io.spike.api.TenantDetails;
+import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.TenantCodecs;
+import io.spike.store.EventStore;
+import io.spike.store.checkpoint.SignedCheckpoint;
+import io.spike.store.crypto.Payload;
+import io.spike.store.crypto.WrappedKey;
+import io.spike.store.entry.Header;
+import io.spike.store.entry.Part;
+import io.spike.store.entry.PartInfo;
+import io.spike.store.merkle.Proofs;
+import io.spike.store.merkle.TreeHash;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An erased tenant's ciphertext and keys are in no file of any node; another is untouched, and all proofs hold. */
+@Tag("faults")
+class TenantErasureIT {
+
+  private static final String SECRETS = "/v1/store/secrets";
+  private static final String TENANTS = "/v1/tenants";
+
+  @TempDir
+  private Path directory = Path.of("");
+
+  private static TenantDetails tenant(RawHttps.Answer answer) throws Exception {
+    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
+    return TenantCodecs.ANSWER.decode(answer.body().getBytes(UTF_8)).tenants().getFirst();
+  }
+
+  private static void put(RawHttps client, String path) {
+    try {
+      assertThat(client.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"1\"}}").status()).isEqualTo(200);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** What of a tenant must not be anywhere: its payloads as they are stored, and its wrapped keys. */
+  private static List<byte[]> traces(EventStore store, int tenant) throws Exception {
+    List<byte[]> traces = new ArrayList<>();
+    for (long sequence = 1; sequence <= store.state().sequence(); sequence++) {
+      Header header = store.log().requireEntry(sequence).header();
+      for (PartInfo info : header.parts()) {
+        byte[] stored = store.log().payload(sequence, info.part()).orElse(new byte[0]);
+        if (info.part() == Part.KEYS && stored.length > 0) {
+          for (WrappedKey key : WrappedKey.decode(Payload.openClear(Part.KEYS, info.commitment(), stored))) {
+            if (key.tenant() == tenant) {
+              traces.add(key.encrypted());
+            }
+          }
+        } else if (header.tenant() == tenant && stored.length > 0) {
+          traces.add(stored);
+        }
+      }
+    }
+    return traces;
+  }
+
+  @Test
+  void nothingOfAnErasedTenantIsLeftInFilesAndTheLogSaysSo() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(directory, 3, Map.of("SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES", "5"))) {
+      RawHttps pilot = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
+      put(pilot, "tenants/gone/a");
+      put(pilot, "tenants/gone/b");
+      put(pilot, "tenants/kept/a");
+      EventStore store = cluster.node(cluster.leader()).store();
+      List<byte[]> gone = traces(store, store.tenant("gone").orElseThrow());
+      assertThat(gone).hasSizeGreaterThan(6);
+      assertThat(found(gone)).isEqualTo(gone.size());
+      for (String node : List.of("nexus-1", "nexus-2", "nexus-3")) {
+        TestCluster.await("it is in the Raft log and in a snapshot of " + node, () -> {
+          put(pilot, "tenants/kept/b");
+          return found(gone, node + "/raft/.*/log_.*") > 0 && found(gone, node + "/.*snapshot\\.\\d+_\\d+/.*") > 0;
+        });
+      }
+
+      List<byte[]> kept = traces(store, store.tenant("kept").orElseThrow());
+
+      assertThat(pilot.post(TENANTS + "?action=erase", "{\"name\":\"gone\",\"confirm\":\"kept\"}").status())
+          .isEqualTo(400);
+      String body = "{\"name\":\"gone\",\"confirm\":\"gone\"}";
+      assertThat(tenant(pilot.post(TENANTS + "?action=erase", body)).state()).isEqualTo("erased");
+      assertThat(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/gone/a\"}").status()).isEqualTo(410);
+      assertThat(pilot.post(SECRETS, "{\"path\":\"tenants/gone/a\",\"values\":{}}").body()).contains("tenant_erased");
+      TestCluster.await("certificate",
+          () -> store.state().tenants().values().stream().anyMatch(tenant -> tenant.life().certified() != 0));
+
+      assertThat(found(gone)).isZero();
+      assertThat(found(kept)).isEqualTo(kept.size());
+      assertThat(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/kept/a\"}").body()).contains("\"v\":\"1\"");
+      long certificate = tenant(pilot.post(TENANTS + "?action=get", "{\"name\":\"gone\"}")).certificate();
+      for (long sequence = 1; sequence <= certificate; sequence++) {
+        RawHttps.Answer proof = pilot.post("/v1/audit/prove", "{\"sequence\":" + sequence + "}");
+        assertThat(proof.status()).as("entry %s", sequence).isEqualTo(200);
+        AuditBundle bundle = AuditCodecs.BUNDLE.decode(proof.body().getBytes(UTF_8));
+        SignedCheckpoint head = SignedCheckpoint.parse(bundle.checkpoint()).orElseThrow();
+        assertThat(head.isSignedBy(store.state().initialized().logPublicKey())).isTrue();
+        assertThat(Proofs.includes(head.checkpoint().root(), head.checkpoint().size(), sequence - 1,
+            TreeHash.leaf(bundle.entry()), bundle.inclusion())).isTrue();
+        if (sequence == certificate) {
+          assertThat(proof.body()).contains("TenantErasureCertified", "\"path\":\"gone\"",
+              "its keys and values are in no file of nexus-1, nexus-2, nexus-3");
+        }
+      }
+    }
+  }
+
+  /** How many of them are in any file: of the store, its snapshots, the Raft log, the index and whatever else a node keeps. */
+  private int found(List<byte[]> wanted) {
+    return found(wanted, ".*");
+  }
+
+  /** The same, of files whose path below the data directory matches. */
+  private int found(List<byte[]> wanted, String paths) {
+    while (true) {
+      boolean[] there = new boolean[wanted.size()];
+      try (Stream<Path> files = Files.walk(directory)) {
+        for (Path file : files.filter(Files::isRegularFile)
+            .filter(file -> directory.relativize(file).toString().matches(paths)).toList()) {
+          String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+          for (int i = 0; i < there.length; i++) {
+            there[i] |= text.contains(new String(wanted.get(i), StandardCharsets.ISO_8859_1));
+          }
+        }
+        int count = 0;
+        for (boolean each : there) {
+          count += each ? 1 : 0;
+        }
+        return count;
+      } catch (NoSuchFileException _) {
+        // Deleted or renamed while we looked: looked at anew.
+      } catch (UncheckedIOException e) {
+        if (!(e.getCause() instanceof NoSuchFileException)) {
+          throw e;
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,443 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.spike.api.AuditHistory;
+import io.spike.api.AuditSpan;
+import io.spike.api.SecretUse;
+import io.spike.api.SecretUse.State;
+import io.spike.api.TenantExportAnswer;
+import io.spike.api.TenantExportRequest;
+import io.spike.api.TenantImportAnswer;
+import io.spike.api.TenantImportAnswer.Loss;
+import io.spike.api.TenantImportRequest;
+import io.spike.api.TenantKeyRequest;
+import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.AuditUseCodecs;
+import io.spike.api.wire.TenantCodecs;
+import io.spike.api.wire.TenantMoveCodecs;
+import io.spike.keeper.Shamir;
+import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.policy.PolicyDraft;
+import io.spike.store.EventStore;
+import io.spike.store.TenantParts;
+import io.spike.store.codec.EntryCodec;
+import io.spike.store.crypto.SecretBytes;
+import io.spike.store.move.ImportKey;
+import io.spike.store.move.MovedPolicy;
+import io.spike.store.move.Origin;
+import io.spike.store.move.TenantPart;
+import io.spike.store.tenant.Tenant;
+import io.spike.store.tenant.TenantDescription;
+import io.spike.store.tenant.TenantSetting;
+import io.spike.store.tenant.TenantSettings;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tenants on their way from one cluster to another one. */
+@ExtendWith(SharedCluster.class)
+@Tag("faults")
+class TenantMoveIT {
+
+  private static final String SECRETS = "/v1/store/secrets";
+  private static final String METADATA = "/v1/store/secrets/metadata?action=get";
+  private static final String SCOPED = "spiffe://spike.ist/spike/pilot/scope/tenants/";
+
+  @TempDir
+  private static Path data;
+  private static TestCluster there;
+
+  @BeforeAll
+  static void other() throws Exception {
+    there = TestCluster.ready(data, 1);
+  }
+
+  @AfterAll
+  static void close() {
+    there.close();
+  }
+
+  private static Answer post(RawHttps who, String route, String body) throws Exception {
+    Answer answer = who.post(route, body);
+    assertThat(answer.status()).as(route + answer.body() + answer.header("X-Spike-Message")).isEqualTo(200);
+    return answer;
+  }
+
+  private static void put(RawHttps who, String path, String value) throws Exception {
+    post(who, SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
+  }
+
+  private static String get(RawHttps who, String path, int version) throws Exception {
+    return who.post(SECRETS + "?action=get", "{\"path\":\"" + path + "\",\"version\":" + version + "}").body();
+  }
+
+  private static String request(String tenant, String taker, String after) {
+    return new String(TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(tenant, taker, after)), UTF_8);
+  }
+
+  private static TenantExportAnswer part(RawHttps who, String tenant, String taker, String after) throws Exception {
+    return TenantMoveCodecs.EXPORT_ANSWER
+        .decode(post(who, "/v1/tenants/export", request(tenant, taker, after)).body().getBytes(UTF_8));
+  }
+
+  private static List<byte[]> export(RawHttps who, String tenant, String taker) throws Exception {
+    List<byte[]> parts = new ArrayList<>();
+    String next = "";
+    do {
+      TenantExportAnswer answer = part(who, tenant, taker, next);
+      parts.add(Objects.requireNonNull(answer.part()));
+      next = answer.next();
+    } while (!next.isEmpty());
+    return parts;
+  }
+
+  private static String request(byte[] part, String logKey, boolean dryRun) {
+    return new String(TenantMoveCodecs.IMPORT_REQUEST.encode(new TenantImportRequest(part, logKey, dryRun)), UTF_8);
+  }
+
+  private static List<TenantImportAnswer> take(RawHttps who, List<byte[]> parts, String logKey, boolean dryRun)
+      throws Exception {
+    List<TenantImportAnswer> answers = new ArrayList<>();
+    for (byte[] part : parts) {
+      answers.add(TenantMoveCodecs.IMPORT_ANSWER
+          .decode(post(who, "/v1/tenants/import", request(part, logKey, dryRun)).body().getBytes(UTF_8)));
+    }
+    return answers;
+  }
+
+  private static long versions(List<TenantImportAnswer> answers) {
+    return answers.stream().mapToLong(TenantImportAnswer::versions).sum();
+  }
+
+  private static String line(RawHttps who, String route) throws Exception {
+    return who.get(route).body().strip();
+  }
+
+  @Test
+  void aTenantGoesOnElsewhereWithItsNumbersTimesPoliciesAndLimits(TestCluster here) throws Exception {
+    RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    post(from, "/v1/tenants", "{\"name\":\"moved\",\"class\":\"enterprise\",\"limits\":{\"secrets\":9},\"policies\":[{"
+        + "\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\",\"pathPattern\":\"^tenants/moved/\",\"permissions\":[\"read\"]}]}");
+    for (int version = 1; version <= 4; version++) {
+      put(from, "tenants/moved/db/creds", "value-" + version);
+    }
+    post(from, SECRETS + "?action=delete", "{\"path\":\"tenants/moved/db/creds\",\"versions\":[3]}");
+    post(from, SECRETS + "?action=destroy", "{\"path\":\"tenants/moved/db/creds\",\"versions\":[2,4]}");
+    for (int version = 1; version <= 3; version++) {
+      put(from, "tenants/moved/large", Integer.toString(version).repeat(300_000));
+    }
+
+    post(from, "/v1/tenants/parts?action=update", "{\"name\":\"moved\",\"part\":\"db\",\"limits\":{\"secrets\":1}}");
+
+    List<byte[]> parts = export(from, "moved", line(to, "/v1/tenants/import-key"));
+    assertThat(parts).as("each has some versions").hasSizeGreaterThan(1);
+    String key = line(from, "/v1/audit/key");
+    assertThat(versions(take(to, parts, key, true))).isEqualTo(7);
+    assertThat(to.post("/v1/tenants?action=get", "{\"name\":\"moved\"}").status()).isEqualTo(404);
+
+    List<TenantImportAnswer> taken = take(to, parts, key, false);
+    assertThat(versions(taken)).isEqualTo(7);
+    assertThat(taken).allSatisfy(part -> assertThat(part.notCarried()).isEmpty());
+    assertThat(taken.stream().mapToLong(TenantImportAnswer::policies).sum()).isEqualTo(1);
+    assertThat(post(to, "/v1/tenants?action=get", "{\"name\":\"moved\"}").body()).contains("\"class\":\"enterprise\"",
+        "\"limits\":{\"secrets\":9}", "\"policies\":1");
+
+    TestCluster.await("what the part has is counted",
+        () -> there.node(0).store().scopes().uncounted().isEmpty());
+    assertThat(to.post(SECRETS, "{\"path\":\"tenants/moved/db/more\",\"values\":{}}").header("X-Spike-Message"))
+        .isEqualTo("part db's limit of secrets is 1, and it has 1");
+
+    assertThat(get(to, "tenants/moved/db/creds", 0)).contains("value-1");
+    assertThat(get(to, "tenants/moved/db/creds", 3)).contains("api_not_found");
+    assertThat(get(to, "tenants/moved/large", 2)).contains("222");
+    assertThat(created(to, "tenants/moved/large")).isEqualTo(created(from, "tenants/moved/large"));
+    assertThat(post(to, "/v1/audit/log", "{\"kind\":\"SecretImported\"}").body())
+        .contains("\"reason\":\"entry 1.", "by " + TestCluster.SUPERUSER);
+
+    List<TenantImportAnswer> again = take(to, parts, key, false);
+    assertThat(versions(again)).isZero();
+    assertThat(again.stream().mapToLong(TenantImportAnswer::versionsThere).sum()).isEqualTo(7);
+    post(to, SECRETS + "?action=undelete", "{\"path\":\"tenants/moved/db/creds\",\"versions\":[3]}");
+    assertThat(get(to, "tenants/moved/db/creds", 0)).contains("value-3");
+    put(to, "tenants/moved/db/creds", "ours");
+    assertThat(get(to, "tenants/moved/db/creds", 5)).as("numbers go on behind those that are gone").contains("ours");
+
+    put(from, "tenants/moved/db/creds", "theirs");
+    List<TenantImportAnswer> late = take(to, export(from, "moved", line(to, "/v1/tenants/import-key")), key, false);
+    assertThat(late.stream().flatMap(part -> part.notCarried().stream()).toList()).containsExactly(
+        new Loss("secret tenants/moved/db/creds from version 5 on", "version 5 is here with other values"));
+    assertThat(get(to, "tenants/moved/db/creds", 0)).contains("ours");
+  }
+
+  @Test
+  void retentionIsCarriedAndAHeldKeyIsReportedOnBothSides(TestCluster here) throws Exception {
+    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    String taker = line(to, "/v1/tenants/import-key");
+    post(from, "/v1/tenants", "{\"name\":\"retained\"}");
+    post(from, "/v1/audit/retention", "{\"tenant\":\"retained\",\"answers\":30,\"denials\":90}");
+    List<byte[]> plain = export(from, "retained", taker);
+    for (int repeated = 0; repeated < 2; repeated++) {
+      assertThat(losses(take(to, plain, "", false))).isEmpty();
+    }
+    EventStore target = there.node(0).store();
+    TestCluster.await("the retention is applied",
+        () -> target.log().retention(target.tenant("retained").orElseThrow()).answers() == 30);
+    assertThat(target.log().retention(target.tenant("retained").orElseThrow()).denials()).isEqualTo(90);
+
+    // The other way round, so that the shared cluster gets no tenant with a held key.
+    try (SecretBytes key = Shamir.newKey(new SecureRandom())) {
+      post(there.client(0, SCOPED + "retained"), "/v1/tenants/key", new String(TenantCodecs.KEY_REQUEST
+          .encode(new TenantKeyRequest("retained", 1, new TreeMap<>(Map.of(1, key.copy())))), UTF_8));
+    }
+    TestCluster.await("the tenant is open under its own key",
+        () -> target.state().tenants().values().stream().anyMatch(Tenant::isHeld)
+            && target.tenantHolders().lacking().isEmpty());
+    String back = line(from, "/v1/tenants/import-key");
+    TenantExportAnswer last = part(to, "retained", back, "");
+    while (!last.next().isEmpty()) {
+      last = part(to, "retained", back, last.next());
+    }
+    assertThat(last.notCarried()).extracting(Loss::what).containsExactly("tenant-held key", "cipher keys", "tokens",
+        "system policies");
+    assertThat(losses(take(from, export(to, "retained", back), "", true))).containsExactly("tenant-held key");
+  }
+
+  @Test
+  void anExistingTenantGetsWhatItLacksAndConflictsAreReported(TestCluster here) throws Exception {
+    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    post(from, "/v1/tenants", "{\"name\":\"merged\",\"class\":\"gold\",\"labels\":{\"a\":\"1\",\"b\":\"2\"},"
+        + "\"limits\":{\"secrets\":9,\"policies\":3}}");
+    post(from, "/v1/audit/retention", "{\"tenant\":\"merged\",\"answers\":30}");
+    post(to, "/v1/tenants", "{\"name\":\"merged\",\"labels\":{\"a\":\"0\"},\"limits\":{\"secrets\":5}}");
+    post(to, "/v1/audit/retention", "{\"tenant\":\"merged\",\"answers\":365}");
+    List<byte[]> parts = export(from, "merged", line(to, "/v1/tenants/import-key"));
+    for (boolean dryRun : List.of(true, false)) {
+      assertThat(losses(take(to, parts, "", dryRun))).containsExactly("label a",
+          "audit retention in days (answers/denials)", "setting max secrets");
+    }
+    assertThat(post(to, "/v1/tenants?action=get", "{\"name\":\"merged\"}").body()).contains("\"class\":\"gold\"",
+        "\"a\":\"0\"", "\"b\":\"2\"", "\"secrets\":5", "\"policies\":3");
+  }
+
+  @Test
+  void importedRetentionDoesNotExpireTheRecordsOfAnExistingTenant(TestCluster here, @TempDir Path own)
+      throws Exception {
+    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
+    post(from, "/v1/tenants", "{\"name\":\"old\"}");
+    post(from, "/v1/audit/retention", "{\"tenant\":\"old\",\"answers\":1}");
+    try (TestCluster destination = TestCluster.ready(own, 1)) {
+      RawHttps to = destination.client(0, TestCluster.SUPERUSER);
+      post(to, "/v1/tenants", "{\"name\":\"old\"}");
+      destination.passes(Duration.ofDays(2));
+      post(to, "/v1/tenants", "{\"name\":\"advances-log-time\"}");
+      assertThat(losses(take(to, export(from, "old", line(to, "/v1/tenants/import-key")), "", false)))
+          .containsExactly("audit retention");
+      EventStore store = destination.node(0).store();
+      assertThat(store.log().retention(store.tenant("old").orElseThrow()).answers()).isZero();
+    }
+  }
+
+  private static List<String> losses(List<TenantImportAnswer> answers) {
+    return answers.stream().flatMap(part -> part.notCarried().stream()).map(Loss::what).toList();
+  }
+
+  @Test
+  void limitsOfWhatIsNoPartAreNotTaken(TestCluster here) throws Exception {
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    TenantParts from = here.node(0).store().tenantParts();
+    TenantSettings limits = TenantSettings.of(TenantSetting.MAX_SECRETS, 1);
+    try (TenantPart part = new TenantPart(
+        from.origin("misparted", here.node(0).store().state().sequence(), new byte[Origin.FILE]), 0, true,
+        TenantDescription.NONE, new byte[0], List.of(), List.of(), TenantSettings.NONE,
+        new TreeMap<>(Map.of("", limits, "a/", limits, "team-a", limits, "x".repeat(500), limits)), new byte[0])) {
+      List<byte[]> file = List.of(from.encrypt(part, ImportKey.parse(line(to, "/v1/tenants/import-key"))));
+      String why = "it is no folder that secrets can be in";
+      for (boolean dryRun : List.of(true, false)) {
+        assertThat(take(to, file, "", dryRun).getFirst().notCarried()).containsExactly(
+            new Loss("limits of part ", why), new Loss("limits of part a/", why),
+            new Loss("limits of part " + "x".repeat(500), why));
+      }
+    }
+    assertThat(post(to, "/v1/tenants/parts?action=list", "{\"name\":\"misparted\"}").body())
+        .contains("\"part\":\"team-a\"").doesNotContain("\"part\":\"\"", "a/");
+  }
+
+  private static List<SecretUse> uses(RawHttps who, String body) throws Exception {
+    return AuditUseCodecs.USES_ANSWER.decode(post(who, "/v1/audit/uses", body).body().getBytes(UTF_8)).uses();
+  }
+
+  /** Whoever has the file may have every secret in it. */
+  @Test
+  void whoExportedATenantKnowsAllThatItHadThen(TestCluster here) throws Exception {
+    String pilot = SCOPED + "leaked";
+    RawHttps admin = here.client(here.follower(), TestCluster.SUPERUSER);
+    put(admin, "tenants/leaked/a", "1");
+    put(admin, "tenants/leaked/a", "2");
+    export(here.client(0, pilot), "leaked", line(there.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
+    for (int i = 0; i < 3; i++) {
+      int each = i;
+      TestCluster.await("all answers are in the log", () -> here.node(each).unrecorded().bytes() == 0);
+    }
+    put(admin, "tenants/leaked/later", "1");
+
+    assertThat(uses(admin, "{\"path\":\"tenants/leaked/a\"}")).filteredOn(SecretUse::exported)
+        .allMatch(use -> use.actor().equals(pilot) && use.read()).extracting(SecretUse::version, SecretUse::state)
+        .containsExactlyInAnyOrder(tuple(1L, State.LIVE), tuple(2L, State.CURRENT));
+    assertThat(uses(admin, "{\"path\":\"tenants/leaked/later\"}")).noneMatch(SecretUse::exported);
+    assertThat(uses(admin, "{\"path\":\"tenants/leaked/a\",\"until\":\"2020-01-01T00:00:00Z\"}")).isEmpty();
+    String radius = "{\"actor\":\"" + pilot + "\"}";
+    assertThat(uses(admin, radius)).extracting(SecretUse::path, SecretUse::exported, SecretUse::state)
+        .containsExactly(tuple("tenants/leaked/", true, State.CURRENT));
+    put(admin, "tenants/leaked/a", "3");
+    assertThat(uses(admin, radius)).extracting(SecretUse::state).containsExactly(State.LIVE);
+  }
+
+  @Test
+  void anOperatorWhoExportedATenantThatIsClosedToItSinceOwesARotation(TestCluster here) throws Exception {
+    RawHttps admin = here.client(here.follower(), TestCluster.SUPERUSER);
+    put(here.client(0, SCOPED + "owed"), "tenants/owed/a", "1");
+    export(admin, "owed", line(there.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
+    for (int i = 0; i < 3; i++) {
+      int each = i;
+      TestCluster.await("all answers are in the log", () -> here.node(each).unrecorded().bytes() == 0);
+    }
+    assertThat(uses(admin, "{}")).extracting(SecretUse::path).doesNotContain("tenants/owed/a");
+    post(admin, "/v1/tenants?action=close", "{\"name\":\"owed\"}");
+    assertThat(uses(admin, "{}")).filteredOn(SecretUse::exported).extracting(SecretUse::path)
+        .contains("tenants/owed/a");
+    put(here.client(0, SCOPED + "owed"), "tenants/owed/a", "2");
+    assertThat(uses(admin, "{}")).extracting(SecretUse::path).doesNotContain("tenants/owed/a");
+  }
+
+  @Test
+  void allThatTheLogHasOfATenantGoesAlongButValues(TestCluster here) throws Exception {
+    RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    String policy = "{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\",\"pathPattern\":\"^tenants/past/%s\","
+        + "\"permissions\":[\"read\"]}";
+    post(from, "/v1/tenants", "{\"name\":\"past\",\"policies\":[" + policy.formatted("old") + "]}");
+    put(from, "tenants/past/a", "canary");
+    put(from, "tenants/beside/a", "canary");
+    post(from, SECRETS + "?action=destroy", "{\"path\":\"tenants/past/a\",\"versions\":[1]}");
+    post(from, "/v1/tenants?action=update", "{\"name\":\"past\",\"limits\":{\"secrets\":9}}");
+
+    List<TenantImportAnswer> taken = take(to, export(from, "past", line(to, "/v1/tenants/import-key")), "", true);
+    List<String> kinds = new ArrayList<>();
+    List<String> texts = new ArrayList<>();
+    long next = 1;
+    for (TenantImportAnswer part : taken) {
+      byte[] json = part.history();
+      if (json != null) {
+        AuditHistory page = AuditCodecs.HISTORY.decode(json);
+        assertThat(page.first()).isEqualTo(next);
+        next = page.last() + 1;
+        for (AuditSpan.Entry entry : page.entries()) {
+          kinds.add(EntryCodec.decode(entry.entry()).header().kind().label());
+          entry.parts().forEach(opened -> texts.add(new String(opened.content(), UTF_8)));
+        }
+      }
+    }
+    assertThat(next).as("up to the moment that the file shows").isEqualTo(taken.getLast().position().sequence() + 1);
+    assertThat(kinds).contains("PolicyWritten", "SecretWritten", "SecretDestroyed", "TenantChanged")
+        .filteredOn("SecretWritten"::equals).hasSize(1);
+    assertThat(texts).anyMatch(text -> text.contains("^tenants/past/old")).noneMatch(text -> text.contains("canary"));
+  }
+
+  @Test
+  void aHistoryGoesOnBehindTheEntryThatThePageBeforeReached(TestCluster here) throws Exception {
+    RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    put(from, "tenants/paged/a", "1");
+    String taker = line(to, "/v1/tenants/import-key");
+    String next = part(from, "paged", taker, "").next();
+    long newest = Long.parseLong(next.split("\\.")[2]);
+    assertThat(next).endsWith(".HISTORY.0.");
+    for (long reached : List.of(0L, 5L, newest - 1)) {
+      TenantExportAnswer page = part(from, "paged", taker, next.replace(".HISTORY.0.", ".HISTORY." + reached + "."));
+      TenantImportAnswer taken = take(to, List.of(Objects.requireNonNull(page.part())), "", true).getFirst();
+      AuditHistory history = AuditCodecs.HISTORY.decode(Objects.requireNonNull(taken.history()));
+      assertThat(history.first()).isEqualTo(reached + 1);
+      assertThat(history.last()).isEqualTo(newest);
+      assertThat(page.next()).isEmpty();
+    }
+    String beyond = next.replace(".HISTORY.0.", ".HISTORY." + newest + ".");
+    assertThat(from.post("/v1/tenants/export", request("paged", taker, beyond)).status()).isEqualTo(400);
+  }
+
+  private static String created(RawHttps who, String path) throws Exception {
+    return post(who, METADATA, "{\"path\":\"" + path + "\"}").body().replaceAll(",\"metadata\".*", "");
+  }
+
+  @Test
+  void onlyTheClusterThatItIsForOpensAPartAndOnlyAsItsLogSignedIt(TestCluster here) throws Exception {
+    RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    put(from, "tenants/sealed-up/a", "hidden from the way");
+    String taker = line(to, "/v1/tenants/import-key");
+    byte[] part = export(here.client(0, SCOPED + "sealed-up"), "sealed-up", taker).getFirst();
+    assertThat(new String(part, UTF_8)).doesNotContain("sealed-up", "hidden");
+    Answer foreign = from.post("/v1/tenants/import", request(part, "", false));
+    assertThat(foreign.status()).isEqualTo(400);
+    assertThat(foreign.header("X-Spike-Message")).startsWith("the part is damaged, or encrypted for another cluster");
+    Answer other = to.post("/v1/tenants/import", request(part, line(to, "/v1/audit/key"), false));
+    assertThat(other.status()).isEqualTo(409);
+    assertThat(other.header("X-Spike-Message")).isEqualTo("the part is signed by " + line(from, "/v1/audit/key"));
+    part[part.length / 2] ^= 1;
+    assertThat(to.post("/v1/tenants/import", request(part, "", false)).status()).isEqualTo(400);
+
+    String mutation = "{\"name\":\"sealed-up\",\"taker\":\"" + taker + "\"}";
+    for (String id : List.of(TestCluster.STRANGER, SCOPED + "other", SCOPED + "sealed-up/part",
+        SCOPED + "sealed-up/role/auditor")) {
+      assertThat(here.client(0, id).post("/v1/tenants/export", mutation).status()).as(id).isEqualTo(401);
+    }
+    post(from, "/v1/tenants?action=close", "{\"name\":\"sealed-up\"}");
+    assertThat(from.post("/v1/tenants/export", mutation).status()).isEqualTo(401);
+    assertThat(from.post("/v1/tenants/export", mutation.replace("spike-import+", "spike-import+0")).status())
+        .isEqualTo(401);
+    assertThat(there.client(0, SCOPED + "sealed-up").post("/v1/tenants/import", request(part, "", false)).status())
+        .isEqualTo(401);
+  }
+
+  @Test
+  void anImportLeavesTheOperatorNoWayIntoAClosedTenant(TestCluster here) throws Exception {
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    post(to, "/v1/tenants", "{\"name\":\"back-door\",\"closedToOperator\":true}");
+    post(to, "/v1/tenants/grants", "{\"name\":\"back-door\",\"reason\":\"import\",\"seconds\":600}");
+    PolicyDraft everything = new PolicyDraft("planted", "^" + TestCluster.STRANGER + "$", "^.*$", List.of("read"));
+    byte[] withPolicy = crafted(here, "back-door", List.of(new MovedPolicy("planted", everything.text("back-door"))),
+        TenantSettings.NONE);
+    byte[] withGrant = crafted(here, "side-door", List.of(), new TenantSettings(
+        Map.of(TenantSetting.CLOSED_TO_OPERATOR, 1L, TenantSetting.GRANTED_UNTIL, Long.MAX_VALUE)));
+
+    assertThat(take(to, List.of(withPolicy, withGrant), "", false).toString()).contains("cannot add policies",
+        "an import cannot set it");
+    assertThat(get(there.client(0, TestCluster.STRANGER), "tenants/back-door/db", 0)).contains("access_unauthorized");
+    assertThat(get(to, "tenants/side-door/db", 0)).contains("access_unauthorized");
+  }
+
+  /** A part as the operator of another cluster could write it. */
+  private static byte[] crafted(TestCluster here, String tenant, List<MovedPolicy> policies, TenantSettings settings) {
+    TenantParts parts = here.shown().tenantParts();
+    try (TenantPart part = new TenantPart(parts.origin(tenant, 1, new byte[Origin.FILE]), 1, true,
+        TenantDescription.NONE, new byte[0], List.of(), policies, settings, new TreeMap<>(), new byte[0])) {
+      return parts.encrypt(part, there.shown().tenantParts().importKey());
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.TenantPartsAnswer.Part;
+import io.spike.api.wire.TenantPartCodecs;
+import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.log.Writer;
+import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.scope.ScopeEvent.ScopeLimited;
+import io.spike.store.tenant.TenantSetting;
+import io.spike.store.tenant.TenantSettings;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A part of a tenant has limits that those above it set, and that hold for whoever writes there, in whatever way. */
+@ExtendWith(SharedCluster.class)
+class TenantPartRoutesIT {
+
+  private static final String PARTS = "/v1/tenants/parts";
+  private static final String SECRETS = "/v1/store/secrets";
+  private static final String SCOPE = "spiffe://spike.ist/spike/pilot/scope/tenants/";
+
+  private static Answer put(RawHttps who, String path) throws Exception {
+    return who.post(SECRETS, "{\"path\":\"tenants/" + path + "\",\"values\":{\"a\":\"b\"}}");
+  }
+
+  private static Answer limit(RawHttps who, String tenant, String part, String limits) throws Exception {
+    return who.post(PARTS + "?action=update",
+        "{\"name\":\"" + tenant + "\",\"part\":\"" + part + "\",\"limits\":{" + limits + "}}");
+  }
+
+  private static List<Part> parts(Answer answer) throws Exception {
+    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
+    return TenantPartCodecs.ANSWER.decode(answer.body().getBytes(UTF_8)).parts();
+  }
+
+  private static List<String> seen(RawHttps who) throws Exception {
+    return parts(who.post(PARTS + "?action=list", "{\"name\":\"parted\"}")).stream().map(Part::part).toList();
+  }
+
+  @Test
+  void limitsAreForThoseAboveThePartAndAreSeenByWhoeverIsInIt(TestCluster cluster) throws Exception {
+    RawHttps tenant = cluster.client(cluster.follower(), SCOPE + "parted");
+    RawHttps team = cluster.client(0, SCOPE + "parted/team-a");
+    assertThat(put(tenant, "parted/team-a/sub/x").status()).isEqualTo(200);
+    assertThat(put(tenant, "parted/team-ab/x").status()).isEqualTo(200);
+
+    assertThat(parts(limit(tenant, "parted", "team-a", "\"secrets\":5,\"versions\":9")))
+        .containsExactly(new Part("team-a", Map.of("secrets", 5L, "versions", 9L),
+            Map.of("secrets", 1L, "versions", 1L, "bytes", 64L)));
+    assertThat(parts(limit(team, "parted", "team-a/sub", "\"bytes\":100")).getFirst().use()).containsEntry("bytes",
+        64L);
+    parts(limit(cluster.client(1, TestCluster.SUPERUSER), "parted", "team-b", "\"value-bytes\":100"));
+    assertThat(parts(limit(tenant, "parted", "team-a", "\"versions\":0")).getFirst().limits())
+        .isEqualTo(Map.of("secrets", 5L));
+
+    assertThat(limit(team, "parted", "team-a", "\"secrets\":50").status()).isEqualTo(401);
+    assertThat(limit(team, "parted", "team-b", "\"secrets\":50").status()).isEqualTo(401);
+    assertThat(limit(cluster.client(0, SCOPE + "parted/role/auditor"), "parted", "team-a", "\"secrets\":50").status())
+        .isEqualTo(401);
+    assertThat(limit(cluster.client(0, SCOPE + "other"), "parted", "team-a", "\"secrets\":50").status())
+        .isEqualTo(401);
+    assertThat(limit(cluster.client(0, TestCluster.STRANGER), "parted", "team-a", "\"secrets\":50").status())
+        .isEqualTo(401);
+
+    assertThat(seen(tenant)).containsExactly("team-a", "team-a/sub", "team-b");
+    assertThat(seen(team)).containsExactly("team-a", "team-a/sub");
+    assertThat(seen(cluster.client(0, SCOPE + "parted/team-b/role/auditor"))).containsExactly("team-b");
+    assertThat(cluster.client(0, SCOPE + "other").post(PARTS + "?action=list", "{\"name\":\"parted\"}").status())
+        .isEqualTo(401);
+  }
+
+  @Test
+  void whatIsNoPartOrNoLimitOfOneIsRefusedWithASentence(TestCluster cluster) throws Exception {
+    RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
+    for (String part : List.of("", "/team-a", "team-a/", "team-a//db")) {
+      assertThat(limit(pilot, "parted", part, "\"secrets\":1").header("X-Spike-Message"))
+          .isEqualTo("part must be a folder inside the tenant, such as team-a or team-a/db, with no slash around it");
+    }
+    assertThat(limit(pilot, "parted", "team-a", "\"policies\":1").header("X-Spike-Message"))
+        .isEqualTo("a part of a tenant has limits of secrets, versions, bytes, value-bytes alone");
+    assertThat(limit(pilot, "parted", "team-a", "").header("X-Spike-Message"))
+        .isEqualTo("limits must name one at least");
+    assertThat(limit(pilot, "parted", "team-a", "\"secrets\":-1").status()).isEqualTo(400);
+    assertThat(limit(pilot, "parted", "x".repeat(500), "\"secrets\":1").status()).isEqualTo(400);
+    assertThat(limit(pilot, "never-parted", "team-a", "\"secrets\":1").status()).isEqualTo(404);
+  }
+
+  @Test
+  void aTenantWithoutKeysSaysSoInsteadOfTheNodeThatIsAsked(TestCluster cluster) throws Exception {
+    RawHttps pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
+    assertThat(put(pilot, "closed-parts/team-a/x").status()).isEqualTo(200);
+    assertThat(pilot.post("/v1/tenants?action=seal", "{\"name\":\"closed-parts\"}").status()).isEqualTo(200);
+    assertThat(limit(pilot, "closed-parts", "team-a", "\"secrets\":1").body()).contains("tenant_sealed");
+    assertThat(pilot.post("/v1/tenants?action=erase", "{\"name\":\"closed-parts\",\"confirm\":\"closed-parts\"}")
+        .status()).isEqualTo(200);
+    assertThat(limit(pilot, "closed-parts", "team-a", "\"secrets\":1").body()).contains("tenant_erased");
+  }
+
+  /** Which may take long, and fail. */
+  @Test
+  void whoLimitsAPartHasNoOtherCounted(TestCluster cluster) throws Exception {
+    int follower = cluster.follower();
+    NexusNode node = cluster.node(follower);
+    RawHttps pilot = cluster.client(follower, TestCluster.SUPERUSER);
+    assertThat(put(pilot, "beside/x").status()).isEqualTo(200);
+    assertThat(put(pilot, "alone/team-a/x").status()).isEqualTo(200);
+    int beside = node.store().tenant("beside").orElseThrow();
+    Writer writer = new Writer(node.store(), node.raft()::submit, Instant::now);
+    for (int i = 0; i < 20; i++) {
+      node.store().await(writer.write("part " + i, List.of(Mutation.of("part-" + i,
+          new ScopeLimited(ScopeLimited.AT_PATH, TenantSettings.of(TenantSetting.MAX_SECRETS, 1)))),
+          Instant.now().plus(TestCluster.TIMEOUT),
+          _ -> new Writer.Authorized(beside, new Caller(TestCluster.SUPERUSER, "superuser", ""))).sequence()).join();
+    }
+    assertThat(parts(limit(pilot, "alone", "team-a", "\"secrets\":1")).getFirst().use()).containsEntry("secrets", 1L);
+    TestCluster.await("the leader counts the others", () -> node.store().scopes().uncounted().isEmpty());
+    String counted = pilot.post("/v1/audit/log", "{\"kind\":\"ScopeCounted\"}").body();
+    assertThat(counted.split("\"position\"")).filteredOn(entry -> entry.contains("\"tenantName\":\"beside\""))
+        .hasSize(20).noneMatch(entry -> entry.contains("spike/nexus/" + (follower + 1)));
+  }
+
+  @Test
+  void aWriteBeyondItIsToldThePartTheLimitAndTheUseThroughEveryDoor(TestCluster cluster) throws Exception {
+    RawHttps pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
+    assertThat(put(pilot, "doors/team-a/x").status()).isEqualTo(200);
+    parts(limit(pilot, "doors", "team-a", "\"secrets\":1"));
+    String sentence = "part team-a's limit of secrets is 1, and it has 1";
+    Answer refused = put(pilot, "doors/team-a/y");
+    assertThat(refused.status()).isEqualTo(507);
+    assertThat(refused.body()).contains("tenant_limit_reached");
+    assertThat(refused.header("X-Spike-Message")).isEqualTo(sentence);
+    Answer imported = pilot.post("/v1/operator/import", "{\"path\":\"tenants/doors/team-a/y\",\"version\":1,"
+        + "\"values\":{\"v\":\"1\"},\"createdTime\":\"2026-01-01T10:00:00Z\","
+        + "\"secretCreatedTime\":\"2025-12-31T00:00:00Z\",\"maxVersions\":3}");
+    assertThat(imported.status()).isEqualTo(507);
+    assertThat(imported.header("X-Spike-Message")).isEqualTo(sentence);
+    Answer vault = pilot.text("POST", "/v1/secret/data/team-a/y", "{\"data\":{\"v\":\"1\"}}",
+        "X-Vault-Namespace: doors");
+    assertThat(vault.status()).isEqualTo(400);
+    assertThat(vault.body()).contains(sentence);
+    assertThat(put(pilot, "doors/team-a/x").status()).isEqualTo(200);
+    assertThat(put(pilot, "doors/team-ab/y").status()).isEqualTo(200);
+  }
+
+  @Test
+  void manyWritesAtOnceFillItExactlyWhoeverLeads(TestCluster cluster) throws Exception {
+    RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
+    assertThat(put(pilot, "raced/team-a/first").status()).isEqualTo(200);
+    parts(limit(pilot, "raced", "team-a", "\"secrets\":10"));
+    List<Future<Integer>> answers = new ArrayList<>();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < 40; i++) {
+        String path = "raced/team-a/" + i;
+        RawHttps node = cluster.client(i % 3, TestCluster.SUPERUSER);
+        answers.add(threads.submit(() -> put(node, path).status()));
+      }
+    }
+    assertThat(answers).extracting(Future::get).containsOnly(200, 507).filteredOn(status -> status == 200).hasSize(9);
+
+    cluster.node(cluster.leader()).raft().transferLeadership(null, TestCluster.TIMEOUT).join();
+    cluster.awaitServing();
+    assertThat(put(pilot, "raced/team-a/more").header("X-Spike-Message"))
+        .isEqualTo("part team-a's limit of secrets is 10, and it has 10");
+  }
+}

@@ -1,0 +1,127 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.spike.api.TenantRestoreAnswer;
+import io.spike.api.TenantRestoreAnswer.Becomes;
+import io.spike.api.TenantRestoreAnswer.Change;
+import io.spike.api.wire.TenantRestoreCodecs;
+import io.spike.nexus.RawHttps.Answer;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Secrets of a tenant on their way back to an earlier moment, asked of a node that follows. */
+@ExtendWith(SharedCluster.class)
+class TenantRestoreIT {
+
+  private static final String RESTORE = "/v1/tenants/restore";
+  private static final String SECRETS = "/v1/store/secrets";
+  private static final String SCOPED = "spiffe://spike.ist/spike/pilot/scope/tenants/";
+
+  private RawHttps pilot;
+
+  @BeforeEach
+  void client(TestCluster cluster) {
+    pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
+  }
+
+  /** The position of the write. */
+  private String put(String path, String value) throws Exception {
+    Answer answer = pilot.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
+    assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+    return answer.header("X-Spike-Position");
+  }
+
+  private void change(String action, String path) throws Exception {
+    assertThat(pilot.post(SECRETS + "?action=" + action, "{\"path\":\"" + path + "\"}").status()).isEqualTo(200);
+  }
+
+  private String get(String path) throws Exception {
+    return pilot.post(SECRETS + "?action=get", "{\"path\":\"" + path + "\"}").body();
+  }
+
+  private static String mutation(String path, String to, String more) {
+    return "{\"path\":\"" + path + "\",\"to\":\"" + to + "\"" + more + "}";
+  }
+
+  private static TenantRestoreAnswer restore(RawHttps who, String mutation) throws Exception {
+    Answer answer = who.post(RESTORE, mutation);
+    assertThat(answer.status()).as(answer.body() + answer.header("X-Spike-Message")).isEqualTo(200);
+    return TenantRestoreCodecs.ANSWER.decode(answer.body().getBytes(UTF_8));
+  }
+
+  @Test
+  void aTenantGoesBackByNewVersionsAndWhatIsGoneForGoodIsNamed() throws Exception {
+    put("tenants/back/changed", "1");
+    put("tenants/back/deleted", "1");
+    put("tenants/back/destroyed", "1");
+    String then = put("tenants/back/same", "1");
+    put("tenants/back/changed", "2");
+    put("tenants/back/new", "1");
+    put("tenants/back/new", "2");
+    change("delete", "tenants/back/deleted");
+    change("destroy", "tenants/back/destroyed");
+    put("tenants/back-not/new", "1");
+
+    TenantRestoreAnswer told = restore(pilot, mutation("tenants/back/", then, ",\"dryRun\":true"));
+    assertThat(told.changes()).extracting(Change::path, Change::now, Change::then, Change::becomes).containsExactly(
+        tuple("tenants/back/changed", 2L, 1L, Becomes.WRITE),
+        tuple("tenants/back/deleted", 0L, 1L, Becomes.WRITE),
+        tuple("tenants/back/destroyed", 0L, 1L, Becomes.LOST),
+        tuple("tenants/back/new", 2L, 0L, Becomes.DELETE));
+    assertThat(told.changes().get(2).why()).startsWith("its values were destroyed, 20");
+    assertThat(get("tenants/back/changed")).contains("\"v\":\"2\"");
+
+    TenantRestoreAnswer done = restore(pilot, mutation("tenants/back/", then, ",\"seen\":\"" + told.seen() + "\""));
+    assertThat(done.changes()).extracting(Change::written).containsExactly(3L, 2L, 0L, 0L);
+    assertThat(get("tenants/back/changed")).contains("\"v\":\"1\"");
+    assertThat(get("tenants/back/deleted")).contains("\"v\":\"1\"");
+    assertThat(get("tenants/back/new")).contains("api_not_found");
+    assertThat(get("tenants/back-not/new")).contains("\"v\":\"1\"");
+    assertThat(restore(pilot, mutation("tenants/back/", then, "")).changes()).as("again, nothing is left to do")
+        .extracting(Change::becomes).containsExactly(Becomes.LOST);
+    change("undelete", "tenants/back/new");
+    assertThat(get("tenants/back/new")).contains("\"v\":\"2\"");
+  }
+
+  @Test
+  void whatSomebodyWroteSinceTheDifferencesWereShownStays() throws Exception {
+    String then = put("tenants/meanwhile/a", "1");
+    put("tenants/meanwhile/a", "2");
+    put("tenants/meanwhile/b", "1");
+    TenantRestoreAnswer told = restore(pilot, mutation("tenants/meanwhile/", then, ",\"dryRun\":true"));
+    put("tenants/meanwhile/a", "3");
+    List<Change> done = restore(pilot, mutation("tenants/meanwhile/", then, ",\"seen\":\"" + told.seen() + "\""))
+        .changes();
+    assertThat(done).extracting(Change::becomes).containsExactly(Becomes.CONFLICT, Becomes.DELETE);
+    assertThat(get("tenants/meanwhile/a")).contains("\"v\":\"3\"");
+  }
+
+  @Test
+  void onlyWhoMayChangeAllOfItHasItGoBackAndASuperuserNotWhereTheTenantIsClosed(TestCluster cluster) throws Exception {
+    String then = put("tenants/own/team/a", "1");
+    put("tenants/own/team/a", "2");
+    put("tenants/own/other/a", "1");
+    RawHttps team = cluster.client(cluster.leader(), SCOPED + "own/team");
+    assertThat(team.post(RESTORE, mutation("tenants/own/", then, "")).status()).isEqualTo(401);
+    assertThat(team.post(RESTORE, mutation("tenants/own/other/a", then, "")).status()).isEqualTo(401);
+    assertThat(
+        cluster.client(0, SCOPED + "own/role/auditor").post(RESTORE, mutation("tenants/own/", then, "")).status())
+        .isEqualTo(401);
+    assertThat(restore(team, mutation("tenants/own/team/a", then, "")).changes()).extracting(Change::written)
+        .containsExactly(3L);
+
+    assertThat(pilot.post("/v1/tenants?action=close", "{\"name\":\"own\"}").status()).isEqualTo(200);
+    assertThat(pilot.post(RESTORE, mutation("tenants/own/", then, "")).status()).isEqualTo(401);
+    assertThat(restore(cluster.client(0, SCOPED + "own"), mutation("tenants/own/", then, "")).changes())
+        .extracting(Change::path).containsExactly("tenants/own/other/a");
+    Answer wrong = pilot.post(RESTORE, mutation("tenants/", then, ""));
+    assertThat(wrong.status()).isEqualTo(400);
+    assertThat(team.post(RESTORE, mutation("tenants/own/team/", "yesterday", "")).header("X-Spike-Message"))
+        .startsWith("to: position 'yesterday'");
+  }
+}

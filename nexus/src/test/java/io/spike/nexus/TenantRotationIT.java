@@ -1,0 +1,212 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.log.Writer;
+import io.spike.nexus.seal.TenantRotations;
+import io.spike.store.EventStore;
+import io.spike.store.codec.ProposalReader;
+import io.spike.store.entry.Part;
+import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Proposal;
+import io.spike.store.secret.SecretCommand;
+import io.spike.store.tenant.Tenant;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A rotation of a tenant's key on a whole cluster: nobody is refused, and a change of leader loses nothing. */
+@Tag("faults")
+class TenantRotationIT {
+
+  private static final String SECRETS = "/v1/store/secrets";
+  private static final String ROTATE = "/v1/operator/rotate";
+  private static final int PEPSI = 1;
+  private static final int PATHS = 40;
+
+  @TempDir
+  Path data;
+
+  @Test
+  void under_load_and_over_a_change_of_leader_everything_is_encrypted_anew_and_no_request_fails() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 3); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      // A step takes about 256 KiB, so that there are several.
+      for (int i = 0; i < PATHS; i++) {
+        put(cluster, 0, "tenants/pepsi/large" + i, "x".repeat(40_000) + i);
+      }
+      AtomicBoolean over = new AtomicBoolean();
+      Tally tally = new Tally();
+      var load = threads.submit(() -> {
+        for (int n = 0; !over.get(); n++) {
+          String value = "v" + n;
+          String got = "{\"data\":{\"v\":\"" + value + "\"}}";
+          int node = n % 3;
+          int next = (n + 1) % 3;
+          tally.count(() -> putting(cluster, node, "tenants/pepsi/w", value), answer -> answer.status() == 200);
+          tally.count(() -> getting(cluster, next, "tenants/pepsi/w"), answer -> answer.body().equals(got));
+        }
+      });
+      Answer started = rotate(cluster, "pepsi");
+      assertThat(started.body()).startsWith("{\"epoch\":2,\"rotation\":\"what was written before is encrypted anew");
+      Answer again = rotate(cluster, "pepsi");
+      assertThat(again.status()).as(again.toString()).isEqualTo(409);
+      assertThat(again.header("X-Spike-Message")).contains("is still being encrypted anew", "epoch 2");
+      TestCluster.await("it has begun", () -> tenant(cluster, 0).reencrypted() > 0);
+      cluster.node(cluster.leader()).raft().transferLeadership(null, TestCluster.TIMEOUT).join();
+      for (int node = 0; node < 3; node++) {
+        int each = node;
+        TestCluster.await("all is encrypted anew", () -> !tenant(cluster, each).isReencrypting());
+      }
+      over.set(true);
+      load.get();
+      tally.assertNoneFailed("a rotation of a tenant's key and a change of leader");
+      TestCluster.await("the old key is gone", () -> entries(cluster, "TenantKeyRetired").contains("key epoch 1"));
+      for (int i = 0; i < PATHS; i++) {
+        assertThat(get(cluster, i % 3, "tenants/pepsi/large" + i)).endsWith("x" + i + "\"}}");
+      }
+      assertThat(entries(cluster, "PayloadsResealed")).contains("tenant 1, key epoch 2");
+    }
+  }
+
+  @Test
+  void keys_that_are_too_old_are_rotated_by_the_leader_tenant_after_tenant() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_TENANT_ROTATION_INTERVAL", "2s"))) {
+      put(cluster, 0, "tenants/pepsi/db", "1");
+      put(cluster, 0, "db", "2");
+      TestCluster.await("two rotations of each", () -> cluster.node(0).store().state().tenants().values().stream()
+          .allMatch(tenant -> tenant.keyEpoch() > 2));
+      TestCluster.await("old keys are gone",
+          () -> entries(cluster, "TenantKeyRetired").contains("tenant 0, key epoch 2")
+              && entries(cluster, "TenantKeyRetired").contains("tenant 1, key epoch 2"));
+      cluster.stop(0);
+      cluster.start(0);
+      cluster.awaitServing();
+      assertThat(get(cluster, 0, "tenants/pepsi/db")).isEqualTo("{\"data\":{\"v\":\"1\"}}");
+      assertThat(get(cluster, 0, "db")).isEqualTo("{\"data\":{\"v\":\"2\"}}");
+    }
+  }
+
+  @Test
+  void a_tenant_that_cannot_be_encrypted_anew_holds_up_no_other() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_TENANT_ROTATION_INTERVAL", "2s"))) {
+      put(cluster, 0, "tenants/pepsi/db", "1");
+      EventStore store = cluster.node(0).store();
+      Writer damaging = new Writer(store,
+          (proposal, deadline) -> cluster.node(0).raft().submit(withDamagedValue(proposal), deadline),
+          InstantSource.system());
+      damaging.write("damaged", List.of(Mutation.of("damaged", new SecretCommand.WriteSecret(OptionalLong.empty(), 1),
+          "{}".getBytes(UTF_8))), Instant.now().plus(TestCluster.TIMEOUT),
+          _ -> new Writer.Authorized(PEPSI, new Caller(TestCluster.SUPERUSER, "a test", "")));
+      TestCluster.await("its key is rotated", () -> tenant(cluster, 0).isReencrypting());
+      int epoch = system(cluster).keyEpoch();
+      TestCluster.await("the other's goes on", () -> system(cluster).keyEpoch() > epoch + 1);
+      assertThat(tenant(cluster, 0).isReencrypting()).isTrue();
+    }
+  }
+
+  private static byte[] withDamagedValue(byte[] proposal) {
+    Proposal read = ProposalReader.decode(ByteString.copyFrom(proposal)).orElseThrow();
+    byte[] value = read.commands().getFirst().part(Part.VALUE).orElseThrow().stored();
+    value[value.length - 1] ^= 1;
+    return read.encode();
+  }
+
+  @Test
+  void a_key_is_rotated_once_the_log_has_grown_by_so_many_entries_under_it() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 1)) {
+      EventStore store = cluster.node(0).store();
+      InstantSource clock = InstantSource.system();
+      long entries = store.state().sequence() + 40;
+      TenantRotations rotations = new TenantRotations(store, new Writer(store, cluster.node(0).raft()::submit, clock),
+          clock,
+          Duration.ZERO, entries, "spiffe://spike.ist/spike/nexus/1");
+      rotations.step();
+      assertThat(system(cluster).keyEpoch()).isEqualTo(1);
+      for (int i = 0; i < 40; i++) {
+        put(cluster, 0, "db", "v" + i);
+      }
+      rotations.step();
+      assertThat(system(cluster).keyEpoch()).isEqualTo(2);
+      TestCluster.await("all is encrypted anew", () -> !system(cluster).isReencrypting());
+      rotations.step();
+      assertThat(system(cluster).keyEpoch()).as("it counts from the last rotation").isEqualTo(2);
+    }
+  }
+
+  @Test
+  void who_is_no_superuser_rotates_nothing_and_there_must_be_such_a_tenant() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 1)) {
+      assertThat(cluster.client(0, TestCluster.STRANGER).post(ROTATE, "{\"key\":\"tenant\"}").status()).isEqualTo(401);
+      assertThat(rotate(cluster, "nobody").status()).isEqualTo(404);
+      assertThat(rotate(cluster, "No").status()).isEqualTo(400);
+      assertThat(rotate(cluster, "").body()).startsWith("{\"epoch\":2,");
+      TestCluster.await("the system tenant's is done", () -> {
+        Tenant system = system(cluster);
+        return system.keyEpoch() == 2 && !system.isReencrypting();
+      });
+      put(cluster, 0, "db", "1");
+      for (String act : new String[]{"seal", "unseal"}) {
+        assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/" + act, "{}").status()).as(act)
+            .isEqualTo(200);
+      }
+      cluster.stop(0);
+      cluster.start(0);
+      cluster.awaitServing();
+      assertThat(get(cluster, 0, "db")).isEqualTo("{\"data\":{\"v\":\"1\"}}");
+    }
+  }
+
+  private static Tenant system(TestCluster cluster) {
+    return Objects.requireNonNull(cluster.node(0).store().state().tenants().get(0));
+  }
+
+  private static Tenant tenant(TestCluster cluster, int node) {
+    return Objects.requireNonNull(cluster.node(node).store().state().tenants().get(PEPSI));
+  }
+
+  private static String entries(TestCluster cluster, String kind) {
+    try {
+      return cluster.client(0, TestCluster.SUPERUSER).post("/v1/audit/log", "{\"kind\":\"" + kind + "\"}").body();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Answer rotate(TestCluster cluster, String tenant) throws IOException {
+    return cluster.client(0, TestCluster.SUPERUSER).post(ROTATE, "{\"key\":\"tenant\",\"tenant\":\"" + tenant + "\"}");
+  }
+
+  private static void put(TestCluster cluster, int node, String path, String value) throws IOException {
+    Answer answer = putting(cluster, node, path, value);
+    assertThat(answer.status()).as(answer.toString()).isEqualTo(200);
+  }
+
+  private static Answer putting(TestCluster cluster, int node, String path, String value) throws IOException {
+    return cluster.client(node, TestCluster.SUPERUSER).post(SECRETS,
+        "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
+  }
+
+  private static String get(TestCluster cluster, int node, String path) throws IOException {
+    return getting(cluster, node, path).body();
+  }
+
+  private static Answer getting(TestCluster cluster, int node, String path) throws IOException {
+    return cluster.client(node, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"" + path + "\"}");
+  }
+}

@@ -1,0 +1,228 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.api.Routes;
+import io.spike.api.TenantDetails;
+import io.spike.api.wire.TenantCodecs;
+import io.spike.nexus.RawHttps.Answer;
+import io.spike.store.EventStore;
+import io.spike.store.SealedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.assertj.core.api.Condition;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Tenants from creation on, asked of a node that follows. */
+@ExtendWith(SharedCluster.class)
+class TenantRoutesIT {
+
+  private static final String TENANTS = "/v1/tenants";
+  private static final String SECRETS = "/v1/store/secrets";
+  private static final String NAMES = Routes.SECRETS_NAMES;
+  private static final String SCOPED = "spiffe://spike.ist/spike/pilot/scope/tenants/";
+
+  private RawHttps pilot;
+
+  @BeforeEach
+  void client(TestCluster cluster) {
+    pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
+  }
+
+  private static List<TenantDetails> tenants(Answer answer) throws Exception {
+    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
+    return TenantCodecs.ANSWER.decode(answer.body().getBytes(UTF_8)).tenants();
+  }
+
+  private TenantDetails act(String action, String body) throws Exception {
+    return tenants(pilot.post(TENANTS + action, body)).getFirst();
+  }
+
+  private static Answer put(RawHttps who, String path) throws Exception {
+    return who.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"a\":\"b\"}}");
+  }
+
+  @Test
+  void aTenantIsCreatedWithLimitsAndLabelsWhichChangeOneByOne(TestCluster cluster) throws Exception {
+    TenantDetails made = act("", "{\"name\":\"made\",\"class\":\"enterprise\",\"labels\":{\"Team\":\"a\"},"
+        + "\"limits\":{\"secrets\":10,\"value-bytes\":2000}}");
+    assertThat(made.state()).isEqualTo("active");
+    assertThat(made.tenantClass()).isEqualTo("enterprise");
+    assertThat(made.labels()).isEqualTo(Map.of("Team", "a"));
+    assertThat(made.limits()).isEqualTo(Map.of("secrets", 10L, "value-bytes", 2000L));
+
+    TenantDetails updated = act("?action=update",
+        "{\"name\":\"made\",\"limits\":{\"secrets\":0,\"policies\":3},\"closedToOperator\":true}");
+    assertThat(updated.limits()).isEqualTo(Map.of("policies", 3L, "value-bytes", 2000L));
+    assertThat(updated.closedToOperator()).isTrue();
+    assertThat(updated.labels()).isEqualTo(Map.of("Team", "a"));
+    assertThat(act("?action=update", "{\"name\":\"made\",\"labels\":{}}").tenantClass()).isEqualTo("enterprise");
+    assertThat(act("?action=get", "{\"name\":\"made\"}").labels()).isEmpty();
+    assertThat(tenants(pilot.post(TENANTS + "?action=list", "{}"))).extracting(TenantDetails::name).contains("made")
+        .isSorted();
+
+    assertThat(pilot.post(TENANTS, "{\"name\":\"made\"}").status()).isEqualTo(409);
+    assertThat(pilot.post(TENANTS + "?action=get", "{\"name\":\"never-made\"}").status()).isEqualTo(404);
+    assertThat(pilot.post(TENANTS, "{\"name\":\"Made\"}").status()).isEqualTo(400);
+    Answer unknown = pilot.post(TENANTS, "{\"name\":\"x\",\"limits\":{\"wishes\":3}}");
+    assertThat(unknown.status()).isEqualTo(400);
+    assertThat(unknown.header("X-Spike-Message")).contains("there is no limit 'wishes', but secrets,");
+    assertThat(pilot.post(TENANTS, "{\"name\":\"x\",\"limits\":{\"secrets\":-1}}").status()).isEqualTo(400);
+    assertThat(cluster.client(0, TestCluster.STRANGER).post(TENANTS, "{\"name\":\"x\"}").status()).isEqualTo(401);
+  }
+
+  @Test
+  void manyAreCreatedAtOnceThoughSomeNamesAreTaken(TestCluster cluster) throws Exception {
+    RawHttps leader = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
+    List<Future<Integer>> answers = new ArrayList<>();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < 60; i++) {
+        String name = "{\"name\":\"crowd-" + i % 50 + "\"}";
+        answers.add(threads.submit(() -> leader.post(TENANTS, name).status()));
+      }
+    }
+    assertThat(answers).extracting(Future::get).containsOnly(200, 409)
+        .areExactly(50, new Condition<>(status -> status == 200, "created"));
+  }
+
+  @Test
+  void aWriteAboveALimitIsToldTheLimitAndTheUse() throws Exception {
+    act("", "{\"name\":\"limited\",\"limits\":{\"secrets\":1}}");
+    assertThat(put(pilot, "tenants/limited/a").status()).isEqualTo(200);
+    Answer refused = put(pilot, "tenants/limited/b");
+    assertThat(refused.status()).isEqualTo(507);
+    assertThat(refused.body()).contains("tenant_limit_reached");
+    assertThat(refused.header("X-Spike-Message")).isEqualTo("this tenant's limit of secrets is 1, and it has 1");
+    assertThat(act("", "{\"name\":\"begun\",\"policies\":[{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\","
+        + "\"pathPattern\":\"^tenants/begun/\",\"permissions\":[\"read\"]}]}").use()).containsEntry("policies", 1L);
+    assertThat(act("?action=get", "{\"name\":\"limited\"}").use())
+        .isEqualTo(Map.of("secrets", 1L, "versions", 1L, "bytes", 64L, "policies", 0L));
+  }
+
+  @Test
+  void whoSendsMoreThanItMayIsToldWhenToComeBack() throws Exception {
+    act("", "{\"name\":\"quick\",\"limits\":{\"requests\":1}}");
+    Answer answer = put(pilot, "tenants/quick/a");
+    for (int i = 0; i < 50 && answer.status() == 200; i++) {
+      answer = pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/quick/a\"}");
+    }
+    assertThat(answer.status()).isEqualTo(429);
+    assertThat(answer.header("Retry-After")).isEqualTo("1");
+    assertThat(answer.body()).contains("tenant_rate_reached");
+  }
+
+  @Test
+  void aListBelowATenantIsOneOfItsRequests(TestCluster cluster) throws Exception {
+    act("", "{\"name\":\"listed\",\"limits\":{\"requests\":1}}");
+    for (String list : List.of("{\"prefix\":\"tenants/listed/\"}",
+        "{\"prefix\":\"tenants/listed/db\",\"deep\":true}")) {
+      Answer answer = pilot.post(NAMES, list);
+      for (int i = 0; i < 50 && answer.status() == 200; i++) {
+        answer = pilot.post(NAMES, list);
+      }
+      assertThat(answer.status()).isEqualTo(429);
+      assertThat(answer.body()).contains("tenant_rate_reached");
+    }
+    RawHttps stranger = cluster.client(cluster.follower(), TestCluster.STRANGER);
+    for (int i = 0; i < 5; i++) {
+      assertThat(stranger.post(NAMES, "{\"prefix\":\"tenants/listed/\"}").status())
+          .as("who sees nothing there is not told of the limit").isEqualTo(200);
+    }
+  }
+
+  @Test
+  void namesOfATenantThatDoesNotServeAreNotListedBelowIt(TestCluster cluster) throws Exception {
+    assertThat(put(pilot, "tenants/hushed/db/creds").status()).isEqualTo(200);
+    String reader = "spiffe://spike.ist/workload/hushed-reader";
+    assertThat(pilot.post("/v1/acl/policy", "{\"name\":\"hushed-reader\",\"spiffeidPattern\":\"^" + reader
+        + "$\",\"pathPattern\":\"^tenants/hushed/db/.*$\",\"permissions\":[\"list\"]}").status()).isEqualTo(200);
+    String list = "{\"prefix\":\"tenants/hushed/\",\"deep\":true}";
+    List<RawHttps> entitled = List.of(pilot, cluster.client(0, SCOPED + "hushed"),
+        cluster.client(0, SCOPED + "hushed/role/auditor"), cluster.client(0, reader));
+    for (RawHttps who : entitled) {
+      assertThat(who.post(NAMES, list).body()).contains("tenants/hushed/db/creds");
+    }
+    act("?action=suspend", "{\"name\":\"hushed\"}");
+    for (RawHttps who : entitled) {
+      Answer refused = who.post(NAMES, list);
+      assertThat(refused.status()).isEqualTo(423);
+      assertThat(refused.body()).contains("tenant_suspended");
+    }
+    assertThat(entitled.getLast().post(NAMES, "{\"prefix\":\"\",\"deep\":true}").body()).doesNotContain("hushed");
+    assertThat(cluster.client(0, TestCluster.STRANGER).post(NAMES, list).status()).as("who sees nothing is not told")
+        .isEqualTo(200);
+    act("?action=seal", "{\"name\":\"hushed\"}");
+    for (RawHttps who : entitled.subList(0, 3)) {
+      assertThat(who.post(NAMES, list).body()).contains("tenant_sealed");
+    }
+    // While it is sealed its records stay in the journal, which other tests wait to see empty.
+    act("?action=unseal", "{\"name\":\"hushed\"}");
+  }
+
+  @Test
+  void noNodeHasTheKeysOfASealedTenantWhileOthersAreServed(TestCluster cluster) throws Exception {
+    assertThat(put(pilot, "tenants/locked/db").status()).isEqualTo(200);
+    assertThat(put(pilot, "tenants/open/db").status()).isEqualTo(200);
+    assertThat(act("?action=suspend", "{\"name\":\"locked\"}").state()).isEqualTo("suspended");
+    assertThat(act("?action=seal", "{\"name\":\"locked\"}").state()).isEqualTo("sealed");
+    long at = cluster.node(cluster.leader()).store().state().sequence();
+    for (int i = 0; i < 3; i++) {
+      EventStore store = cluster.node(i).store();
+      store.await(at).get();
+      int number = store.tenant("locked").orElseThrow();
+      assertThatThrownBy(() -> store.secret(number, "db")).isInstanceOf(SealedException.class);
+      assertThatThrownBy(() -> store.cipherKeys(number)).isInstanceOf(SealedException.class);
+      assertThat(store.paths("tenants/locked/", store.state())).isEmpty();
+      assertThat(store.paths("tenants/open/", store.state())).hasSize(1);
+    }
+    Answer refused = pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/locked/db\"}");
+    assertThat(refused.status()).isEqualTo(423);
+    assertThat(refused.body()).contains("tenant_sealed");
+    assertThat(put(pilot, "tenants/open/db").status()).isEqualTo(200);
+    assertThat(cluster.client(0, SCOPED + "locked").post(TENANTS + "?action=get", "{\"name\":\"locked\"}").status())
+        .isEqualTo(200);
+
+    assertThat(act("?action=unseal", "{\"name\":\"locked\"}").state()).as("a seal ends no suspension")
+        .isEqualTo("suspended");
+    assertThat(act("?action=resume", "{\"name\":\"locked\"}").state()).isEqualTo("active");
+    assertThat(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/locked/db\"}").body())
+        .contains("\"a\":\"b\"");
+    assertThat(pilot.post(SECRETS + "?action=list", "{}").body()).contains("tenants/locked/db");
+  }
+
+  @Test
+  void aSuspendedTenantRefusesReadsAndWritesUntilItIsResumedAndKeepsItsData(TestCluster cluster) throws Exception {
+    assertThat(put(pilot, "tenants/paused/db").status()).isEqualTo(200);
+    assertThat(put(pilot, "tenants/paused-not/db").status()).isEqualTo(200);
+    RawHttps own = cluster.client(cluster.leader(), SCOPED + "paused");
+    assertThat(act("?action=suspend", "{\"name\":\"paused\"}").state()).isEqualTo("suspended");
+    assertThat(act("?action=suspend", "{\"name\":\"paused\"}").state()).isEqualTo("suspended");
+
+    for (RawHttps who : List.of(pilot, own)) {
+      Answer write = put(who, "tenants/paused/db");
+      assertThat(write.status()).isEqualTo(423);
+      assertThat(write.body()).contains("tenant_suspended");
+      assertThat(write.header("X-Spike-Message")).isEqualTo("the tenant is suspended");
+      assertThat(who.post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}").status()).isEqualTo(423);
+    }
+    assertThat(own.post("/v1/acl/policy?action=list", "{}").status()).isEqualTo(423);
+    assertThat(cluster.client(0, TestCluster.STRANGER).post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}")
+        .status()).as("who has no right is not told").isEqualTo(401);
+    assertThat(put(pilot, "tenants/paused-not/db").status()).isEqualTo(200);
+    assertThat(tenants(own.post(TENANTS + "?action=get", "{\"name\":\"paused\"}")).getFirst().state())
+        .isEqualTo("suspended");
+    assertThat(own.post(TENANTS + "?action=get", "{\"name\":\"paused-not\"}").status()).isEqualTo(401);
+    assertThat(own.post(TENANTS + "?action=resume", "{\"name\":\"paused\"}").status()).isEqualTo(401);
+
+    assertThat(act("?action=resume", "{\"name\":\"paused\"}").state()).isEqualTo("active");
+    assertThat(own.post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}").body()).contains("\"a\":\"b\"");
+  }
+}

@@ -1,0 +1,137 @@
+package io.spike.nexus;
+
+import static io.spike.nexus.VaultCalls.call;
+import static io.spike.nexus.VaultCalls.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.spike.identity.Identity;
+import io.spike.testkit.Prerequisites;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The real {@code vault} binary, as an agent and as a command. */
+@ExtendWith(SharedCluster.class)
+@Tag("clients")
+class VaultAgentIT {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(25);
+  private static final String SECRET = "secret/data/agent/db";
+  private static final String CONFIG = """
+      auto_auth {
+        method "cert" {}
+        sink "file" {
+          config = { path = "token" }
+        }
+      }
+      template_config {
+        static_secret_render_interval = "1s"
+      }
+      template {
+        contents    = "{{ with secret \\"secret/data/agent/db\\" }}{{ .Data.data.password }}{{ end }}"
+        destination = "rendered"
+      }
+      """;
+
+  private Path directory;
+  private TestCluster cluster;
+  private RawHttps admin;
+
+  @BeforeEach
+  void credentials(TestCluster shared, @TempDir Path temporary) throws Exception {
+    cluster = shared;
+    directory = temporary;
+    admin = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
+    Identity svid = cluster.identity(TestCluster.SUPERUSER).current();
+    Files.writeString(directory.resolve("ca.pem"), pem(cluster.authority().x509Bundle()));
+    Files.writeString(directory.resolve("svid.pem"), pem(svid.chain()));
+    Files.writeString(directory.resolve("key.pem"), pem("PRIVATE KEY", svid.key().getEncoded()));
+  }
+
+  private static String pem(List<X509Certificate> certificates) throws Exception {
+    StringBuilder all = new StringBuilder();
+    for (X509Certificate certificate : certificates) {
+      all.append(pem("CERTIFICATE", certificate.getEncoded()));
+    }
+    return all.toString();
+  }
+
+  private static String pem(String type, byte[] der) {
+    return "-----BEGIN " + type + "-----\n" + Base64.getMimeEncoder().encodeToString(der) + "\n-----END " + type
+        + "-----\n";
+  }
+
+  private Process vault(String... arguments) throws IOException {
+    ProcessBuilder command = new ProcessBuilder("vault").directory(directory.toFile()).redirectErrorStream(true)
+        .redirectOutput(directory.resolve("output").toFile());
+    command.command().addAll(List.of(arguments));
+    command.environment().keySet().removeIf(name -> name.startsWith("VAULT_"));
+    command.environment().putAll(Map.of("HOME", directory.toString(), "VAULT_ADDR", cluster.vaultAddress(0).toString(),
+        "VAULT_CACERT", "ca.pem", "VAULT_CLIENT_CERT", "svid.pem", "VAULT_CLIENT_KEY", "key.pem"));
+    return Prerequisites.start(command);
+  }
+
+  private String read(String file) throws IOException {
+    return Files.readString(directory.resolve(file));
+  }
+
+  private void awaitRendered(String password) {
+    await().atMost(TIMEOUT).ignoreExceptions()
+        .untilAsserted(() -> assertThat(read("rendered")).as(read("output")).isEqualTo(password));
+  }
+
+  @Test
+  void the_agent_renders_a_template_and_logs_in_again_after_its_token_is_revoked() throws Exception {
+    call(admin, 200, "POST", SECRET, "{\"data\":{\"password\":\"first\"}}");
+    Files.writeString(directory.resolve("agent.hcl"), CONFIG);
+    Process agent = vault("agent", "-config=agent.hcl");
+    try {
+      awaitRendered("first");
+      String token = await().atMost(TIMEOUT).ignoreExceptions().until(() -> read("token"), text -> !text.isEmpty());
+
+      call(admin, 204, "POST", "auth/token/revoke", "{\"token\":\"" + token + "\"}");
+      call(admin, 200, "POST", SECRET, "{\"data\":{\"password\":\"second\"}}");
+
+      awaitRendered("second");
+      await().atMost(TIMEOUT).until(() -> !read("token").equals(token));
+    } finally {
+      agent.destroyForcibly().waitFor();
+    }
+  }
+
+  private String run(String... arguments) throws Exception {
+    Process command = vault(arguments);
+    try {
+      assertThat(command.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(command.exitValue()).as(read("output")).isZero();
+      return read("output");
+    } finally {
+      command.destroyForcibly();
+    }
+  }
+
+  @Test
+  void the_command_gets_its_period_and_is_warned_only_about_what_its_user_asked_for() throws Exception {
+    String periodic = run("token", "create", "-period=1m", "-explicit-max-ttl=1h", "-field=token");
+    assertThat(text(call(admin, 200, "GET", "auth/token/lookup-self", "", "X-Vault-Token: " + periodic), "data",
+        "creation_ttl")).isEqualTo("60");
+    assertThat(run("token", "create", "-ttl=48h")).contains("TTL of \"48h0m0s\" exceeded");
+    for (String quiet : List.of("token create", "login -method=cert -no-store", "kv put secret/agent/cli a=1",
+        "kv patch secret/agent/cli b=2", "kv get -version=1 secret/agent/cli", "kv list secret/agent",
+        "kv metadata put -max-versions=3 secret/agent/cli", "kv delete -versions=1 secret/agent/cli")) {
+      assertThat(run(quiet.split(" "))).as(quiet).doesNotContain("WARNING! The following warnings");
+    }
+  }
+}

@@ -1,0 +1,258 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.TenantKeyRequest;
+import io.spike.api.wire.TenantCodecs;
+import io.spike.keeper.Shamir;
+import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Lines;
+import io.spike.store.EventStore;
+import io.spike.store.crypto.SecretBytes;
+import io.spike.store.tenant.Tenant;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes as they come, to those who may know of them. */
+@ExtendWith(SharedCluster.class)
+class WatchRouteIT {
+
+  private static final String SECRETS = "/v1/store/secrets";
+  private static final String WATCH = "/v1/watch";
+
+  /** The position that it reached. */
+  private static String write(TestCluster cluster, String target, String body) throws IOException {
+    Answer answer = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post(target, body);
+    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
+    return answer.header("X-Spike-Position");
+  }
+
+  private static String put(TestCluster cluster, String path) throws IOException {
+    return write(cluster, SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"canary-watched\"}}");
+  }
+
+  private static String allow(TestCluster cluster, String name, String id, String path) throws IOException {
+    return write(cluster, "/v1/acl/policy", "{\"name\":\"" + name + "\",\"spiffeidPattern\":\"^" + id
+        + "$\",\"pathPattern\":\"^" + path + "$\",\"permissions\":[\"read\"]}");
+  }
+
+  /** The next line that is not there because of silence. */
+  private static String told(Lines lines) throws IOException {
+    while (true) {
+      String line = Objects.requireNonNull(lines.next());
+      if (line.contains(",")) {
+        return line;
+      }
+    }
+  }
+
+  @Test
+  void everyChangeBelowAPathIsToldOnceOnAnyNodeWithoutItsValue(TestCluster cluster) throws Exception {
+    String begin = put(cluster, "watched/a/one");
+    try (Lines lines = cluster.client(cluster.follower(), TestCluster.SUPERUSER)
+        .lines(WATCH + "?path=watched/a&from=" + begin)) {
+      assertThat(lines.next()).isEqualTo("{\"position\":\"" + begin + "\"}");
+      put(cluster, "watched/abc");
+      String second = put(cluster, "watched/a");
+      assertThat(told(lines)).startsWith("{\"position\":\"" + second + "\",\"time\":\"20")
+          .endsWith("\"kind\":\"SecretWritten\",\"path\":\"watched/a\",\"versions\":[1]}");
+      String gone = write(cluster, SECRETS + "?action=delete", "{\"path\":\"watched/a/one\",\"versions\":[1]}");
+      assertThat(told(lines)).startsWith("{\"position\":\"" + gone)
+          .endsWith("\"kind\":\"SecretDeleted\",\"path\":\"watched/a/one\",\"versions\":[1]}");
+    }
+    try (Lines again = cluster.client(cluster.leader(), TestCluster.SUPERUSER)
+        .lines(WATCH + "?path=watched/a/&from=" + begin)) {
+      again.next();
+      assertThat(told(again)).as("what came meanwhile").contains("SecretDeleted", "watched/a/one");
+    }
+  }
+
+  @Test
+  void nobodyHearsOfWhatHeMayNotReadAndOfNothingFromTheEntryOnThatTookTheRight(TestCluster cluster) throws Exception {
+    String id = TestCluster.STRANGER + "/watching";
+    String begin = allow(cluster, "watching", id, "heard/.*");
+    allow(cluster, "heard-end", id, "end/of/heard");
+    try (Lines lines = cluster.client(cluster.follower(), id).lines(WATCH + "?from=" + begin)) {
+      lines.next();
+      put(cluster, "unheard/x");
+      put(cluster, "tenants/heard/x");
+      put(cluster, "heard/x");
+      assertThat(told(lines)).contains("\"path\":\"heard/x\"");
+      write(cluster, "/v1/acl/policy?action=delete", "{\"id\":\"watching\"}");
+      put(cluster, "heard/x");
+      put(cluster, "end/of/heard");
+      assertThat(told(lines)).contains("\"path\":\"end/of/heard\"");
+    }
+  }
+
+  @Test
+  void theRevocationOfTheLastRightEndsTheWatchWithADenialThatIsOnRecord(TestCluster cluster) throws Exception {
+    String id = TestCluster.STRANGER + "/revoked";
+    allow(cluster, "revoked", id, "revoked/(a|b)/.*");
+    allow(cluster, "revoked-too", id, "revoked/b/.*");
+    String begin = allow(cluster, "revoked-elsewhere", id, "elsewhere/.*");
+    RawHttps client = cluster.client(cluster.follower(), id);
+    try (Lines ended = client.lines(WATCH + "?path=revoked/a");
+        Lines goesOn = client.lines(WATCH + "?path=revoked");
+        Lines never = client.lines(WATCH + "?path=never")) {
+      ended.next();
+      goesOn.next();
+      never.next();
+      put(cluster, "revoked/a/x");
+      assertThat(told(ended)).contains("\"path\":\"revoked/a/x\"");
+      String revocation = write(cluster, "/v1/acl/policy?action=delete", "{\"id\":\"revoked\"}");
+      String end = "{\"position\":\"" + revocation + "\",\"err\":\"access_unauthorized\"}";
+      assertThat(told(ended)).isEqualTo(end);
+      assertThat(ended.reader().readLine()).isEmpty();
+      assertThat(ended.reader().readLine()).as("the last chunk").isEqualTo("0");
+      try (Lines resumed = cluster.client(cluster.leader(), id).lines(WATCH + "?path=revoked/a&from=" + begin)) {
+        resumed.next();
+        assertThat(told(resumed)).as("on another node, behind what was heard before").isEqualTo(end);
+      }
+
+      told(goesOn);
+      put(cluster, "revoked/b/x");
+      assertThat(told(goesOn)).contains("\"path\":\"revoked/b/x\"");
+      String narrowed = allow(cluster, "revoked-too", id, "other/.*");
+      assertThat(told(goesOn)).as("a text that allows less, too").contains(narrowed, "access_unauthorized");
+      allow(cluster, "never", id, "never/.*");
+      put(cluster, "never/x");
+      assertThat(told(never)).as("whoever had no right is told nothing").contains("\"path\":\"never/x\"");
+    }
+    Answer denials = cluster.client(0, TestCluster.SUPERUSER).post("/v1/audit/query",
+        "{\"actor\":\"" + id + "\",\"outcome\":\"denied\"}");
+    assertThat(denials.body()).contains("\"operation\":\"watch\"", "\"path\":\"revoked/a\"",
+        "no policy allows read any more since entry 1.");
+  }
+
+  @Test
+  void aTenantThatIsClosedToOperatorsEndsWhatTheirPoliciesLetOthersWatch(TestCluster cluster) throws Exception {
+    String id = TestCluster.STRANGER + "/closed-out";
+    put(cluster, "tenants/closing/x");
+    allow(cluster, "closed-out", id, "tenants/closing/.*");
+    try (Lines lines = cluster.client(cluster.follower(), id).lines(WATCH + "?path=tenants/closing")) {
+      lines.next();
+      Answer closed = cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/closing")
+          .post("/v1/tenants?action=close", "{\"name\":\"closing\"}");
+      assertThat(closed.status()).as(closed.header("X-Spike-Message")).isEqualTo(200);
+      assertThat(told(lines)).contains("access_unauthorized");
+    }
+  }
+
+  @Test
+  void whatATenantHadBeforeItWasShutIsToldOnceItServesAgainAndOthersAreToldMeanwhile(TestCluster cluster)
+      throws Exception {
+    String begin = put(cluster, "tenants/watch-shut/one");
+    put(cluster, "tenants/watch-shut/two");
+    RawHttps operator = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
+    String ofOne = WATCH + "?path=tenants/watch-shut&from=" + begin;
+    for (String[] act : new String[][]{{"suspend", "resume"}, {"seal", "unseal"}}) {
+      write(cluster, "/v1/tenants?action=" + act[0], "{\"name\":\"watch-shut\"}");
+      put(cluster, "while/" + act[0]);
+      try (Lines all = operator.lines(WATCH + "?from=" + begin)) {
+        String told = "";
+        while (!told.contains("while/" + act[0])) {
+          told += Objects.requireNonNull(all.next());
+        }
+        assertThat(told).doesNotContain("tenants/watch-shut");
+      }
+      Answer refused = operator.get(ofOne);
+      assertThat(refused.status()).isEqualTo(503);
+      assertThat(refused.header("X-Spike-Message")).isEqualTo("the tenant of what is to be watched does not serve now");
+
+      write(cluster, "/v1/tenants?action=" + act[1], "{\"name\":\"watch-shut\"}");
+      try (Lines lines = operator.lines(ofOne)) {
+        lines.next();
+        assertThat(told(lines)).contains("\"path\":\"tenants/watch-shut/two\"");
+      }
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void aWatchOfAllWaitsForMissingKeysOfATenantUntilTheyAreFoundOrItIsSealed(@TempDir Path data) throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 3)) {
+      String begin = put(cluster, "first");
+      put(cluster, "tenants/held/db");
+      put(cluster, "behind");
+      holdKey(cluster, "held");
+      String id = TestCluster.STRANGER + "/revoked";
+      String allowed = allow(cluster, "revoked", id, "behind");
+      write(cluster, "/v1/acl/policy?action=delete", "{\"id\":\"revoked\"}");
+
+      cluster.node(2).store().seal();
+      cluster.awaitServing();
+      try (Lines all = cluster.client(2, TestCluster.SUPERUSER).lines(WATCH + "?from=" + begin)) {
+        assertThat(told(all)).as("another node has them").contains("\"path\":\"tenants/held/db\"");
+      }
+
+      for (int i = 0; i < 3; i++) {
+        cluster.stop(i);
+      }
+      cluster.startAgain(0);
+      cluster.startAgain(1);
+      cluster.awaitServing();
+      try (Lines all = cluster.client(0, TestCluster.SUPERUSER).lines(WATCH + "?from=" + begin);
+          Lines revoked = cluster.client(1, id).lines(WATCH + "?from=" + allowed)) {
+        all.next();
+        revoked.next();
+        cluster.startAgain(2);
+        assertThat(told(all)).as("no node has them").contains("\"path\":\"behind\"");
+        assertThat(told(revoked)).contains("access_unauthorized");
+      }
+    }
+  }
+
+  /** Returns once all nodes have the key of the tenant's holder. */
+  private static void holdKey(TestCluster cluster, String tenant) throws IOException {
+    try (SecretBytes key = Shamir.newKey(new SecureRandom())) {
+      // Of a threshold of one, the shard is the key.
+      TenantKeyRequest request = new TenantKeyRequest(tenant, 1, new TreeMap<>(Map.of(1, key.copy())));
+      Answer answer = cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/" + tenant)
+          .post("/v1/tenants/key", new String(TenantCodecs.KEY_REQUEST.encode(request), UTF_8));
+      assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
+    }
+    TestCluster.await("all nodes have the key", () -> IntStream.range(0, 3).allMatch(i -> {
+      EventStore store = cluster.node(i).store();
+      return store.state().tenants().values().stream().anyMatch(Tenant::isHeld)
+          && store.tenantHolders().lacking().isEmpty();
+    }));
+  }
+
+  @Test
+  void policiesAreToldToThoseWhoMaySeeThem(TestCluster cluster) throws Exception {
+    write(cluster, SECRETS, "{\"path\":\"tenants/watch-a/x\",\"values\":{}}");
+    String pilot = "spiffe://spike.ist/spike/pilot/scope/tenants/watch-a";
+    try (Lines own = cluster.client(0, pilot).lines(WATCH);
+        Lines all = cluster.client(0, TestCluster.SUPERUSER).lines(WATCH)) {
+      own.next();
+      all.next();
+      allow(cluster, "of-the-system", TestCluster.STRANGER, "some");
+      cluster.client(0, pilot).post("/v1/acl/policy", "{\"name\":\"of-a\",\"spiffeidPattern\":\"^spiffe://a/b$\","
+          + "\"pathPattern\":\"^x$\",\"permissions\":[\"read\"]}");
+      assertThat(told(own))
+          .endsWith("\"kind\":\"PolicyWritten\",\"tenant\":\"watch-a\",\"policy\":\"of-a\",\"versions\":[1]}");
+      assertThat(told(all)).contains("\"policy\":\"of-the-system\"").doesNotContain("tenant");
+      assertThat(told(all)).contains("\"policy\":\"of-a\"");
+    }
+  }
+
+  @Test
+  void aMistakeIsNamed(TestCluster cluster) throws Exception {
+    RawHttps client = cluster.client(0, TestCluster.STRANGER + "/many");
+    Answer wrong = client.get(WATCH + "?from=x");
+    assertThat(wrong.status()).isEqualTo(400);
+    assertThat(wrong.header("X-Spike-Message")).isEqualTo("from must be a position such as 1.42");
+    assertThat(client.get(WATCH + "?from=0.1").status()).isEqualTo(410);
+  }
+}

@@ -1,0 +1,115 @@
+package io.spike.nexus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.spike.nexus.RawHttps.Answer;
+import java.io.IOException;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every exchange that is written down over a TLS socket of its own, byte for byte, on a node of each file's own. */
+@Tag("faults")
+class WireExchangesIT {
+
+  private static final int MIN = 250;
+  private static final String ROLES = "spiffe://spike.ist/spike/";
+  private static final Map<String, String> CALLERS = Map.of("superuser", TestCluster.SUPERUSER, "stranger",
+      TestCluster.STRANGER, "app", "spiffe://spike.ist/workload/app", "lite", ROLES + "workload/role/lite",
+      "bootstrap", ROLES + "bootstrap", "nexus", ROLES + "nexus/1", "recover", ROLES + "pilot/role/recover", "restore",
+      ROLES + "pilot/role/restore");
+  private static final String OCTETS = "application/octet-stream";
+  private static final Map<String, String> TYPES = Map.of("", "application/json", "text", "text/plain; charset=utf-8",
+      "octets", OCTETS);
+  private static final Pattern KEEPER = Pattern.compile("keeper-([1-3]):(.*)");
+
+  @TempDir
+  private Path directory = Path.of("");
+
+  /** What answers held that later exchanges name. */
+  private final Map<String, String> seen = new HashMap<>();
+
+  @TestFactory
+  Stream<DynamicTest> every_exchange_is_as_recorded() throws Exception {
+    return on(TestCluster.ready(directory, 1), "exchanges.txt");
+  }
+
+  @TestFactory
+  Stream<DynamicTest> and_in_lite_mode_from_the_first_moment_of_a_cluster() throws Exception {
+    TestCluster cluster = TestCluster.uninitialized(directory, 1, TestCluster.LITE);
+    cluster.leader();
+    return on(cluster, "exchanges-lite.txt");
+  }
+
+  private Stream<DynamicTest> on(TestCluster cluster, String file) {
+    return WireExchange.of(file).stream().map(exchange -> dynamicTest(exchange.name(), () -> run(cluster, exchange)))
+        .onClose(cluster::close);
+  }
+
+  private void run(TestCluster cluster, WireExchange exchange) throws IOException {
+    if (exchange.status() == 0) {
+      // The client may still be writing when the server, having seen its certificate, has gone.
+      assertThatThrownBy(() -> asked(cluster, exchange)).isInstanceOfAny(SSLHandshakeException.class,
+          SocketException.class);
+      return;
+    }
+    Answer answer = asked(cluster, exchange);
+    boolean head = exchange.method().equals("HEAD");
+    if (head) {
+      assertThat(answer.body()).isEmpty();
+    } else {
+      exchange.authorize(answer.body(), seen);
+    }
+    assertThat(answer.status()).isEqualTo(exchange.status());
+    assertThat(answer.header("Content-Type")).isEqualTo(TYPES.get(exchange.type()));
+    assertThat(answer.header("Content-Length"))
+        .isEqualTo(Integer.toString(head ? exchange.answer().length() : answer.bytes().length));
+    if (exchange.type().isEmpty()) {
+      assertThat(answer.header("Cache-Control")).isEqualTo("no-store, no-cache, must-revalidate, private");
+      assertThat(answer.header("Pragma")).isEqualTo("no-cache");
+      assertThat(answer.header("Expires")).isEqualTo("0");
+    }
+  }
+
+  private Answer asked(TestCluster cluster, WireExchange exchange) throws IOException {
+    String caller = Objects.requireNonNull(CALLERS.get(exchange.caller()), exchange.caller());
+    Matcher keeper = KEEPER.matcher(exchange.target());
+    RawHttps client = keeper.matches()
+        ? cluster.keeperClient(Integer.parseInt(keeper.group(1)) - 1, caller)
+        : cluster.client(0, caller);
+    String target = keeper.matches() ? keeper.group(2) : exchange.target();
+    byte[] body = exchange.sent(seen);
+    List<String> how = exchange.how();
+    if (how.contains("broken")) {
+      return client.broken(target, how.contains("octets") ? OCTETS : "application/json", body);
+    }
+    if (how.contains("octets")) {
+      return client.octets(target, body);
+    }
+    return body.length == 0 && !exchange.method().equals("POST")
+        ? client.empty(exchange.method(), target)
+        : client.text(exchange.method(), target, new String(body, UTF_8));
+  }
+
+  @Test
+  void there_are_as_many_as_there_were() {
+    int all = WireExchange.of("exchanges.txt").size() + WireExchange.of("exchanges-lite.txt").size();
+    System.out.println(all + " wire exchanges as recorded");
+    assertThat(all).isGreaterThanOrEqualTo(MIN);
+  }
+}

@@ -1,0 +1,140 @@
+package io.spike.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.raft.model.RaftSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * A node that was away gets a snapshot from the leader, which has purged its log. Then the leader is lost, and the one other node,
+ * which has the whole log and needs nobody to install anything, can commit only with the node that was installing.
+ */
+@Tag("faults")
+class LeaderLostDuringInstallIT {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
+  private static final int WRITES = 500;
+
+  /** How far the install has come when the leader is lost. */
+  enum Step {
+    ASKED, HALF_FETCHED, FETCHED, TAKEN_OVER
+  }
+
+  private static RaftSettings tune(RaftSettings settings) {
+    return settings.self().equals("node-1")
+        ? settings.withSnapshots(1 << 30, 1_000_000, 0).withSegmentBytes(64 << 10)
+        : settings.withSnapshots(1 << 30, 1_000_000, 1_000_000).withSnapshotBytesPerSecond(500_000);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Step.class)
+  void theOtherTwoGoOnWhereverTheInstallWas(Step step, @TempDir Path directory) throws IOException {
+    try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), LeaderLostDuringInstallIT::tune)) {
+      for (String name : cluster.names()) {
+        cluster.start(name);
+      }
+      lead(cluster, "node-1");
+      // Ratis does not count the vote of a node without any entry.
+      cluster.write("node-1", "first");
+      cluster.awaitEqual(1);
+      cluster.kill("node-3");
+      write(cluster, "node-1");
+      cluster.node("node-1").files().triggerSnapshot().join();
+
+      if (step == Step.ASKED) {
+        cluster.link("node-3", "node-1").cut();
+        cluster.link("node-3", "node-2").cut();
+      }
+      cluster.start("node-3");
+      await(() -> cluster.node("node-3").status().installing());
+      if (step == Step.FETCHED) {
+        // Asks no more, but may be asked.
+        cluster.link("node-1", "node-3").cut();
+        cluster.link("node-2", "node-3").cut();
+      }
+      Path group = cluster.log("node-3").resolveSibling("sm");
+      switch (step) {
+        case ASKED -> assertThat(has(group.resolveSibling("tmp"), "install.")).isFalse();
+        case HALF_FETCHED -> await(() -> has(group.resolveSibling("tmp"), "install."));
+        case FETCHED -> await(() -> has(group, "snapshot."));
+        case TAKEN_OVER -> await(() -> cluster.replica("node-3").replacements() > 0);
+      }
+      assertThat(cluster.replica("node-3").replacements() > 0).isEqualTo(step == Step.TAKEN_OVER);
+
+      cluster.kill("node-1");
+      // What it has sent is lost with it.
+      cluster.link("node-1", "node-3").reset();
+      cluster.heal();
+      assertThat(cluster.submit("node-2", "after", 30)).succeedsWithin(TIMEOUT);
+      cluster.awaitEqual(WRITES + 2);
+      assertThat(cluster.replica("node-3").requests()).isEqualTo(cluster.replica("node-2").requests());
+      assertThat(cluster.halts()).isEmpty();
+    }
+  }
+
+  @Test
+  void aNodeThatMissedExactlyWhatTheLeaderStillHasGetsIt(@TempDir Path directory) throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory,
+        settings -> settings.withSnapshots(1 << 30, 1_000_000, 0))) {
+      String away = cluster.leader();
+      write(cluster, away);
+      cluster.awaitEqual(WRITES);
+      cluster.kill(away);
+      // The next leader begins a new file of the log, and with this snapshot drops those before.
+      String leader = cluster.leader();
+      cluster.write(leader, "missed");
+      for (String name : cluster.running()) {
+        cluster.node(name).files().triggerSnapshot().join();
+      }
+      cluster.start(away);
+      cluster.awaitEqual(WRITES + 1);
+      assertThat(cluster.replica(away).replacements()).as("needs no snapshot").isZero();
+    }
+  }
+
+  private static void lead(TestCluster cluster, String name) {
+    String leader = cluster.leader();
+    if (!leader.equals(name)) {
+      cluster.node(leader).transferLeadership(name, TIMEOUT).join();
+      await(() -> cluster.node(name).status().ready());
+    }
+  }
+
+  private static void write(TestCluster cluster, String through) {
+    List<CompletableFuture<byte[]>> writes = new ArrayList<>();
+    for (int i = 0; i < WRITES; i++) {
+      writes.add(cluster.submit(through, "r" + i, 2000));
+    }
+    writes.forEach(CompletableFuture::join);
+  }
+
+  private static void await(java.util.concurrent.Callable<Boolean> condition) {
+    Awaitility.await().atMost(TIMEOUT).pollInterval(5, TimeUnit.MILLISECONDS).until(condition);
+  }
+
+  private static boolean has(Path directory, String prefix) {
+    if (!Files.isDirectory(directory)) {
+      return false;
+    }
+    try (Stream<Path> found = Files.list(directory)) {
+      return found.anyMatch(file -> file.getFileName().toString().startsWith(prefix));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

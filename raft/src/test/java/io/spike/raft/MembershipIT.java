@@ -1,0 +1,278 @@
+package io.spike.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.spike.identity.dev.DevSvidSource;
+import io.spike.raft.membership.EmptyStartCheck;
+import io.spike.raft.membership.Newcomers;
+import io.spike.raft.model.MembershipRequest;
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.peer.PeerBroadcast;
+import io.spike.raft.peer.PeerName;
+import io.spike.raft.peer.PeerRpc;
+import io.spike.store.files.FileTrees;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** Nodes join, move, lose their disk and leave while others write. */
+@Tag("faults")
+class MembershipIT {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  private static String order(TestCluster cluster, String through, MembershipRequest.Kind kind, String name) {
+    return cluster.node(through).order(new MembershipRequest(kind, name, false), TestCluster.soon()).join().orElse("");
+  }
+
+  /** Each of them must have it in its log that the change has ended: until then a majority of those before is needed, too. */
+  private static void await(TestCluster cluster, String... members) {
+    Awaitility.await().atMost(TIMEOUT).until(() -> Stream.of(members).map(cluster::node)
+        .allMatch(node -> node.members().equals(Set.of(members)) && node.voters().previous().isEmpty()));
+  }
+
+  private static void join(TestCluster cluster, String through, String name) throws IOException {
+    cluster.startHealing(name);
+    Awaitility.await().atMost(TIMEOUT)
+        .until(() -> order(cluster, through, MembershipRequest.Kind.ADD, name).isEmpty());
+  }
+
+  @Test
+  void fromOneNodeToThreeAndBackUnderLoad(@TempDir Path directory) throws Exception {
+    try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
+      cluster.found("node-1");
+      cluster.startHealing("node-1");
+      cluster.write("node-1", "alone");
+      AtomicBoolean enough = new AtomicBoolean();
+      CompletableFuture<Integer> load = CompletableFuture.supplyAsync(() -> {
+        int written = 1;
+        while (!enough.get()) {
+          assertThat(cluster.write("node-1", "load-" + written)).isEqualTo(++written);
+        }
+        return written;
+      });
+      assertThat(order(cluster, "node-1", MembershipRequest.Kind.ADD, "node-2")).contains("start it first");
+      join(cluster, "node-1", "node-2");
+      await(cluster, "node-1", "node-2");
+      join(cluster, "node-2", "node-3");
+      await(cluster, "node-1", "node-2", "node-3");
+      assertThat(order(cluster, "node-3", MembershipRequest.Kind.ADD, "node-3")).contains("is a member already");
+
+      // Whoever leads may leave, too: another one leads first.
+      String leader = cluster.leader();
+      String left = leader.equals("node-1") ? "node-3" : leader;
+      assertThat(order(cluster, "node-1", MembershipRequest.Kind.REMOVE, left)).isEmpty();
+      Awaitility.await().atMost(TIMEOUT).until(() -> cluster.halts().stream()
+          .anyMatch(halt -> halt.startsWith(left + ": node " + left + " is no member")));
+      enough.set(true);
+      int written = load.join();
+      cluster.kill(left);
+      assertThatThrownBy(() -> cluster.startHealing(left)).hasMessageContaining("delete its data directory");
+      cluster.awaitEqual(written);
+      assertThat(cluster.halts()).hasSize(1);
+    }
+  }
+
+  @Test
+  void aNodeThatLostItsDirectoryComesBackByItself(@TempDir Path directory) throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory)) {
+      String name = cluster.follower();
+      cluster.write(name, "before");
+      cluster.kill(name);
+      FileTrees.delete(directory.resolve(name));
+      cluster.write(cluster.leader(), "meanwhile");
+      cluster.startHealing(name);
+      cluster.awaitEqual(2);
+      assertThat(cluster.read(name)).isEqualTo(2);
+      Awaitility.await().atMost(TIMEOUT)
+          .until(() -> cluster.node(name).voters().current().contains(name + ".1"));
+    }
+  }
+
+  @Test
+  void othersFindANodeThatBeganAnewElsewhereAlsoAfterTheirOwnRestart(@TempDir Path directory) throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory)) {
+      String name = cluster.follower();
+      cluster.write(name, "before");
+      cluster.kill(name);
+      FileTrees.delete(directory.resolve(name));
+      cluster.move(name);
+      cluster.startHealing(name);
+      Awaitility.await().atMost(TIMEOUT)
+          .until(() -> cluster.node(name).voters().current().contains(name + ".1"));
+      for (String other : cluster.names()) {
+        if (!other.equals(name)) {
+          cluster.stop(other);
+          cluster.startHealing(other);
+          cluster.leader();
+        }
+      }
+      if (cluster.leader().equals(name)) {
+        cluster.node(name).transferLeadership(null, TIMEOUT).join();
+      }
+      cluster.write(cluster.leader(), "after");
+      cluster.awaitEqual(2);
+    }
+  }
+
+  /** The machine that it was on before boots again, with the directory of then. */
+  @Test
+  void anOldCopyOfAReplacedNodeDoesNotTakeTheAddressOfItsSuccessor(@TempDir Path directory) throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory)) {
+      String name = cluster.follower();
+      cluster.write(name, "before");
+      cluster.kill(name);
+      FileTrees.delete(directory.resolve(name));
+      cluster.startHealing(name);
+      RaftSettings settings = cluster.settings(name);
+      List<String> others = cluster.names().stream().filter(other -> !other.equals(name)).toList();
+      Optional<String> here = Optional.of(settings.me().raftAddress());
+      Awaitility.await().atMost(TIMEOUT)
+          .until(() -> others.stream().allMatch(other -> cluster.node(other).voters().current().contains(name + ".1")
+              && cluster.node(other).addressOf(name).equals(here)));
+      byte[] old = new Newcomers.Announcement(new PeerName(name, 0), "127.0.0.1:1", false).encode();
+      try (DevSvidSource identity = cluster.identify(name);
+          PeerBroadcast questions = new PeerBroadcast(settings, settings.members(), identity, TestCluster::isNode)) {
+        assertThat(questions.ask(PeerRpc.Kind.ANNOUNCE, old)).hasSize(2).allMatch(PeerBroadcast.Answer::granted);
+      }
+      assertThat(others).allSatisfy(other -> assertThat(cluster.node(other).addressOf(name)).isEqualTo(here));
+    }
+  }
+
+  @Test
+  void nodesMoveWithoutAnybodysSettingsKnowing(@TempDir Path directory) throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory)) {
+      String name = cluster.follower();
+      cluster.kill(name);
+      int first = cluster.move(name);
+      cluster.write(cluster.leader(), "while it moves");
+      cluster.startHealing(name);
+      cluster.awaitEqual(1);
+      // The others reach it, too: it can lead.
+      cluster.node(cluster.leader()).transferLeadership(name, TIMEOUT).join();
+      assertThat(cluster.write(name, "as leader")).isEqualTo(2);
+      cluster.awaitEqual(2);
+
+      // Where it was at first, others do not look for it any more either.
+      cluster.kill(name);
+      cluster.moveTo(name, first);
+      cluster.startHealing(name);
+      cluster.node(cluster.leader()).transferLeadership(name, TIMEOUT).join();
+      assertThat(cluster.write(name, "back home")).isEqualTo(3);
+      cluster.awaitEqual(3);
+    }
+  }
+
+  /** Its settings name nobody else; whoever joined it is in its Raft files, which it gives up, or lost. */
+  @Test
+  void aNodeThatBeganAloneIsReplacedByThoseThatJoinedIt(@TempDir Path directory) throws IOException {
+    try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
+      cluster.found("node-1");
+      cluster.startHealing("node-1");
+      cluster.write("node-1", "alone");
+      join(cluster, "node-1", "node-2");
+      await(cluster, "node-1", "node-2");
+      join(cluster, "node-1", "node-3");
+      await(cluster, "node-1", "node-2", "node-3");
+
+      cluster.node("node-1").fence("its state differs");
+      cluster.kill("node-1");
+      cluster.startHealing("node-1");
+      awaitVoter(cluster, "node-1.1");
+      assertThat(cluster.read("node-1")).isEqualTo(1);
+
+      cluster.kill("node-1");
+      FileTrees.delete(directory.resolve("node-1"));
+      cluster.write("node-2", "meanwhile");
+      cluster.startHealing("node-1");
+      Awaitility.await().atMost(TIMEOUT)
+          .until(() -> cluster.halts().stream().anyMatch(halt -> halt.contains("it began alone")));
+      cluster.kill("node-1");
+      cluster.startHealing("node-1");
+      awaitVoter(cluster, "node-1.2");
+      assertThat(cluster.read("node-1")).isEqualTo(2);
+    }
+  }
+
+  /** As after a restore into one node, beside a machine of the old group that boots again. */
+  @Test
+  void aNodeThatBeganAloneGoesOnUntilThoseWhoCallItHaveAMajority(@TempDir Path directory) throws IOException {
+    Logger logger = (Logger) LoggerFactory.getLogger(EmptyStartCheck.class);
+    ListAppender<ILoggingEvent> said = new ListAppender<>();
+    said.start();
+    try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
+      cluster.found("node-1");
+      cluster.startHealing("node-1");
+      cluster.write("node-1", "alone");
+      join(cluster, "node-1", "node-2");
+      await(cluster, "node-1", "node-2");
+      join(cluster, "node-1", "node-3");
+      await(cluster, "node-1", "node-2", "node-3");
+      cluster.names().forEach(cluster::kill);
+      FileTrees.delete(directory.resolve("node-1"));
+      logger.addAppender(said);
+
+      cluster.startHealing("node-1");
+      assertThat(cluster.write("node-1", "restored")).isEqualTo(1);
+      cluster.startHealing("node-2");
+      Awaitility.await().atMost(TIMEOUT).until(() -> !said.list.isEmpty());
+      assertThat(said.list).singleElement().asString().contains("node-2", "does not lead");
+      assertThat(cluster.write("node-1", "goes on")).isEqualTo(2);
+      assertThat(cluster.halts()).isEmpty();
+
+      cluster.startHealing("node-3");
+      Awaitility.await().atMost(TIMEOUT)
+          .until(() -> cluster.halts().stream().anyMatch(halt -> halt.contains("it began alone")));
+      assertThat(said.list).as("told once").hasSize(1);
+    } finally {
+      logger.detachAppender(said);
+    }
+  }
+
+  /** They found nobody, though their settings name it: it has the older group, and what is in it. */
+  @Test
+  void aNodeThatBeganAloneKeepsWhatItHoldsWhenOthersFoundedAGroupWhileItWasAway(@TempDir Path directory)
+      throws IOException {
+    try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings).withoutCables()) {
+      cluster.found("node-1");
+      cluster.startHealing("node-1");
+      cluster.write("node-1", "kept");
+      cluster.kill("node-1");
+
+      cluster.found();
+      cluster.startHealing("node-2");
+      cluster.startHealing("node-3");
+      assertThat(cluster.write("node-2", "beside")).isEqualTo(1);
+      cluster.kill("node-3");
+      cluster.move("node-3");
+      cluster.startHealing("node-1");
+      cluster.startHealing("node-3");
+      // It calls node-1, since it has moved.
+      Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node("node-1").addressOf("node-3")
+          .equals(Optional.of(cluster.settings("node-3").me().raftAddress())));
+      assertThat(cluster.write("node-2", "beside, too")).isEqualTo(2);
+      assertThat(cluster.write("node-1", "goes on")).isEqualTo(2);
+      assertThat(cluster.read("node-1")).isEqualTo(2);
+      assertThat(cluster.halts()).isEmpty();
+    }
+  }
+
+  private static void awaitVoter(TestCluster cluster, String voter) {
+    Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node("node-1").voters().current().contains(voter));
+  }
+}
