@@ -8,6 +8,7 @@ import io.spike.cli.audit.Bundles;
 import io.spike.cli.audit.FakeWitness;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Tls;
+import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -128,7 +129,7 @@ class WitnessTest {
   }
 
   private String python(Path bundle) throws Exception {
-    Process process = Python
+    Process process = Prerequisites
         .start(new ProcessBuilder("python3", "../examples/verify.py", log.key(), "--witness", witness.key(),
             bundle.toString()).redirectErrorStream(true));
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

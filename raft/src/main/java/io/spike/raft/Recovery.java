@@ -15,13 +15,13 @@ import io.spike.raft.recovery.Marker;
 import io.spike.raft.recovery.MetaFiles;
 import io.spike.raft.recovery.NodeDirectory;
 import io.spike.raft.recovery.Quarantine;
+import io.spike.raft.recovery.StoreRebuild;
 import io.spike.raft.snapshot.SnapshotDirectory;
 import io.spike.store.files.DamagedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,6 @@ import org.slf4j.LoggerFactory;
 public final class Recovery {
 
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
-  private static final Duration BETWEEN = Duration.ofSeconds(1);
   /** A store that is damaged again as soon as it was rebuilt will not get better by itself. */
   private static final int ATTEMPTS = 3;
   /** How often nodes that listen are asked whether there is a group, before one begins without their answer. */
@@ -159,7 +158,7 @@ public final class Recovery {
         return false;
       }
       LOG.info("node {} waits for an answer of {}, to learn whether there is a cluster", settings.self(), silent);
-      pause();
+      StoreRebuild.pause();
     }
   }
 
@@ -256,17 +255,7 @@ public final class Recovery {
             String.join("; ", refusals));
         said = refusals;
       }
-      pause();
-    }
-  }
-
-  /** Between two attempts; throws once this thread is interrupted. */
-  public static void pause() throws IOException {
-    try {
-      Thread.sleep(BETWEEN);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while waiting for other nodes", e);
+      StoreRebuild.pause();
     }
   }
 }

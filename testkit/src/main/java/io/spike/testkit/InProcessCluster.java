@@ -5,6 +5,7 @@ import io.spike.identity.SvidSource;
 import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.HeldPorts;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -105,13 +106,18 @@ public abstract class InProcessCluster<K extends Comparable<K>, N> implements Au
   protected abstract void release() throws IOException;
 
   @Override
-  public final void close() throws IOException {
+  public final void close() {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       runningNodes().forEach(node -> threads.execute(() -> shutDown(node)));
     }
     nodes.clear();
-    release();
-    identities.values().forEach(SvidSource::close);
-    held.close();
+    try {
+      release();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      identities.values().forEach(SvidSource::close);
+      held.close();
+    }
   }
 }

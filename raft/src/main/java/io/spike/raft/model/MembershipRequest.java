@@ -28,7 +28,7 @@ public record MembershipRequest(Kind kind, String node, boolean trial) {
   }
 
   /** The bytes for the leader. */
-  byte[] encode() {
+  public byte[] encode() {
     byte[] name = node.getBytes(StandardCharsets.UTF_8);
     byte[] all = new byte[2 + name.length];
     all[0] = (byte) kind.ordinal();

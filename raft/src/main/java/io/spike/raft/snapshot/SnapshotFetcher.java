@@ -125,7 +125,7 @@ public final class SnapshotFetcher {
   }
 
   /** Deletes what attempts that came to nothing have left. Not while one is under way. */
-  void dropRemains() throws IOException {
+  public void dropRemains() throws IOException {
     dropBut(Set.of());
   }
 

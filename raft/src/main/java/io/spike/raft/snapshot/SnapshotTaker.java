@@ -77,17 +77,17 @@ public final class SnapshotTaker implements AutoCloseable {
     this.executor = executor;
     worker = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
         Thread.ofPlatform().daemon().name("raft-snapshots-" + settings.self()).factory(), (task, _) -> {
-          if (task instanceof Mutation mutation) {
-            mutation.closed();
+          if (task instanceof Request request) {
+            request.closed();
           }
         });
   }
 
   /** Takes one of what is applied now, unless the newest one covers it; the Raft index it covers. */
   public CompletableFuture<Long> take() {
-    Mutation mutation = new Mutation();
-    worker.execute(mutation);
-    return mutation.index;
+    Request request = new Request();
+    worker.execute(request);
+    return request.index;
   }
 
   /** Takes one where so much was written since the last that it is due, and deletes what is old; asked again and again. */
@@ -154,8 +154,8 @@ public final class SnapshotTaker implements AutoCloseable {
   @Override
   public void close() {
     for (Runnable task : worker.shutdownNow()) {
-      if (task instanceof Mutation mutation) {
-        mutation.closed();
+      if (task instanceof Request request) {
+        request.closed();
       }
     }
     try {
@@ -168,7 +168,7 @@ public final class SnapshotTaker implements AutoCloseable {
   }
 
   /** Somebody's wish that there be a snapshot of all that is applied when its turn comes. */
-  private final class Mutation implements Runnable {
+  private final class Request implements Runnable {
     private final CompletableFuture<Long> index = new CompletableFuture<>();
 
     @Override

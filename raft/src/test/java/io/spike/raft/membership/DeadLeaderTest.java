@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.raft.membership.DeadLeader.Finding;
 import io.spike.raft.membership.DeadLeader.Suspicion;
 import io.spike.raft.model.UnavailableException;
+import io.spike.raft.model.Voters;
 import io.spike.raft.peer.PeerName;
 import java.util.ArrayList;
 import java.util.List;

@@ -256,8 +256,8 @@ class SnapshotTakerIT {
       List<CompletableFuture<Long>> waiting = List.of(node.taker.take(), node.taker.take(), node.taker.take());
       Awaitility.await().atMost(TIMEOUT).until(() -> node.asked.get() == 1);
       node.taker.close();
-      for (CompletableFuture<Long> mutation : waiting) {
-        assertThatThrownBy(mutation::join).hasCauseInstanceOf(UnavailableException.class)
+      for (CompletableFuture<Long> request : waiting) {
+        assertThatThrownBy(request::join).hasCauseInstanceOf(UnavailableException.class)
             .hasMessageContaining("this node closes");
       }
       assertThatThrownBy(() -> node.taker.take().join()).hasMessageContaining("this node closes");

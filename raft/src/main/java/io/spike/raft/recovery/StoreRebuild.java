@@ -1,15 +1,9 @@
-package io.spike.raft;
+package io.spike.raft.recovery;
 
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.ReplicaFiles;
 import io.spike.raft.peer.PeerBroadcast;
 import io.spike.raft.peer.PeerRpc;
-import io.spike.raft.recovery.Inheritance;
-import io.spike.raft.recovery.LogCheck;
-import io.spike.raft.recovery.MetaFileCopy;
-import io.spike.raft.recovery.MetaFiles;
-import io.spike.raft.recovery.NodeDirectory;
-import io.spike.raft.recovery.Quarantine;
 import io.spike.raft.snapshot.SnapshotDirectory;
 import io.spike.raft.snapshot.SnapshotFetcher;
 import io.spike.store.files.DamagedException;
@@ -18,6 +12,7 @@ import io.spike.store.log.Replica.RaftPosition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class StoreRebuild {
 
   private static final Logger LOG = LoggerFactory.getLogger(StoreRebuild.class);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private final RaftSettings settings;
   private final NodeDirectory directory;
@@ -93,7 +89,7 @@ public final class StoreRebuild {
         break;
       } catch (IOException e) {
         LOG.warn("no peer gives a snapshot that covers Raft index {}: {}", needed, e.getMessage());
-        Recovery.pause();
+        pause();
       }
     }
     // It may reach beyond the log here, and then cover a change of the voters that would never be seen.
@@ -104,5 +100,15 @@ public final class StoreRebuild {
       }
     }
     new MetaFileCopy(directory.log()).take();
+  }
+
+  /** Waits before recovery retries a request to its peers; throws if the thread is interrupted. */
+  public static void pause() throws IOException {
+    try {
+      Thread.sleep(RETRY_DELAY);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while waiting for other nodes", e);
+    }
   }
 }
