@@ -55,8 +55,9 @@ class TenantHistoryTest {
 
   private String python() throws Exception {
     Path out = directory.resolve("out");
-    Process process = Prerequisites.start(new ProcessBuilder("python3", "../examples/verify.py", log.key(), file.toString())
-        .redirectOutput(out.toFile()).redirectErrorStream(true));
+    Process process = Prerequisites
+        .start(new ProcessBuilder("python3", "../examples/verify.py", log.key(), file.toString())
+            .redirectOutput(out.toFile()).redirectErrorStream(true));
     return process.waitFor() + " " + Files.readString(out);
   }
 
