@@ -1,8 +1,8 @@
 package io.spike.raft;
 
+import io.spike.raft.marker.Inheritance;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.node.SnapshotInstall;
-import io.spike.raft.recovery.Inheritance;
 import io.spike.raft.recovery.LogCheck;
 import io.spike.raft.recovery.Quarantine;
 import io.spike.raft.snapshot.SnapshotTaker;

@@ -2,16 +2,16 @@ package io.spike.raft;
 
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
+import io.spike.raft.marker.Inheritance;
+import io.spike.raft.marker.Marker;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.ReplicaFiles;
 import io.spike.raft.peer.AdmissionRequest;
 import io.spike.raft.peer.PeerBroadcast;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
-import io.spike.raft.recovery.Inheritance;
 import io.spike.raft.recovery.KnownMembers;
 import io.spike.raft.recovery.LogCheck;
-import io.spike.raft.recovery.Marker;
 import io.spike.raft.recovery.MetaFiles;
 import io.spike.raft.recovery.NodeDirectory;
 import io.spike.raft.recovery.Quarantine;

@@ -1,5 +1,6 @@
 package io.spike.raft.membership;
 
+import io.spike.raft.marker.Marker;
 import io.spike.raft.model.Member;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.Role;
@@ -9,7 +10,6 @@ import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.peer.SelfReport;
 import io.spike.raft.recovery.KnownMembers;
-import io.spike.raft.recovery.Marker;
 import io.spike.raft.recovery.MetaFiles;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.spike.raft.membership;
 
+import io.spike.raft.marker.Marker;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.Voters;
 import io.spike.raft.peer.AdmissionRequest;
@@ -8,7 +9,6 @@ import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.recovery.KnownMembers;
-import io.spike.raft.recovery.Marker;
 import io.spike.raft.recovery.MetaFiles;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.spike.raft.node;
 
 import io.spike.raft.clock.ClockSkewTransfer;
+import io.spike.raft.marker.Marker;
 import io.spike.raft.membership.Joining;
 import io.spike.raft.model.PeerReport;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.ratis.SilentFollowers;
 import io.spike.raft.ratis.StuckFollower;
-import io.spike.raft.recovery.Marker;
 import io.spike.raft.recovery.MetaFileCopy;
 import io.spike.raft.snapshot.SnapshotTaker;
 import java.io.IOException;

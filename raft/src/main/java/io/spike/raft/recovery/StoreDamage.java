@@ -1,5 +1,6 @@
 package io.spike.raft.recovery;
 
+import io.spike.raft.marker.Marker;
 import io.spike.raft.model.RaftSettings;
 import io.spike.store.files.DamagedException;
 import java.io.IOException;

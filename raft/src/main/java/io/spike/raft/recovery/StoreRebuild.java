@@ -1,5 +1,6 @@
 package io.spike.raft.recovery;
 
+import io.spike.raft.marker.Inheritance;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.ReplicaFiles;
 import io.spike.raft.peer.PeerBroadcast;

@@ -1,8 +1,8 @@
 package io.spike.raft.snapshot;
 
+import io.spike.raft.marker.Inheritance;
 import io.spike.raft.peer.Grpc;
 import io.spike.raft.peer.PeerChannel;
-import io.spike.raft.recovery.Inheritance;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.Replica.RaftPosition;
 import java.io.IOException;

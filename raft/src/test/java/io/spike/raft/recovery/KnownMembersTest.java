@@ -2,6 +2,7 @@ package io.spike.raft.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.raft.marker.InheritanceTest;
 import io.spike.raft.model.Member;
 import io.spike.raft.model.RaftSettings;
 import java.io.IOException;

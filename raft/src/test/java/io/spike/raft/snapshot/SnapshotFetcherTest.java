@@ -3,10 +3,10 @@ package io.spike.raft.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.raft.marker.Inheritance;
+import io.spike.raft.marker.InheritanceTest;
 import io.spike.raft.peer.Grpc;
 import io.spike.raft.peer.PeerChannel;
-import io.spike.raft.recovery.Inheritance;
-import io.spike.raft.recovery.InheritanceTest;
 import io.spike.store.log.Replica.RaftPosition;
 import java.io.IOException;
 import java.nio.file.Files;

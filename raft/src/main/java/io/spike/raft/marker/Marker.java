@@ -1,4 +1,4 @@
-package io.spike.raft.recovery;
+package io.spike.raft.marker;
 
 import io.spike.raft.model.RaftSettings;
 import io.spike.store.files.FileTrees;

@@ -1,4 +1,4 @@
-package io.spike.raft.recovery;
+package io.spike.raft.marker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

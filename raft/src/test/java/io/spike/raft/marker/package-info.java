@@ -1,0 +1,4 @@
+@NullMarked
+package io.spike.raft.marker;
+
+import org.jspecify.annotations.NullMarked;
