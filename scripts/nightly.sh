@@ -53,7 +53,7 @@ step vault-clients scripts/vault-clients.sh
 step vault-import scripts/vault-import.sh
 step alert-rules scripts/alert-rules.sh
 step image scripts/image.sh
-step what-happens docs/what-happens-when.sh all
+step what-happens examples/what-happens-when.sh all
 [ -z "${SPIRE_BIN-}" ] || step spire scripts/spire.sh
 
 grep -h -E '^\[(INFO|ERROR|WARNING)\].*Tests run:.*(in io\.spike\.(chaos|store|raft)|Time elapsed)' "$work/faults.txt" "$work/histories.txt" "$work/raft-files.txt" > "$work/tests.txt" || true
@@ -68,7 +68,7 @@ touch chaos-tests/target/evidence.txt
   if [ -z "$failed" ]; then echo "All steps passed."; else echo "**Failed:$failed.**"; fi
   section 'Faults, on real processes' chaos-tests/target/evidence.txt
   grep -h -E '^a (leader|replacement,) ' "$work/reads.txt" > "$work/stale.txt" || true
-  section '`docs/what-happens-when.sh all`' "$work/what-happens.txt"
+  section '`examples/what-happens-when.sh all`' "$work/what-happens.txt"
   section 'Reads while leaders are lost' "$work/stale.txt"
   section 'Tests' "$work/tests.txt"
   section '`./spike bench write --own --rounds 3`' "$work/write.txt"

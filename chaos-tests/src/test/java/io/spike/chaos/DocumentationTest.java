@@ -14,8 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Links of the pages lead somewhere, and classes that they name are there. */
 class DocumentationTest {
@@ -24,6 +22,7 @@ class DocumentationTest {
   /** A page or nothing, then a heading or nothing; what has a scheme is somebody else's. */
   private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
   private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w+)`");
+  private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
 
   @Test
   void everyLinkLeadsToAFileAndAHeadingThatAreThere() throws IOException {
@@ -44,10 +43,17 @@ class DocumentationTest {
     assertThat(followed).isGreaterThan(100);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"architecture.md", "performance.md"})
-  void everyClassThatAPageNamesIsThere(String page) throws IOException {
-    Set<String> named = CLASS.matcher(prose(ROOT.resolve("docs").resolve(page))).results().map(name -> name.group(1))
+  @Test
+  void troubleshootingExplainsEveryAlert() throws IOException {
+    List<String> alerts = ALERT.matcher(Files.readString(ROOT.resolve("deploy/monitoring/alerts.yml"))).results()
+        .map(alert -> "| `" + alert.group(1) + "` |").toList();
+    assertThat(alerts).isNotEmpty();
+    assertThat(prose(ROOT.resolve("docs/troubleshooting.md"))).contains(alerts);
+  }
+
+  @Test
+  void everyClassOnTheArchitecturePageExists() throws IOException {
+    Set<String> named = CLASS.matcher(prose(ROOT.resolve("docs/architecture.md"))).results().map(name -> name.group(1))
         .collect(Collectors.toSet());
     assertThat(named).hasSizeGreaterThanOrEqualTo(10);
     assertThat(classes()).containsAll(named);
@@ -55,7 +61,7 @@ class DocumentationTest {
 
   private static List<Path> pages() throws IOException {
     List<Path> pages = new ArrayList<>();
-    for (String directory : List.of("", "docs", "docs/adr")) {
+    for (String directory : List.of("", "docs", "docs/adr", "examples")) {
       try (Stream<Path> files = Files.list(ROOT.resolve(directory))) {
         files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
       }

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** The commands of docs/backups.md, in docs/restore.sh, on real processes. */
+/** The commands of docs/backups.md, in examples/restore.sh, on real processes. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
 @Tag("faults")
 class RestoreIT {
 
   @Test
   void whoHasThePageAloneRestoresABackup() {
-    String out = Spike.script(Map.of(), "docs/restore.sh").orFail().out();
+    String out = Spike.script(Map.of(), "examples/restore.sh").orFail().out();
 
     assertThat(out).contains("Signed     all of it\n", "Its recovery shards open it: 2 of 3",
         "SPIKE is now restored and ready to use.").endsWith("user: app\n");

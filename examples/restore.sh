@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
-# Does what backups.md says: saves a backup of one cluster, stops it, and restores it into an empty one with more Keepers. Takes clusters
-# of its own on this machine, and leaves nothing behind.
+# Saves a backup of a temporary cluster, stops it, and restores the backup into an empty cluster with more Keepers. See docs/backups.md.
 #
-# usage: docs/restore.sh      Ends with 0 when the secret is there again.
+# Usage: examples/restore.sh      Exits with 0 if the restored secret can be read.
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -37,7 +36,7 @@ as() { # directory, role, command of spike...
 
 start old --nodes 1
 as old superuser secret put db/creds user=app
-# The log can have a backup once all nodes are known to run this version, a second or so after the start.
+# Backups are available once the feature level has risen, about a second after startup.
 until as old superuser operator backup save spike.backup 2> refused; do sleep 1; done
 as old recover operator recover --dir shards
 stop

@@ -1,23 +1,22 @@
 #!/usr/bin/env bash
-# Does to a cluster of its own what docs/what-happens-when.md tells of, and says what those notice who write meanwhile. Takes a minute or
-# two for each scenario on this machine, and leaves nothing behind.
+# Injects a failure into a temporary cluster while clients write, and reports failed writes and the longest pause.
+# Each scenario takes a minute or two. See docs/what-happens-when.md.
 #
-# usage: docs/what-happens-when.sh SCENARIO...      or 'all'
-#   leader-killed      kill -9 of the leader
-#   zone-lost          five nodes in three zones: the zone of the leader ends at once, two nodes and a Keeper
-#   disk-full          the leader's disk fills up, and has room again; as root
-#   clock-ahead        the leader's clock jumps two hours ahead; by libfaketime, which is fetched with apt-get where it is not there
-#   power-gone         all Keepers and nodes end at once; two recovery shards bring them back
-#   backup-refused     the target takes no backups for a while
-#   upgrade-half-way   nodes of the released version are replaced by today's one by one, the cluster stays half way for $HOLD seconds (120),
-#                      goes back, and then goes all the way, Keepers last; $RELEASED is a built checkout of the released version, and is
-#                      built where it is not set
+# Usage: examples/what-happens-when.sh SCENARIO...      or 'all'
+#   leader-killed      Send SIGKILL to the leader.
+#   zone-lost          Kill the leader's zone (two nodes and a Keeper) in a five-node, three-zone cluster.
+#   disk-full          Fill the leader's disk, then free it. Requires root.
+#   clock-ahead        Move the leader's clock two hours ahead. Downloads libfaketime with apt-get if it is missing.
+#   power-gone         Kill all Keepers and nodes, then recover with two shards.
+#   backup-refused     Make the backup target unavailable for a while.
+#   upgrade-half-way   Upgrade two nodes from an earlier release, wait $HOLD seconds (default 120), roll back, then upgrade all nodes
+#                      and Keepers. $RELEASED names a built checkout of that release; by default the script builds one.
 #
-# Ends with 1 when anything was not as promised: an acknowledged secret that is not there, or a call that failed.
+# Exits with 1 if a request failed or an acknowledged write is missing.
 set -euo pipefail
 
 self=$(cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)/${BASH_SOURCE[0]##*/}
-root=${self%/docs/*}
+root=${self%/examples/*}
 nodes=3
 
 spike() { "$root/spike" "$@"; }
@@ -28,7 +27,7 @@ await() { # seconds, command...: until it succeeds
   local end=$((SECONDS + $1))
   until "${@:2}" > /dev/null 2>&1; do
     if [ $SECONDS -ge $end ]; then
-      say "waited $1 s in vain: ${*:2}"
+      say "timed out after $1 s: ${*:2}"
       spike status >&2 || true
       return 1
     fi
@@ -40,8 +39,7 @@ unsealed() { [ "$(spike status --timeout 1m -f json | grep -c '"seal": "unsealed
 leads() { [ "$(leader)" = "$1" ]; }
 leads_not() { local now; now=$(leader) && [ -n "$now" ] && [ "$now" != "$1" ]; }
 
-# A node or Keeper that runs outside 'spike dev', so that it can have another version or another clock: its settings are those that it had
-# there.
+# Runs a node or Keeper outside 'spike dev' with the same settings, so that it can use another version or clock.
 by_hand() { # name, launcher, VARIABLE=value...
   local name=$1 launcher=$2 role=${1%-*} pid
   if [ ! -f "$WORK/$name.env" ]; then
@@ -75,7 +73,7 @@ leader_killed() {
 
 zone_lost() {
   spike operator transfer nexus-1
-  say 'zone-1 is lost: nexus-1, which leads, nexus-4 and keeper-1'
+  say 'zone-1 is lost: nexus-1 (the leader), nexus-4 and keeper-1'
   dev kill nexus-1 &
   dev kill nexus-4 &
   dev kill keeper-1
@@ -89,25 +87,25 @@ disk_full() {
   local name disk
   name=$(leader)
   disk=$WORK/data/$name
-  say "the disk of $name, which leads, is filled to 97 %"
+  say "filling the disk of $name (the leader) to 97%"
   fallocate -l $(($(df --output=avail -B1 "$disk" | tail -1) - $(df --output=size -B1 "$disk" | tail -1) * 3 / 100)) "$disk/other"
   await 60 leads_not "$name"
-  say "$(leader) leads; the disk of $name is filled up"
+  say "$(leader) is the leader; filling the disk of $name completely"
   dd if=/dev/zero of="$disk/more" bs=64k 2> /dev/null || true
   await 60 grep -q 'No space left on device' "$WORK/data/logs/$name.log"
-  say "$name has ended"
+  say "$name has exited"
   sleep 10
   rm "$disk/other" "$disk/more"
-  say 'it has room again'
+  say 'disk space is available again'
 }
 
 clock_ahead() {
   local name
   name=$(leader)
-  say "the clock of $name, which leads, jumps two hours ahead"
+  say "the clock of $name (the leader) jumps two hours ahead"
   echo '+2h' > "$WORK/clock"
   await 30 leads_not "$name"
-  say "$(leader) leads"
+  say "$(leader) is the leader"
   spike status >&2
   sleep 20
   echo '+0' > "$WORK/clock"
@@ -118,9 +116,9 @@ power_gone() {
   pids=$(dev ps | awk '/^(keeper|nexus)-/ { print $3 }')
   for name in "${all[@]}"; do dev kill "$name" & done
   wait
-  say "all are gone: $(echo $pids)"
+  say "killed all servers: $(echo $pids)"
   for name in "${all[@]}"; do dev start "$name"; done
-  say 'all run again, without keys'
+  say 'all servers restarted without keys'
   for shard in 1 3; do
     spike dev as --data "$WORK/data" spiffe://spike.ist/spike/pilot/role/restore -- "$root/spike" operator restore < "$WORK/shards/spike.recovery.$shard.txt" >&2
   done
@@ -129,7 +127,7 @@ power_gone() {
 backup_refused() {
   await 60 proven
   mv "$WORK/target" "$WORK/away"
-  say 'the target is gone'
+  say 'the backup target is unavailable'
   await 60 eval 'spike status --timeout 1m | grep "^Backup.*;"'
   spike status --timeout 1m | grep '^Backup' >&2
   sleep 10
@@ -143,24 +141,24 @@ upgrade_half_way() {
   local before
   before=$(levels)
   for name in nexus-1 nexus-2; do
-    say "$name gets today's version"
+    say "upgrading $name"
     by_hand "$name" "$root/spike"
   done
   spike status >&2
-  say "half way for ${HOLD-120} s"
+  say "running mixed versions for ${HOLD-120} s"
   sleep "${HOLD-120}"
   for name in nexus-1 nexus-2; do
-    say "$name goes back to the released version"
+    say "rolling back $name"
     by_hand "$name" "$RELEASED/spike"
   done
   for name in nexus-1 nexus-2 nexus-3; do
-    say "$name gets today's version"
+    say "upgrading $name"
     by_hand "$name" "$root/spike"
   done
-  say 'all nodes have it: the feature level of the log rises'
+  say 'all nodes are upgraded; waiting for the feature level to rise'
   await 120 eval '[ "$(levels)" -gt "$before" ]'
   for name in keeper-1 keeper-2 keeper-3; do
-    say "$name gets today's version, and its shard from the leader"
+    say "upgrading $name; the leader resends its shard"
     by_hand "$name" "$root/spike"
     await 60 grep -q 'took a shard' "$WORK/$name.log"
   done
@@ -214,7 +212,7 @@ clean() {
   rm -rf "$WORK"
 }
 
-# What a scenario needs before it begins.
+# Starts the cluster for a scenario.
 prepare() {
   case $1 in
     zone-lost)
@@ -239,7 +237,7 @@ prepare() {
     clock-ahead)
       local library
       library=$(faketime)
-      # Identities that live for an hour would have ended by that clock: nobody would answer such a node.
+      # One-hour SVIDs would look expired to the node with the shifted clock.
       start "$root/spike" --svid-ttl 86400
       ;;
     upgrade-half-way)
@@ -263,12 +261,12 @@ prepare() {
 if [ "${1-}" = --do ]; then
   nodes=$3
   "${2//-/_}"
-  # Over when all serve again.
+  # The scenario ends when all nodes are serving again.
   await 300 unsealed "$nodes"
   exit
 fi
 
-[ $# -gt 0 ] || { sed -n '/^# usage/,/^set/p' "$self" | grep '^#' >&2; exit 1; }
+[ $# -gt 0 ] || { sed -n '/^# Usage/,/^set/p' "$self" | grep '^#' >&2; exit 1; }
 [ "$1" != all ] || set -- leader-killed zone-lost disk-full clock-ahead power-gone backup-refused upgrade-half-way
 export SPIKE_BUILD=${SPIKE_BUILD-}
 spike version > /dev/null
