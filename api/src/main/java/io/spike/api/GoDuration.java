@@ -43,6 +43,17 @@ public final class GoDuration {
     return Duration.ofNanos(nanos.longValue());
   }
 
+  /** Formats a duration as Go does: {@code 0s}, {@code 30m0s}, {@code 768h0m0s}. */
+  public static String format(Duration duration) {
+    if (duration.isNegative()) {
+      return "-" + format(duration.negated());
+    }
+    String seconds = BigDecimal.valueOf(duration.toSecondsPart()).add(BigDecimal.valueOf(duration.toNanosPart(), 9))
+        .stripTrailingZeros().toPlainString() + "s";
+    String minutes = duration.toMinutes() == 0 ? "" : duration.toMinutesPart() + "m";
+    return (duration.toHours() == 0 ? "" : duration.toHours() + "h") + minutes + seconds;
+  }
+
   private static long unit(String name) {
     return switch (name) {
       case "ns" -> 1L;

@@ -178,6 +178,22 @@ class SecretCommandsTest {
     assertThat(nexus.requests).containsExactly(target + " " + body);
   }
 
+  @Test
+  void metadataGetShowsSettingsCustomMetadataAndExpiry() {
+    nexus.answer(DETAILS, 200, TWO_VERSIONS
+        .replace("'versions':",
+            "'casRequired':true,'deleteVersionAfter':'1h0m0s','customMetadata':{'owner':'web'},'versions':")
+        .replace("'keys':['k']", "'keys':['k'],'expiryTime':'2026-01-02T04:04:06Z'")
+        .replace("'x y']", "'x y'],'expiryTime':'2026-01-02T03:05:00Z'"));
+    assertThat(shell.run("secret metadata get a").out()).contains("CAS Required    : true\n",
+        "Version Lifetime: 1h0m0s\n", "\nowner: web\n", "  Expired: 2026-01-02 03:05:00 UTC\n",
+        "  Expires: 2026-01-02 04:04:06 UTC\n");
+    assertThat(shell.run("secret metadata get a -f json").out()).contains("\"casRequired\": true",
+        "\"deleteVersionAfter\": \"1h0m0s\"", "\"owner\": \"web\"", "\"expiryTime\": \"2026-01-02T04:04:06Z\"");
+    assertThat(shell.run("secret metadata get a -f yaml").out()).contains("    casrequired: true\n", "1h0m0s",
+        "    custommetadata:\n        owner: web\n", "        expirytime: 2026-01-02T04:04:06Z\n");
+  }
+
   @ParameterizedTest(name = "{0} with {1}")
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       secret get a nokey | 200 | {'data':{'k':'v'}}                     | 4 | Key not found.

@@ -54,8 +54,6 @@ import io.spike.nexus.journal.AccessJournal;
 import io.spike.nexus.journal.Journal;
 import io.spike.nexus.journal.JournalTask;
 import io.spike.nexus.journal.RecordingMode;
-import io.spike.nexus.kv.KvNames;
-import io.spike.nexus.kv.KvSecrets;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
 import io.spike.nexus.metrics.Metrics;
@@ -76,11 +74,9 @@ import io.spike.nexus.seal.TenantKeyHolding;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
 import io.spike.nexus.seal.Verification;
-import io.spike.nexus.secret.SecretEdits;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretImport;
-import io.spike.nexus.secret.SecretNames;
-import io.spike.nexus.secret.SecretVersions;
-import io.spike.nexus.secret.Secrets;
+import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.tenant.OperatorGrants;
 import io.spike.nexus.tenant.PartCounting;
 import io.spike.nexus.tenant.PartLimits;
@@ -247,18 +243,15 @@ public final class NexusNode implements AutoCloseable {
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
     Authorizer authorizer = new Authorizer(config.roles(), policies(config), grants);
     Tenants tenants = new Tenants(store, reader, writer, config.autoCreateTenants());
-    SecretNames secretNames = new SecretNames(store, reader);
-    Watches watches = new Watches(store, reader);
+    MetadataReader metadata = new MetadataReader(store, clock);
+    Watches watches = new Watches(store, reader, metadata);
     AuditTrail trail = new AuditTrail(store, index, reader, () -> raft().members());
-    SecretImport secretImport = new SecretImport(store, tenants, reader, writer, config.maxSecretVersions());
+    SecretImport secretImport = new SecretImport(store, tenants, reader, writer, metadata, config.maxSecretVersions());
     Policies policies = new Policies(store, tenants, reader, writer);
     TenantLifecycle tenantLife = new TenantLifecycle(store, tenants, reader, writer);
     Services services = new Services(state,
-        new Secrets(store, tenants, reader, writer, secretNames, config.maxSecretVersions()),
+        new SecretService(store, tenants, reader, writer, metadata, clock, config.maxSecretVersions(), trail::lastRead),
         secretImport,
-        new SecretEdits(store, tenants, reader, writer, secretNames, config.maxSecretVersions()), secretNames,
-        new SecretVersions(store, reader, secretNames, trail::lastRead),
-        new KvSecrets(store, tenants, reader, writer, clock, config.maxSecretVersions()), new KvNames(store, reader),
         new Tokens(store, reader, writer, clock, config.logins().tokenLife()),
         new JwtAuthenticator(identity, config.logins().jwtAudience(), config.logins().jwtTenant()),
         policies,
@@ -279,7 +272,8 @@ public final class NexusNode implements AutoCloseable {
         tenantLife, new RecordRetention(store, tenants, reader, writer),
         new BackupRequests(store, raft, reader, backups), grants,
         new PartLimits(store, tenants, reader, writer, partCounting),
-        new TenantRestore(store, reader, writer, clock), new TenantExport(store, reader, AuditCodecs.HISTORY::encode),
+        new TenantRestore(store, reader, writer, metadata, clock),
+        new TenantExport(store, reader, AuditCodecs.HISTORY::encode),
         new TenantImport(store, reader, writer, secretImport, policies, tenantLife, ValuesJson::areValues),
         new TenantKeyHolding(store, reader, writer, restoration, tenantRotations));
     spike = SpikeApi.of(services, config.lite());

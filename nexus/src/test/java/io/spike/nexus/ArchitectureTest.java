@@ -105,7 +105,7 @@ class ArchitectureTest {
   static final ArchRule SERVICES_DO_NOT_DEPEND_ON_APIS = noClasses().that()
       .resideInAnyPackage("io.spike.nexus.secret..", "io.spike.nexus.policy..", "io.spike.nexus.cipher..",
           "io.spike.nexus.tenant..", "io.spike.nexus.move..", "io.spike.nexus.inspect..", "io.spike.nexus.proof..",
-          "io.spike.nexus.cluster..", "io.spike.nexus.kv..", "io.spike.nexus.token..", "io.spike.nexus.watch..",
+          "io.spike.nexus.cluster..", "io.spike.nexus.token..", "io.spike.nexus.watch..",
           "io.spike.nexus.backup..",
           "io.spike.nexus.seal..", "io.spike.nexus.log..", "io.spike.nexus.call..", "io.spike.nexus.access..")
       .should().dependOnClassesThat().resideInAnyPackage(APIS, HTTP)

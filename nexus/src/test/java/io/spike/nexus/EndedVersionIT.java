@@ -75,7 +75,7 @@ class EndedVersionIT {
     String body = "{\"path\":\"ended/told/a\"}";
     for (RawHttps caller : new RawHttps[]{superuser, reader}) {
       assertThat(caller.post("/v1/secrets/details", body).body()).contains("\"currentVersion\":0",
-          "\"state\":\"deleted\",\"restorable\":false", "\"endedTime\":\"", "\"keys\":[]");
+          "\"state\":\"deleted\",\"restorable\":true", "\"endedTime\":\"", "\"keys\":[]");
       assertThat(caller.post("/v1/secrets/names", "{\"prefix\":\"ended/told/\"}").body())
           .isEqualTo("{\"names\":[],\"next\":\"\"}");
       assertThat(caller.post("/v1/secrets/names", "{\"prefix\":\"ended/told/\",\"withDeleted\":true}").body())

@@ -16,8 +16,11 @@ import io.spike.nexus.http.Origin;
 import io.spike.nexus.http.PathTable;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.secret.SecretPaths;
+import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretValue;
-import io.spike.nexus.secret.Secrets;
+import io.spike.nexus.secret.VersionChange;
+import io.spike.nexus.secret.VersionChange.Action;
+import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.tenant.TenantPath;
 import java.util.Arrays;
 import java.util.List;
@@ -42,7 +45,7 @@ final class KvApi implements Api {
   private final Map<String, SpiffeId> tokens;
   private final PathTable<Map<String, Route<?>>> routes;
 
-  KvApi(Secrets secrets, Map<String, SpiffeId> tokens) {
+  KvApi(SecretService secrets, Map<String, SpiffeId> tokens) {
     this.tokens = tokens;
     this.routes = new PathTable<>(Map.of(ROOT + "data/{path...}", Map.of(
         "GET", new Route<>(Operation.SECRET_GET, KvApi::place, TenantPath::full, (call, at) -> get(secrets, call, at)),
@@ -52,7 +55,8 @@ final class KvApi implements Api {
               version.position());
         }).checked(written -> SecretPaths.fault(written.full())),
         "DELETE", new Route<>(Operation.SECRET_DELETE, KvApi::place, TenantPath::full,
-            (call, at) -> new HttpResponse(204, "", new byte[0], secrets.delete(call, at, List.of()))))));
+            (call, at) -> new HttpResponse(204, "", new byte[0], secrets
+                .change(call, at, VersionSelection.CURRENT, VersionChange.of(Action.DELETE, List.of())).position())))));
   }
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -70,7 +74,7 @@ final class KvApi implements Api {
     return new Written(place(request, variables), request.body());
   }
 
-  private static HttpResponse get(Secrets secrets, Call call, TenantPath at) throws Exception {
+  private static HttpResponse get(SecretService secrets, Call call, TenantPath at) throws Exception {
     Result<SecretValue> found = secrets.get(call, at, 0);
     try (SecretValue value = found.value()) {
       return new HttpResponse(200, JSON, Arrays.copyOf(value.json(), value.json().length), found.position());

@@ -1,6 +1,7 @@
 package io.spike.nexus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
@@ -8,13 +9,21 @@ import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
-import io.spike.nexus.kv.KvSecrets;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
+import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.Patch;
+import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.secret.VersionChange;
+import io.spike.nexus.secret.VersionChange.Action;
+import io.spike.nexus.secret.VersionSelection;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +32,7 @@ import java.util.function.BiFunction;
 /** A superuser who works on a node's secrets by the rules of KV version 2, where tests see to what happens meanwhile. */
 final class KvCaller {
 
-  private final KvSecrets secrets;
+  private final SecretService secrets;
   private final Authorizer authorizer;
 
   /**
@@ -36,14 +45,15 @@ final class KvCaller {
       Runnable looked) {
     Reader reader = new Reader(node.store(), node.raft()::confirmRead, Instant::now);
     Writer writer = new Writer(node.store(), submission, Instant::now);
-    secrets = new KvSecrets(node.store(), new Tenants(node.store(), reader, writer, true), reader, writer, () -> {
-      looked.run();
-      return Instant.now();
-    }, 10);
+    secrets = new SecretService(node.store(), new Tenants(node.store(), reader, writer, true), reader, writer,
+        new MetadataReader(node.store(), () -> {
+          looked.run();
+          return Instant.now();
+        }), Instant::now, 10, _ -> Optional.empty());
     authorizer = new Authorizer(cluster.roles, node.store()::allowing, node.store()::tenant);
   }
 
-  KvSecrets secrets() {
+  SecretService secrets() {
     return secrets;
   }
 
@@ -53,15 +63,26 @@ final class KvCaller {
         Call.deadlineFromNow());
   }
 
+  void change(String path, Action action, List<Long> versions) throws Exception {
+    secrets.change(call(Operation.valueOf("SECRET_" + action), path), TenantPath.parse(path), VersionSelection.NEWEST,
+        VersionChange.of(action, versions));
+  }
+
+  static void isConflict(Throwable thrown) {
+    assertThat(thrown).isInstanceOfSatisfying(Failure.class,
+        failure -> assertThat(failure.currentVersion()).isPresent());
+  }
+
   /** The number of the version that it made. */
   long write(String path, String value, OptionalLong cas) throws Exception {
-    return secrets.write(call(Operation.SECRET_PUT, path), TenantPath.parse(path),
+    return secrets.write(call(Operation.SECRET_PUT, path), TenantPath.parse(path), VersionSelection.NEWEST,
         ("{\"v\":\"" + value + "\"}").getBytes(UTF_8), cas).value().version().number();
   }
 
   /** The number of the version that it made, or of the one that is not there. */
-  long patch(String path, KvSecrets.Patch patch, OptionalLong cas) throws Exception {
-    return secrets.patch(call(Operation.SECRET_PUT, path), TenantPath.parse(path), patch, cas).value().version()
+  long patch(String path, Patch patch, OptionalLong cas) throws Exception {
+    return secrets.patch(call(Operation.SECRET_PUT, path), TenantPath.parse(path), VersionSelection.NEWEST, patch, cas)
+        .value().version()
         .number();
   }
 }

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.kv.KvNames;
 import io.spike.nexus.log.Reader;
+import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.SecretNames;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
@@ -26,7 +27,8 @@ class KvNamesIT {
     for (String name : List.of("a", "b", "b/below", "c/one", "c/two", "d", "e")) {
       caller.write(FOLDER + name, "v", OptionalLong.empty());
     }
-    KvNames names = new KvNames(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now), 2);
+    SecretNames names = new SecretNames(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
+        new MetadataReader(node.store(), Instant::now), 2, 2);
     assertThatThrownBy(() -> find(caller, names, "", 0)).isInstanceOf(Failure.class)
         .hasMessageContaining("ask for pages");
     String after = "";
@@ -37,8 +39,8 @@ class KvNamesIT {
     assertThat(find(caller, names, after, 1)).isEmpty();
   }
 
-  private static List<String> find(KvCaller caller, KvNames names, String after, int limit) throws Exception {
-    return names.find(caller.call(Operation.SECRET_NAMES, FOLDER),
-        new KvNames.Wanted("", FOLDER, false, after, limit)).value();
+  private static List<String> find(KvCaller caller, SecretNames names, String after, int limit) throws Exception {
+    return names.folder(caller.call(Operation.SECRET_NAMES, FOLDER),
+        "", FOLDER, false, after, limit).value().names();
   }
 }

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.kv.KvSecret;
-import io.spike.nexus.kv.KvSecrets;
+import io.spike.nexus.secret.MetadataUpdate;
+import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.secret.SecretState;
+import io.spike.nexus.secret.VersionChange.Action;
+import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
@@ -46,8 +49,8 @@ class KvRacesIT {
     });
   }
 
-  private void change(String path, KvSecrets.Change change) throws Exception {
-    other.secrets().change(other.call(Operation.SECRET_TERMS, path), TenantPath.parse(path), change);
+  private void change(String path, MetadataUpdate change) throws Exception {
+    other.secrets().updateMetadata(other.call(Operation.SECRET_TERMS, path), TenantPath.parse(path), change);
   }
 
   private void remove(String path) throws Exception {
@@ -55,7 +58,9 @@ class KvRacesIT {
   }
 
   private MetadataFields terms(String path) throws Exception {
-    return other.secrets().describe(other.call(Operation.SECRET_METADATA, path), TenantPath.parse(path)).value().own();
+    return other.secrets()
+        .describe(other.call(Operation.SECRET_METADATA, path), TenantPath.parse(path), VersionSelection.NEWEST, 0)
+        .value().secret().metadata();
   }
 
   /** The version that a patch answers with while which {@code step} happened. */
@@ -71,11 +76,10 @@ class KvRacesIT {
   void a_patch_does_not_bring_back_what_is_deleted_destroyed_or_removed_meanwhile() throws Exception {
     for (OptionalLong cas : List.of(ANY, OptionalLong.of(1))) {
       String deleted = "races/deleted" + cas.isPresent();
-      assertThat(patched(deleted, cas, () -> other.secrets().delete(other.call(Operation.SECRET_DELETE, deleted),
-          TenantPath.parse(deleted), List.of()))).as("the one that is not there").isEqualTo(1);
+      assertThat(patched(deleted, cas, () -> other.change(deleted, Action.DELETE, List.of())))
+          .as("the one that is not there").isEqualTo(1);
       String destroyed = "races/destroyed" + cas.isPresent();
-      assertThat(patched(destroyed, cas, () -> other.secrets().destroy(other.call(Operation.SECRET_DESTROY, destroyed),
-          TenantPath.parse(destroyed), List.of(1L)))).isEqualTo(1);
+      assertThat(patched(destroyed, cas, () -> other.change(destroyed, Action.DESTROY, List.of(1L)))).isEqualTo(1);
       String removed = "races/removed" + cas.isPresent();
       assertThatThrownBy(() -> patched(removed, cas, () -> remove(removed))).isInstanceOf(Failure.class);
       for (String path : List.of(deleted, destroyed, removed)) {
@@ -102,8 +106,7 @@ class KvRacesIT {
         "races/answer/pushed", () -> other.write("races/answer/pushed", "newer", ANY),
         "races/answer/removed", () -> remove("races/answer/removed"),
         "races/answer/deleted",
-        () -> other.secrets().delete(other.call(Operation.SECRET_DELETE, "races/answer/deleted"),
-            TenantPath.parse("races/answer/deleted"), List.of()));
+        () -> other.change("races/answer/deleted", Action.DELETE, List.of()));
     for (Map.Entry<String, Step> each : others.entrySet()) {
       String path = each.getKey();
       change(path, old -> old.withMaxVersions(1));
@@ -112,18 +115,20 @@ class KvRacesIT {
       assertThat(writer.write(path, "mine", OptionalLong.of(1))).as(path).isEqualTo(2);
       long newest = other.write(path, "old", ANY);
       decided.set(each.getValue());
-      KvSecret.Version patched = writer.secrets().patch(writer.call(Operation.SECRET_PUT, path), TenantPath.parse(path),
-          byte[]::clone, ANY).value().version();
+      SecretState.Version patched = writer.secrets()
+          .patch(writer.call(Operation.SECRET_PUT, path), TenantPath.parse(path),
+              VersionSelection.NEWEST, byte[]::clone, ANY)
+          .value().version();
       assertThat(patched.number()).as(path).isEqualTo(newest + 1);
-      assertThat(patched.gone()).as("%s: the patch has taken effect", path).isFalse();
-      assertThat(patched.state().created()).isPositive();
+      assertThat(patched.readable()).as("%s: the patch has taken effect", path).isTrue();
+      assertThat(patched.stored().created()).isPositive();
     }
   }
 
   @Test
   void a_patch_that_expects_a_version_before_it_is_there_does_not_undo_it() {
     assertThatThrownBy(() -> patched("races/ahead", OptionalLong.of(2), () -> other.write("races/ahead", "new", ANY)))
-        .hasMessageContaining(KvSecrets.MISMATCH);
+        .satisfies(KvCaller::isConflict);
   }
 
   @Test
@@ -159,7 +164,7 @@ class KvRacesIT {
       } else {
         meanwhile.set(() -> remove(path));
       }
-      assertThatThrownBy(() -> slow.write(path, "stale", OptionalLong.of(1))).hasMessageContaining(KvSecrets.MISMATCH);
+      assertThatThrownBy(() -> slow.write(path, "stale", OptionalLong.of(1))).satisfies(KvCaller::isConflict);
       assertThat(slow.write(path, "new", OptionalLong.of(0))).isEqualTo(2);
     }
   }
@@ -174,7 +179,7 @@ class KvRacesIT {
   @Test
   void a_rule_for_writes_that_was_lifted_a_moment_ago_refuses_nobody() throws Exception {
     change("races/rule", old -> old.withCasRequired(true));
-    assertThatThrownBy(() -> slow.write("races/rule", "a", ANY)).hasMessageContaining(KvSecrets.REQUIRED);
+    assertThatThrownBy(() -> slow.write("races/rule", "a", ANY)).isSameAs(SecretService.CAS_REQUIRED);
     meanwhile.set(() -> change("races/rule", old -> old.withCasRequired(false)));
     assertThat(slow.write("races/rule", "a", ANY)).isEqualTo(1);
   }
@@ -182,7 +187,7 @@ class KvRacesIT {
   @Test
   void of_two_who_change_the_terms_of_a_secret_neither_undoes_what_the_other_said() throws Exception {
     String path = "races/terms";
-    Step label = () -> change(path, old -> old.withLabels(Map.of("owner", "a")));
+    Step label = () -> change(path, old -> old.withCustomMetadata(Map.of("owner", "a")));
     AtomicReference<Step> once = new AtomicReference<>(label);
     change(path, old -> {
       try {
@@ -192,14 +197,14 @@ class KvRacesIT {
       }
       return old.withMaxVersions(7);
     });
-    assertThat(terms(path).labels()).containsEntry("owner", "a");
+    assertThat(terms(path).customMetadata()).containsEntry("owner", "a");
     assertThat(terms(path).maxVersions()).isEqualTo(7);
 
     change(path, old -> old.withLifetime(0, 3_600_000_000_000L));
     other.write(path, "a", ANY);
     meanwhile.set(() -> change(path, old -> old.withCasRequired(true)));
-    slow.secrets().undelete(slow.call(Operation.SECRET_UNDELETE, path), TenantPath.parse(path), List.of(1L));
-    assertThat(terms(path).ends()).containsKey(1L);
+    slow.change(path, Action.UNDELETE, List.of(1L));
+    assertThat(terms(path).expiries()).containsKey(1L);
     assertThat(terms(path).casRequired()).isTrue();
   }
 
@@ -216,7 +221,7 @@ class KvRacesIT {
       if (path.endsWith("remove")) {
         remove(path);
       } else {
-        other.secrets().destroy(other.call(Operation.SECRET_DESTROY, path), TenantPath.parse(path), List.of(1L));
+        other.change(path, Action.DESTROY, List.of(1L));
       }
       assertThat(superuser.post("/v1/store/secrets?action=get", body, then).body()).contains("value_erased");
     }

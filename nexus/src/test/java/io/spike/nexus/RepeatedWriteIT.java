@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.kv.KvSecrets;
+import io.spike.nexus.secret.Patch;
+import io.spike.nexus.secret.VersionChange.Action;
 import io.spike.raft.model.UnavailableException;
 import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.store.tenant.TenantPath;
@@ -105,7 +106,7 @@ class RepeatedWriteIT {
     }
     assertThat(caller.write("repeated/pushed", "a", none)).isEqualTo(1);
     assertThatThrownBy(() -> caller.write("repeated/pushed", "a", none)).as("another request")
-        .hasMessageContaining(KvSecrets.MISMATCH);
+        .satisfies(KvCaller::isConflict);
   }
 
   @Test
@@ -113,9 +114,9 @@ class RepeatedWriteIT {
     for (OptionalLong cas : new OptionalLong[]{ANY, OptionalLong.of(0)}) {
       String path = "repeated/deleted" + cas.isPresent();
       unanswered(Network.LOSES_ANSWERS, () -> caller.write(path, "a", cas));
-      caller.secrets().delete(caller.call(Operation.SECRET_DELETE, path), TenantPath.parse(path), List.of());
+      caller.change(path, Action.DELETE, List.of());
       if (cas.isPresent()) {
-        assertThatThrownBy(() -> caller.write(path, "a", cas)).hasMessageContaining(KvSecrets.MISMATCH);
+        assertThatThrownBy(() -> caller.write(path, "a", cas)).satisfies(KvCaller::isConflict);
       } else {
         assertThat(caller.write(path, "a", cas)).isEqualTo(2);
       }
@@ -124,7 +125,7 @@ class RepeatedWriteIT {
 
   @Test
   void a_patch_that_is_repeated_makes_one_version_whether_it_names_the_version_or_not() throws Exception {
-    KvSecrets.Patch patch = _ -> "{\"v\":\"patched\"}".getBytes(UTF_8);
+    Patch patch = _ -> "{\"v\":\"patched\"}".getBytes(UTF_8);
     for (OptionalLong cas : new OptionalLong[]{ANY, OptionalLong.of(1)}) {
       String path = "repeated/patch" + cas.isPresent();
       write(path, "a");

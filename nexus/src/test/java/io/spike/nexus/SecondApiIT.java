@@ -13,8 +13,8 @@ import io.spike.nexus.audit.Audit;
 import io.spike.nexus.http.Router;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
-import io.spike.nexus.secret.SecretNames;
-import io.spike.nexus.secret.Secrets;
+import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.tenant.Tenants;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -71,8 +72,9 @@ class SecondApiIT {
       return held.thenCompose(_ -> node.raft().confirmRead(deadline));
     }, Instant::now);
     Writer writer = new Writer(node.store(), node.raft()::submit, Instant::now);
-    Secrets secrets = new Secrets(node.store(), new Tenants(node.store(), reader, writer, true), reader, writer,
-        new SecretNames(node.store(), reader), 10);
+    SecretService secrets = new SecretService(node.store(), new Tenants(node.store(), reader, writer, true), reader,
+        writer,
+        new MetadataReader(node.store(), Instant::now), Instant::now, 10, _ -> Optional.empty());
     KvApi kv = new KvApi(secrets, Map.of("s.1", SpiffeId.parse(TestCluster.SUPERUSER)));
     Router router = new Router(List.of(kv, node.spike()),
         new Authorizer(cluster.roles, node.store()::allowing, node.store()::tenant),

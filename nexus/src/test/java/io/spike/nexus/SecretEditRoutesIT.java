@@ -11,6 +11,7 @@ import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.log.Reader;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretNames;
 import io.spike.store.policy.ReservedPaths;
 import java.time.Instant;
@@ -161,7 +162,7 @@ class SecretEditRoutesIT {
     ok(WRITE, "{'path':'canary/b','values':{}}");
     NexusNode node = cluster.node(cluster.leader());
     SecretNames names = new SecretNames(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
-        1);
+        new MetadataReader(node.store(), Instant::now), 1, 1);
     Authorizer authorizer = new Authorizer(cluster.roles, node.store()::allowing, node.store()::tenant);
     Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.STRANGER)), Operation.SECRET_NAMES,
         ReservedPaths.SECRETS);

@@ -20,17 +20,20 @@ import io.spike.api.wire.TenantCodecs;
 import io.spike.api.wire.TenantMoveCodecs;
 import io.spike.keeper.Shamir;
 import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.access.Operation;
 import io.spike.nexus.policy.PolicyDraft;
 import io.spike.store.EventStore;
 import io.spike.store.TenantParts;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.move.ImportKey;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.Origin;
 import io.spike.store.move.TenantPart;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
+import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
 import java.nio.file.Path;
@@ -182,6 +185,29 @@ class TenantMoveIT {
     assertThat(late.stream().flatMap(part -> part.notCarried().stream()).toList()).containsExactly(
         new Loss("secret tenants/moved/db/creds from version 5 on", "version 5 is here with other values"));
     assertThat(get(to, "tenants/moved/db/creds", 0)).contains("ours");
+  }
+
+  @Test
+  void metadataFieldsOfANewerVersionSurviveAnUpdateAndAMove(TestCluster here) throws Exception {
+    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    String path = "tenants/newer/db";
+    put(from, path, "v");
+    // Protobuf field 99 with the value 7.
+    byte[] unknown = {(byte) 0x98, 6, 7};
+    MetadataFields newer = MetadataFields.decode(unknown);
+    NexusNode node = here.node(here.leader());
+    KvCaller caller = new KvCaller(here, node, node.raft()::submit, () -> {});
+    caller.secrets().updateMetadata(caller.call(Operation.SECRET_TERMS, path), TenantPath.parse(path), _ -> newer);
+    VaultCalls.call(from, 204, "POST", "secret/metadata/db", "{\"max_versions\":3}", "X-Vault-Namespace: newer");
+
+    take(to, export(from, "newer", line(to, "/v1/tenants/import-key")), "", false);
+    EventStore store = there.node(0).store();
+    int tenant = store.tenant("newer").orElseThrow();
+    TestCluster.await("the metadata is applied", () -> store.notes().sequence(tenant, MetadataFields.name("db")) != 0);
+    byte[] moved = store.notes().find(tenant, MetadataFields.name("db")).orElseThrow().text();
+    assertThat(moved).endsWith(unknown);
+    assertThat(MetadataFields.decode(moved).maxVersions()).isEqualTo(3);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.spike.store.entry.Subject;
 import io.spike.store.log.LogStore;
 import io.spike.store.metadata.MetadataHead;
 import io.spike.store.projection.Unsealed;
+import java.util.List;
 import java.util.Optional;
 
 /** Notes as they are now. Thread-safe; throws {@link SealedException} while sealed. */
@@ -35,6 +36,23 @@ public final class StoredMetadata {
     return log.note(tenant, Unsealing.keys(unsealing.open(), tenant).stream(Subject.NOTE, name))
         .map(MetadataHead::decode)
         .orElse(0L);
+  }
+
+  /** The same as of the entry at {@code upTo}. */
+  public long sequence(int tenant, String name, long upTo) {
+    long sequence = sequence(tenant, name);
+    while (sequence > upTo) {
+      sequence = log.requireEntry(sequence).header().previous();
+    }
+    return sequence;
+  }
+
+  /** The paths inside a tenant that begin with {@code prefix} and have or once had metadata, in order. */
+  public List<String> paths(int tenant, String prefix) {
+    List<String> paths = unsealing.open().metadata().paths(tenant, prefix);
+    // Throws if the tenant was sealed meanwhile, in which case the list may be incomplete.
+    Unsealing.keys(unsealing.open(), tenant);
+    return paths;
   }
 
   /** The text in the entry at {@code sequence}, which holds a note. */

@@ -27,9 +27,9 @@ import io.spike.nexus.journal.JournalTask;
 import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretImport;
-import io.spike.nexus.secret.SecretNames;
-import io.spike.nexus.secret.Secrets;
+import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.raft.model.Member;
 import io.spike.store.index.AuditIndex;
@@ -45,6 +45,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -125,9 +126,11 @@ final class RecordedReads implements AutoCloseable {
     ClusterMember self = new ClusterMember(new Member(NODE, "127.0.0.1:1"), URI.create("https://127.0.0.1:1"));
     Reader reader = new Reader(lone.store(), _ -> CompletableFuture.completedFuture(null), InstantSource.system());
     Tenants tenants = new Tenants(lone.store(), reader, writer, false);
+    MetadataReader metadata = new MetadataReader(lone.store(), InstantSource.system());
     SpikeApi api = new SpikeApi(SecretRoutes.of(
-        new Secrets(lone.store(), tenants, reader, writer, new SecretNames(lone.store(), reader), 10),
-        new SecretImport(lone.store(), tenants, reader, writer, 10)));
+        new SecretService(lone.store(), tenants, reader, writer, metadata, InstantSource.system(), 10,
+            _ -> Optional.empty()),
+        new SecretImport(lone.store(), tenants, reader, writer, metadata, 10)));
     Audit audit = new Audit((_, _, _) -> {}, answer -> {
       if (mode != null) {
         kept.keep(answer);

@@ -10,17 +10,17 @@ import io.spike.bench.alone.InProcessStore;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Authorizer;
-import io.spike.nexus.audit.Audit;
-import io.spike.nexus.call.Failure;
 import io.spike.nexus.api.spike.SecretRoutes;
 import io.spike.nexus.api.spike.SpikeApi;
+import io.spike.nexus.audit.Audit;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.InProcessApi;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretImport;
-import io.spike.nexus.secret.SecretNames;
-import io.spike.nexus.secret.Secrets;
+import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.files.FileTrees;
@@ -33,6 +33,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Scope;
@@ -91,10 +92,12 @@ public class RouteBenchmark {
     Reader reader = new Reader(store, _ -> CompletableFuture.completedFuture(null), time);
     Writer writer = new Writer(store, (proposal, _) -> decide(proposal), time);
     Tenants tenants = new Tenants(store, reader, writer, false);
+    MetadataReader metadata = new MetadataReader(store, time);
     api = new InProcessApi(
         new SpikeApi(
-            SecretRoutes.of(new Secrets(store, tenants, reader, writer, new SecretNames(store, reader), VERSIONS_KEPT),
-                new SecretImport(store, tenants, reader, writer, VERSIONS_KEPT))),
+            SecretRoutes.of(
+                new SecretService(store, tenants, reader, writer, metadata, time, VERSIONS_KEPT, _ -> Optional.empty()),
+                new SecretImport(store, tenants, reader, writer, metadata, VERSIONS_KEPT))),
         new Authorizer(Roles.from(Map.of()), store::allowing, store::tenant), new Audit((_, _, _) -> {}, _ -> {}),
         new AuditStream(line -> told += line.length, true), store::state);
     for (int i = 0; i < UNMEASURED; i++) {

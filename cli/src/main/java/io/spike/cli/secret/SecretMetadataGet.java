@@ -1,6 +1,7 @@
 package io.spike.cli.secret;
 
 import io.spike.api.Limits;
+import io.spike.api.Printable;
 import io.spike.api.SecretDetails;
 import io.spike.api.SecretDetails.State;
 import io.spike.api.SecretDetails.Version;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -96,8 +98,17 @@ public final class SecretMetadataGet extends ClusterVerb {
     out.print("Created Time    : " + seconds(details.createdTime()) + "\n");
     out.print("Last Updated    : " + seconds(details.updatedTime()) + "\n");
     out.print("Max Versions    : " + details.maxVersions() + "\n");
+    if (details.casRequired())
+      out.print("CAS Required    : true\n");
+    if (!details.deleteVersionAfter().isEmpty())
+      out.print("Version Lifetime: " + details.deleteVersionAfter() + "\n");
     Instant read = details.readTime();
     out.print((read == null ? "" : "Last Read       : " + seconds(read) + "\n") + RULE);
+    if (!details.customMetadata().isEmpty()) {
+      out.print("\nCustom Metadata:\n" + RULE);
+      details.customMetadata().forEach((key, value) -> out.print(Printable.line(key + ": " + value) + "\n"));
+      out.print(RULE);
+    }
     if (versions.isEmpty())
       return;
     out.print("\nSecret Versions:\n" + RULE);
@@ -105,8 +116,11 @@ public final class SecretMetadataGet extends ClusterVerb {
       out.print("Version " + version.number() + ":\n");
       out.print("  Created: " + seconds(version.createdTime()) + "\n");
       Instant ended = version.endedTime();
+      Instant expiry = version.expiryTime();
       if (ended != null)
-        out.print("  Deleted: " + seconds(ended) + "\n");
+        out.print((ended.equals(expiry) ? "  Expired: " : "  Deleted: ") + seconds(ended) + "\n");
+      else if (expiry != null)
+        out.print("  Expires: " + seconds(expiry) + "\n");
       out.print("  State:   " + version.state().wire()
           + (version.restorable() ? ", undelete -v " + version.number() + " brings it back" : "") + "\n");
       if (!version.writtenBy().isEmpty())
@@ -127,7 +141,18 @@ public final class SecretMetadataGet extends ClusterVerb {
         + ",\"metadata\":{\"currentVersion\":" + details.currentVersion() + ",\"oldestVersion\":" + oldest
         + ",\"createdTime\":\"" + GoTime.format(details.createdTime()) + "\",\"updatedTime\":\""
         + GoTime.format(details.updatedTime()) + "\",\"maxVersions\":" + details.maxVersions() + ",\"readTime\":"
-        + timeOrNull(details.readTime()) + "}}";
+        + timeOrNull(details.readTime()) + settingsJson(details) + "}}";
+  }
+
+  private static String settingsJson(SecretDetails details) {
+    String custom = details.customMetadata().entrySet().stream()
+        .map(entry -> text(JsonText.string(entry.getKey())) + ":" + text(JsonText.string(entry.getValue())))
+        .collect(Collectors.joining(","));
+    return (details.casRequired() ? ",\"casRequired\":true" : "")
+        + (details.deleteVersionAfter().isEmpty()
+            ? ""
+            : ",\"deleteVersionAfter\":" + text(JsonText.string(details.deleteVersionAfter())))
+        + (custom.isEmpty() ? "" : ",\"customMetadata\":{" + custom + "}");
   }
 
   private static String timeOrNull(@Nullable Instant time) {
@@ -138,7 +163,8 @@ public final class SecretMetadataGet extends ClusterVerb {
     return "\"" + version.number() + "\":{\"createdTime\":\"" + GoTime.format(version.createdTime()) + "\",\"version\":"
         + version.number() + ",\"deletedTime\":" + timeOrNull(version.endedTime())
         + ",\"state\":\"" + version.state().wire() + "\",\"restorable\":" + version.restorable() + ",\"writtenBy\":"
-        + text(JsonText.string(version.writtenBy())) + ",\"keys\":" + text(JsonText.strings(version.keys())) + "}";
+        + text(JsonText.string(version.writtenBy())) + ",\"keys\":" + text(JsonText.strings(version.keys()))
+        + (version.expiryTime() == null ? "" : ",\"expiryTime\":" + timeOrNull(version.expiryTime())) + "}";
   }
 
   private static String text(byte[] json) {
@@ -159,6 +185,9 @@ public final class SecretMetadataGet extends ClusterVerb {
       out.print("        writtenby: " + YamlText.document(version.writtenBy()));
       out.print(version.keys().isEmpty() ? "        keys: []\n" : "        keys:\n");
       version.keys().forEach(key -> out.print("            - " + YamlText.document(key)));
+      Instant expiry = version.expiryTime();
+      if (expiry != null)
+        out.print("        expirytime: " + GoTime.format(expiry) + "\n");
     }
     out.print("metadata:\n");
     out.print("    currentversion: " + details.currentVersion() + "\n");
@@ -168,5 +197,11 @@ public final class SecretMetadataGet extends ClusterVerb {
     out.print("    maxversions: " + details.maxVersions() + "\n");
     Instant read = details.readTime();
     out.print("    readtime: " + (read == null ? "null" : GoTime.format(read)) + "\n");
+    if (details.casRequired())
+      out.print("    casrequired: true\n");
+    if (!details.deleteVersionAfter().isEmpty())
+      out.print("    deleteversionafter: " + YamlText.document(details.deleteVersionAfter()));
+    if (!details.customMetadata().isEmpty())
+      out.print(YamlText.nested(Map.of("custommetadata", details.customMetadata())).indent(4));
   }
 }

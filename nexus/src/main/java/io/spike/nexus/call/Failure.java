@@ -2,6 +2,7 @@ package io.spike.nexus.call;
 
 import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -22,29 +23,32 @@ public final class Failure extends Exception {
   private final @Nullable Reason reason;
   private final OptionalLong currentVersion;
   private final Optional<String> neighbour;
+  private final List<String> violations;
 
   private Failure(ErrorCode code, @Nullable Reason reason, @Nullable String sentence, OptionalLong currentVersion,
-      Optional<String> neighbour) {
+      Optional<String> neighbour, List<String> violations) {
     super(sentence, null, false, false);
     this.code = code;
     this.reason = reason;
     this.currentVersion = currentVersion;
     this.neighbour = neighbour;
+    this.violations = violations;
   }
 
   private Failure(ErrorCode code, @Nullable Reason reason, @Nullable String sentence) {
-    this(code, reason, sentence, OptionalLong.empty(), Optional.empty());
+    this(code, reason, sentence, OptionalLong.empty(), Optional.empty(), List.of());
   }
 
   /** The version that is there, 0 for none, is not the one that a write expected. */
   public static Failure conflict(long currentVersion) {
     return new Failure(ErrorCode.ENTITY_EXISTS, null, "the current version is " + currentVersion,
-        OptionalLong.of(currentVersion), Optional.empty());
+        OptionalLong.of(currentVersion), Optional.empty(), List.of());
   }
 
   /** There is no such secret, but one at {@code neighbour}, which the caller may see. */
   public static Failure noSecretBut(Optional<String> neighbour) {
-    return new Failure(ErrorCode.API_NOT_FOUND, null, "there is no such secret", OptionalLong.empty(), neighbour);
+    return new Failure(ErrorCode.API_NOT_FOUND, null, "there is no such secret", OptionalLong.empty(), neighbour,
+        List.of());
   }
 
   /** With a code other than {@code state_not_ready}; the sentence is sent along and must be printable ASCII, without values. */
@@ -55,6 +59,12 @@ public final class Failure extends Exception {
   /** What was sent cannot be right, whoever sends it. */
   public static Failure badRequest(String sentence) {
     return of(ErrorCode.API_BAD_REQUEST, sentence);
+  }
+
+  /** A bad request that breaks these validation rules. */
+  public static Failure invalid(List<String> violations) {
+    return new Failure(ErrorCode.API_BAD_REQUEST, null, String.join("; ", violations), OptionalLong.empty(),
+        Optional.empty(), List.copyOf(violations));
   }
 
   /** It is not there: a statement about data, never about this node. */
@@ -95,5 +105,10 @@ public final class Failure extends Exception {
   /** The path of a secret that differs from the one asked for by slashes alone, where that is not there. */
   public Optional<String> neighbour() {
     return neighbour;
+  }
+
+  /** The messages given to {@link #invalid}; empty for any other failure. */
+  public List<String> violations() {
+    return violations;
   }
 }

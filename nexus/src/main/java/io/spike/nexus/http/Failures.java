@@ -10,6 +10,7 @@ import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.PositionException;
 import io.spike.nexus.log.RefusedException;
+import io.spike.nexus.tenant.Tenants;
 import io.spike.raft.model.UnavailableException;
 import io.spike.store.SealedException;
 import io.spike.store.proposal.Refusal;
@@ -110,7 +111,7 @@ final class Failures {
       case Refusal.NothingRestored _ ->
         Failure.notFound("none of the versions is there to bring back");
       case Refusal.PolicyUnknown _ -> Failure.notFound("there is no such policy");
-      case Refusal.TenantUnknown _ -> Failure.notFound("there is no such tenant");
+      case Refusal.TenantUnknown _ -> Tenants.UNKNOWN;
       case Refusal.TenantSuspended _ -> closed(Tenant.State.SUSPENDED);
       case Refusal.TenantSealed _ -> closed(Tenant.State.SEALED);
       case Refusal.TenantErased _ -> closed(Tenant.State.ERASED);

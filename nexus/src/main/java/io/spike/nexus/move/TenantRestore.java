@@ -2,8 +2,8 @@ package io.spike.nexus.move;
 
 import io.spike.api.AsOf;
 import io.spike.api.Position;
-import io.spike.api.TenantRestoreAnswer.Change;
 import io.spike.api.TenantRestoreAnswer.Becomes;
+import io.spike.api.TenantRestoreAnswer.Change;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
@@ -13,6 +13,7 @@ import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.Writer;
 import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.Past;
@@ -20,8 +21,8 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.entry.Header;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogState;
-import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Refusal;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.secret.SecretEvent;
@@ -33,6 +34,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -52,15 +54,15 @@ public final class TenantRestore {
   private final Reader reader;
   private final Writer writer;
   private final InstantSource clock;
-  private final MetadataReader terms;
+  private final MetadataReader metadata;
 
   /** Of this store. */
-  public TenantRestore(EventStore store, Reader reader, Writer writer, InstantSource clock) {
+  public TenantRestore(EventStore store, Reader reader, Writer writer, MetadataReader metadata, InstantSource clock) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
     this.clock = clock;
-    this.terms = new MetadataReader(store);
+    this.metadata = metadata;
   }
 
   /**
@@ -94,7 +96,7 @@ public final class TenantRestore {
     }
     Past then = reader.asOf(view, wanted.to);
     Past seen = wanted.seen.isEmpty() ? store.asOf(view.sequence()) : reader.asOf(view, wanted.seen.get());
-    Restoring restoring = new Restoring(call, tenant, then, seen, wanted.dryRun);
+    Restoring restoring = new Restoring(call, tenant, then, wanted.to, seen, wanted.dryRun);
     List<Change> changes = new ArrayList<>();
     String last = wanted.after;
     int looked = 0;
@@ -139,26 +141,28 @@ public final class TenantRestore {
     private final Past seen;
     private final boolean dryRun;
     private final String reason;
-    private final long thenTime;
+    private final MetadataReader.Snapshot metadataThen;
     /** Sequence of the last entry that this made. */
     private long written;
 
-    Restoring(Call call, int tenant, Past then, Past seen, boolean dryRun) {
+    Restoring(Call call, int tenant, Past then, AsOf to, Past seen, boolean dryRun) {
       this.call = call;
       this.tenant = tenant;
       this.then = then;
       this.seen = seen;
       this.dryRun = dryRun;
       this.reason = "as of " + store.state().position().clusterEpoch() + "." + then.sequence();
-      this.thenTime = then.sequence() == 0 ? 0 : store.log().requireEntry(then.sequence()).header().logTime();
+      this.metadataThen = metadata.asOf(then, to);
     }
 
     /** What becomes of the secret at a SPIKE path; empty where readers get what they got. */
     Optional<Change> secret(String full) throws Exception {
       String path = TenantPath.parse(full).path();
-      Secret head = store.secret(tenant, path).orElseThrow();
-      Optional<Secret.Version> now = lasting(path, head.live(0), now());
-      Optional<Secret.Version> was = lasting(path, then.version(tenant, path, 0), thenTime);
+      SecretState state = metadata.latest().secret(tenant, path);
+      Secret head = Objects.requireNonNull(state.stored());
+      Optional<Secret.Version> now = head.live(0).filter(version -> state.describe(version).readable());
+      Optional<Secret.Version> was = then.version(tenant, path, 0)
+          .filter(version -> metadataThen.settings(tenant, path).describe(version).readable());
       if (now.map(Secret.Version::number).equals(was.map(Secret.Version::number))) {
         return Optional.empty();
       }
@@ -173,19 +177,10 @@ public final class TenantRestore {
         return isThere(now, value.get())
             ? Optional.empty()
             : Optional.of(act(full, head, now, was, Mutation.because(reason, path,
-                new SecretCommand.WriteSecret(OptionalLong.of(head.current()), head.maxVersions()), value.get())));
+                state.writeCommand(OptionalLong.of(head.current()), head.maxVersions()), value.get())));
       } finally {
         value.ifPresent(Crypto::wipe);
       }
-    }
-
-    private long now() {
-      return Math.max(store.state().logTime(), Clocks.nanos(clock));
-    }
-
-    /** Without a version that had ended by itself at {@code time}. */
-    private Optional<Secret.Version> lasting(String path, Optional<Secret.Version> version, long time) {
-      return version.filter(there -> !terms.hasEnded(tenant, path, there, time));
     }
 
     /** All live versions, else readers would get the one before the current. */

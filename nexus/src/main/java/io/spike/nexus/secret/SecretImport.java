@@ -28,6 +28,7 @@ public final class SecretImport {
   private final Tenants tenants;
   private final Reader reader;
   private final Writer writer;
+  private final MetadataReader metadata;
   private final int maxVersions;
 
   /**
@@ -35,11 +36,13 @@ public final class SecretImport {
    *
    * @param maxVersions how many versions a new secret keeps that does not bring a number of its own
    */
-  public SecretImport(EventStore store, Tenants tenants, Reader reader, Writer writer, int maxVersions) {
+  public SecretImport(EventStore store, Tenants tenants, Reader reader, Writer writer, MetadataReader metadata,
+      int maxVersions) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
     this.writer = writer;
+    this.metadata = metadata;
     this.maxVersions = maxVersions;
   }
 
@@ -70,8 +73,10 @@ public final class SecretImport {
     if (isThere(tenant, version)) {
       return new Result<>(false, before);
     }
+    // cas_required does not apply: an import names its version, and never goes on top of one that was written here.
+    int kept = metadata.latest().settings(tenant, version.place().path()).maxVersions(maxVersions);
     try {
-      return new Result<>(true, writer.write(call, requestId, tenant, version.mutations(maxVersions)).position());
+      return new Result<>(true, writer.write(call, requestId, tenant, version.mutations(kept)).position());
     } catch (RefusedException e) {
       if (!(e.refusal() instanceof Refusal.VersionConflict)) {
         throw e;

@@ -11,17 +11,13 @@ import io.spike.nexus.log.ReadView;
 import io.spike.nexus.log.Reader;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
-import io.spike.store.metadata.MetadataFields;
 import io.spike.store.policy.ReservedPaths;
-import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,8 +28,11 @@ import java.util.stream.Stream;
  */
 public final class SecretNames {
 
-  /** One page looks at no more, so that none takes long, however many are not shown. */
+  /** Bounds the time that one page takes, however few of the secrets are listed. */
   private static final int MAX_SCANNED = 20_000;
+  /** Vault's clients rarely ask for pages, so a folder may take longer. */
+  private static final int FOLDER_FACTOR = 5;
+  private static final String TENANTS = "tenants/";
   /** Of slashes that follow each other. */
   private static final int MAX_SLASHES = 3;
   private static final int MAX_NEIGHBOURS = 5;
@@ -45,20 +44,21 @@ public final class SecretNames {
 
   private final EventStore store;
   private final Reader reader;
-  private final MetadataReader terms;
-  private final int maxScanned;
+  private final MetadataReader metadata;
+  private final int pageScan;
+  private final int folderScan;
 
-  /** Of this store. */
-  public SecretNames(EventStore store, Reader reader) {
-    this(store, reader, MAX_SCANNED);
+  SecretNames(EventStore store, Reader reader, MetadataReader metadata) {
+    this(store, reader, metadata, MAX_SCANNED, FOLDER_FACTOR * MAX_SCANNED);
   }
 
-  /** The same with another bound on what one page looks at. */
-  public SecretNames(EventStore store, Reader reader, int maxScanned) {
+  /** With limits on how many secrets {@link #find} and {@link #folder} examine. */
+  public SecretNames(EventStore store, Reader reader, MetadataReader metadata, int pageScan, int folderScan) {
     this.store = store;
     this.reader = reader;
-    this.terms = new MetadataReader(store);
-    this.maxScanned = maxScanned;
+    this.metadata = metadata;
+    this.pageScan = pageScan;
+    this.folderScan = folderScan;
   }
 
   /**
@@ -83,55 +83,152 @@ public final class SecretNames {
    */
   public record Page(List<Name> names, String next) {}
 
-  /** A page of names. */
-  public Result<Page> find(Call call, Wanted wanted) throws Exception {
-    return reader.read(call, view -> page(call, view, wanted));
+  /**
+   * The contents of a folder.
+   *
+   * @param names relative to the folder, in order; folders end with a slash
+   * @param omitted whether the caller may see secrets there that are left out because Vault's clients cannot address them
+   */
+  public record Folder(List<String> names, boolean omitted) {}
+
+  /** SPIKE's list: the paths of all secrets in the caller's scope, deleted ones included, in order. */
+  public Result<List<String>> all(Call call) throws Exception {
+    return reader.read(call, view -> view.paths(scopeRoot(call)));
   }
 
-  private Page page(Call call, ReadView view, Wanted wanted) throws Exception {
-    String root = call.principal().scope().map(Scope::root).orElse("");
-    String prefix = wanted.prefix.startsWith(root) ? wanted.prefix : root;
-    if (!prefix.startsWith(wanted.prefix)) {
-      return new Page(List.of(), "");
+  /** A page of names, across tenants. */
+  public Result<Page> find(Call call, Wanted wanted) throws Exception {
+    return reader.read(call, view -> {
+      String prefix = wanted.prefix.startsWith(scopeRoot(call)) ? wanted.prefix : scopeRoot(call);
+      if (!prefix.startsWith(wanted.prefix)) {
+        return new Page(List.of(), "");
+      }
+      Scan scan = new Scan(call, view, VersionSelection.CURRENT,
+          new Wanted(prefix, wanted.deep, wanted.contains, wanted.withDeleted, opened(wanted.after), wanted.limit));
+      boolean complete = scan.run(pageScan);
+      return new Page(scan.names, complete ? "" : scan.isLastVisible ? scan.last : closed(scan.last));
+    });
+  }
+
+  /**
+   * Lists a folder of one tenant as KV version 2 does, deleted secrets included.
+   *
+   * @param folder ends with a slash, or is empty for the whole tenant
+   * @param after only greater names are listed; empty for all
+   * @param limit 0 for none
+   * @throws io.spike.nexus.access.DeniedException if the caller sees nothing there and may not know that the folder is empty
+   */
+  public Result<Folder> folder(Call call, String tenant, String folder, boolean deep, String after, int limit)
+      throws Exception {
+    String root = (tenant.isEmpty() ? "" : TENANTS + tenant + SLASH) + folder;
+    int slash = deep ? -1 : after.indexOf('/');
+    String last = root + (slash < 0 ? after : after.substring(0, slash + 1) + LAST);
+    return reader.read(call, view -> {
+      Scan scan = new Scan(call, view, VersionSelection.NEWEST, new Wanted(root, deep, "", true, last, limit));
+      if (!scan.run(folderScan) && !scan.isFull()) {
+        throw Failure.badRequest("there are more names than one answer holds: ask for pages with limit and after");
+      }
+      boolean isOwn = call.principal().scope().filter(scope -> !scope.auditor() && root.startsWith(scope.root()))
+          .isPresent();
+      if (scan.names.isEmpty() && !scan.omitted && !scan.seesAll && !isOwn
+          && !call.rights().allow(Operation.SECRET_LIST, root.isEmpty() ? SLASH : root, view.state())) {
+        // Some clients delete their copy of whatever is reported as missing.
+        call.rights().deny("nothing below is visible");
+      }
+      return new Folder(scan.names.stream().map(name -> name.path.substring(root.length())).toList(), scan.omitted);
+    });
+  }
+
+  private static String scopeRoot(Call call) {
+    return call.principal().scope().map(Scope::root).orElse("");
+  }
+
+  /** One walk over the paths after {@code wanted.after}. */
+  private final class Scan {
+
+    private final Call call;
+    private final ReadView view;
+    private final boolean isKv;
+    private final Wanted wanted;
+    private final boolean seesAll;
+    private final List<Name> names = new ArrayList<>();
+    private String last;
+    private boolean isLastVisible = true;
+    private boolean omitted;
+
+    Scan(Call call, ReadView view, VersionSelection selection, Wanted wanted) {
+      this.call = call;
+      this.view = view;
+      this.isKv = selection == VersionSelection.NEWEST;
+      this.wanted = wanted;
+      this.last = wanted.after;
+      // A KV folder is not narrowed to the caller's scope beforehand.
+      this.seesAll = call.rights().allow(Operation.SECRET_LIST, ReservedPaths.SECRETS, view.state())
+          && (!isKv || call.principal().scope().isEmpty());
     }
-    VisibleNames visible = VisibleNames.below(prefix, call, store, view.state());
-    boolean all = call.rights().allow(Operation.SECRET_LIST, ReservedPaths.SECRETS, view.state());
-    String text = wanted.contains.toLowerCase(Locale.ROOT);
-    List<Name> names = new ArrayList<>();
-    Map<Integer, MetadataFields> ofAll = new HashMap<>();
-    String last = opened(wanted.after);
-    boolean isShown = true;
-    for (int looked = 0; looked < maxScanned; looked++) {
-      Optional<String> next = view.firstPath(prefix, last.isEmpty() ? prefix : last + "\0");
-      if (next.isEmpty()) {
-        return new Page(names, "");
+
+    boolean isFull() {
+      return wanted.limit != 0 && names.size() == wanted.limit;
+    }
+
+    /** Returns whether it reached the last path. */
+    boolean run(int maxScanned) throws Exception {
+      VisibleNames visible = VisibleNames.below(wanted.prefix, call, store, view.state());
+      MetadataReader.Snapshot snapshot = metadata.of(call, view);
+      String text = wanted.contains.toLowerCase(Locale.ROOT);
+      for (int scanned = 0; scanned < maxScanned && !isFull(); scanned++) {
+        Optional<String> next = view.firstPath(wanted.prefix, last.isEmpty() ? wanted.prefix : last + "\0");
+        if (next.isEmpty()) {
+          return true;
+        }
+        String path = next.get();
+        if (isKv && wanted.prefix.isEmpty() && path.startsWith(TENANTS)) {
+          // The root namespace does not contain the other tenants.
+          last = TENANTS + LAST;
+          continue;
+        }
+        last = path;
+        boolean matches = text.isEmpty() || path.toLowerCase(Locale.ROOT).contains(text);
+        isLastVisible = seesAll || (matches && visible.has(path));
+        TenantPath place = TenantPath.parse(path);
+        Optional<SecretState> secret = matches && isLastVisible
+            ? view.tenant(place.tenant()).map(tenant -> snapshot.secret(tenant, place.path())).filter(this::isListed)
+            : Optional.empty();
+        if (secret.isPresent()) {
+          visible.tells(path);
+          add(path, secret.get());
+        }
       }
-      String path = next.get();
-      last = path;
-      isShown = all;
-      if (!text.isEmpty() && !path.toLowerCase(Locale.ROOT).contains(text)
-          || !all && !visible.has(path)) {
-        continue;
-      }
-      isShown = true;
-      Optional<Secret> secret = secret(view, path, ofAll);
-      boolean deleted = secret.filter(Secret::isLive).isEmpty();
-      // A name is gone with the last value that could come back.
-      if (deleted && (!wanted.withDeleted || secret.filter(Secret::isRestorable).isEmpty())) {
-        continue;
-      }
-      visible.tells(path);
-      int slash = wanted.deep ? -1 : path.indexOf('/', prefix.length());
-      if (slash >= 0) {
-        path = path.substring(0, slash + 1);
-        last = path + LAST;
-      }
-      names.add(new Name(path, slash >= 0, slash < 0 && deleted));
-      if (names.size() == wanted.limit) {
-        break;
+      return false;
+    }
+
+    private boolean isListed(SecretState secret) {
+      return isKv
+          ? secret.head(VersionSelection.NEWEST) != 0
+          : secret.current() != 0 || (wanted.withDeleted
+              && secret.versions(VersionSelection.CURRENT).stream().anyMatch(SecretState.Version::restorable));
+    }
+
+    private void add(String path, SecretState secret) {
+      int slash = wanted.deep ? -1 : path.indexOf('/', wanted.prefix.length());
+      if (isKv && !isAddressable(path.substring(wanted.prefix.length()))) {
+        omitted = true;
+      } else if (slash < 0) {
+        names.add(new Name(path, false, secret.current() == 0));
+      } else {
+        names.add(new Name(path.substring(0, slash + 1), true, false));
+        last = names.getLast().path + LAST;
       }
     }
-    return new Page(names, isShown ? last : closed(last));
+  }
+
+  /**
+   * Vault's clients clean the paths that they join. A folder named {@code /} or {@code ./} would lead them back to its parent, and a
+   * recursive listing would never end.
+   */
+  private static boolean isAddressable(String relative) {
+    return Arrays.stream(relative.split(SLASH, -1))
+        .noneMatch(segment -> segment.isEmpty() || segment.equals(".") || segment.equals(".."));
   }
 
   /** The next page may begin behind a secret that the caller must not learn of. */
@@ -150,11 +247,6 @@ public final class SecretNames {
     } catch (IllegalArgumentException _) {
       throw Failure.badRequest("after must be the 'next' of an answer");
     }
-  }
-
-  private Optional<Secret> secret(ReadView view, String path, Map<Integer, MetadataFields> ofAll) {
-    TenantPath place = TenantPath.parse(path);
-    return view.tenant(place.tenant()).flatMap(tenant -> terms.secret(view, tenant, place.path(), ofAll));
   }
 
   /** What a caller is told where there is no secret: one that is there and that it probably meant is named. */
@@ -193,6 +285,7 @@ public final class SecretNames {
 
   private boolean isLive(String path) {
     TenantPath place = TenantPath.parse(path);
-    return store.tenant(place.tenant()).flatMap(tenant -> terms.current(tenant, place.path())).isPresent();
+    return store.tenant(place.tenant()).filter(tenant -> metadata.latest().secret(tenant, place.path()).current() != 0)
+        .isPresent();
   }
 }

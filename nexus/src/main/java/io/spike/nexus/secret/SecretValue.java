@@ -1,7 +1,9 @@
 package io.spike.nexus.secret;
 
+import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.secret.Secret;
+import java.util.Optional;
 
 /**
  * The values of one version, opened.
@@ -11,6 +13,11 @@ import io.spike.store.secret.Secret;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record SecretValue(Secret.Version version, byte[] json) implements AutoCloseable {
+
+  /** Decrypts a version's values; empty if they were removed. */
+  static Optional<SecretValue> read(EventStore store, Secret.Version version) {
+    return store.value(version).map(json -> new SecretValue(version, json));
+  }
 
   @Override
   public void close() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * serve, and its limit of requests counts. Who would see nothing there is not told of its state, and uses up nothing of its limit. For
  * one read.
  */
-public final class VisibleNames {
+final class VisibleNames {
 
   private final Call call;
   private final LogState state;
@@ -33,7 +33,7 @@ public final class VisibleNames {
    * @throws io.spike.nexus.access.TenantClosedException where they are a tenant's that does not serve, and the caller may know
    * @throws io.spike.nexus.call.Failure where that tenant's limit of requests is reached
    */
-  public static VisibleNames below(String prefix, Call call, EventStore store, LogState state) throws Exception {
+  static VisibleNames below(String prefix, Call call, EventStore store, LogState state) throws Exception {
     // One more character makes a path in the tenant of a prefix that has nothing behind the name.
     @Nullable
     Tenant tenant = TenantPath.find(prefix + "-").map(TenantPath::tenant).filter(name -> !name.isEmpty())
@@ -59,7 +59,7 @@ public final class VisibleNames {
   }
 
   /** Whether the caller may know of a secret at {@code path}; throws as {@link #below} does. */
-  public boolean has(String path) throws Exception {
+  boolean has(String path) throws Exception {
     if (tenant == null) {
       return isVisible(call, path, state);
     }
@@ -71,7 +71,7 @@ public final class VisibleNames {
   }
 
   /** The caller is told of the secret at {@code path}: the record of the answer names what lets him know of the first one. */
-  public void tells(String path) {
+  void tells(String path) {
     if (call.givenBy().isEmpty()) {
       Permissions rights = call.rights();
       rights.allowing(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)

@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
 public final class Tenants {
 
   /** What a caller is told of a tenant that is not there. */
-  public static final String UNKNOWN = "there is no such tenant";
+  @SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
+  public static final Failure UNKNOWN = Failure.notFound("there is no such tenant");
 
   private static final Logger LOG = LoggerFactory.getLogger(Tenants.class);
   private static final int REQUEST_ID_BYTES = 16;
@@ -46,7 +47,7 @@ public final class Tenants {
 
   /** The failure that says {@link #UNKNOWN}. */
   public static Failure unknown() {
-    return Failure.notFound(UNKNOWN);
+    return UNKNOWN;
   }
 
   /** The number; 404 only after this node is sure to know all tenants. For writes to what must exist. */

@@ -3,12 +3,15 @@ package io.spike.nexus.watch;
 import io.spike.api.Change;
 import io.spike.api.Position;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.SecretState;
 import io.spike.store.EventStore;
 import io.spike.store.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.Subject;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.projection.OpenedDescriptor;
@@ -29,6 +32,7 @@ final class OpenedChanges {
   private static final int KEPT = 1 << 12;
 
   private final EventStore store;
+  private final MetadataReader metadata;
   private final AtomicReferenceArray<@Nullable Opened> kept = new AtomicReferenceArray<>(KEPT);
 
   /**
@@ -38,10 +42,15 @@ final class OpenedChanges {
    * @param closed whether it is about a secret or a policy of a tenant that is closed on this node, so that the rest is not known
    * @param change what it says of a secret or a policy; empty where it is about something else
    * @param ended the policy, as a set of one, that was in force until then; empty where it ended none
+   * @param changesTenant whether it may open or close a tenant
+   * @param mayExpire whether versions of the secret that it changes may have an expiry time
    */
-  record Opened(long sequence, int tenant, boolean closed, Optional<Change> change, Optional<PolicySet> ended) {}
+  record Opened(long sequence, long time, int tenant, boolean closed, Optional<Change> change,
+      Optional<PolicySet> ended,
+      boolean changesTenant, boolean mayExpire) {}
 
-  OpenedChanges(EventStore store) {
+  OpenedChanges(EventStore store, MetadataReader metadata) {
+    this.metadata = metadata;
     this.store = store;
   }
 
@@ -76,15 +85,21 @@ final class OpenedChanges {
   private Opened open(Entry entry) {
     Header header = entry.header();
     Subject subject = header.kind().subject();
-    if (subject != Subject.SECRET && subject != Subject.POLICY) {
-      if (entry.event() instanceof TenantEvent.TenantChanged || entry.event() instanceof TenantEvent.TenantErased) {
+    if (subject != Subject.SECRET && subject != Subject.POLICY && subject != Subject.NOTE) {
+      boolean changesTenant = entry.event() instanceof TenantEvent.TenantChanged
+          || entry.event() instanceof TenantEvent.TenantErased;
+      if (changesTenant) {
         forget();
       }
-      return new Opened(header.sequence(), header.tenant(), false, Optional.empty(), store.endedBy(entry));
+      return new Opened(header.sequence(), header.logTime(), header.tenant(), false, Optional.empty(),
+          store.endedBy(entry), changesTenant, false);
     }
     if (store.isOpen(header.tenant())) {
       try {
-        Opened opened = new Opened(header.sequence(), header.tenant(), false, change(entry), store.endedBy(entry));
+        Optional<Change> change = change(entry);
+        Opened opened = new Opened(header.sequence(), header.logTime(), header.tenant(), false, change,
+            store.endedBy(entry), false,
+            subject != Subject.POLICY && change.isPresent() && mayExpire(header, change.get().path()));
         if (store.isOpen(header.tenant())) {
           return opened;
         }
@@ -92,14 +107,23 @@ final class OpenedChanges {
         // It was closed meanwhile.
       }
     }
-    return new Opened(header.sequence(), header.tenant(), true, Optional.empty(), Optional.empty());
+    return new Opened(header.sequence(), header.logTime(), header.tenant(), true, Optional.empty(), Optional.empty(),
+        false, false);
+  }
+
+  /** Deleted metadata may have had a lifetime at the time of the entry. */
+  private boolean mayExpire(Header header, String path) {
+    SecretState secret = metadata.latest().settings(header.tenant(), TenantPath.parse(path).path());
+    return secret.mayExpire() || secret.metadataSequence() > header.sequence();
   }
 
   private Optional<Change> change(Entry entry) {
     Header header = entry.header();
     try {
       String tenant = store.tenantName(header.tenant()).orElseThrow(() -> new IllegalStateException("no name"));
+      // Other metadata records belong to tokens, or hold a tenant's defaults.
       return store.descriptor(header.sequence()).map(OpenedDescriptor::path)
+          .flatMap(name -> header.kind().subject() == Subject.NOTE ? MetadataFields.path(name) : Optional.of(name))
           .map(name -> change(header, entry.event(), tenant, name));
     } catch (IllegalStateException e) {
       LOG.warn("who watches is not told of entry {}: {}", header.sequence(), e.getMessage());
@@ -108,10 +132,11 @@ final class OpenedChanges {
   }
 
   private static Change change(Header header, Event event, String tenant, String name) {
-    boolean secret = header.kind().subject() == Subject.SECRET;
+    boolean secret = header.kind().subject() != Subject.POLICY;
     return new Change(new Position(header.clusterEpoch(), header.sequence()), Clocks.instant(header.logTime()),
-        header.kind().label(), secret ? new TenantPath(tenant, name).full() : "", secret ? "" : tenant,
-        secret ? "" : name, versions(header, event));
+        header.kind().subject() == Subject.NOTE ? Change.METADATA_CHANGED : header.kind().label(),
+        secret ? new TenantPath(tenant, name).full() : "", secret ? "" : tenant, secret ? "" : name,
+        versions(header, event));
   }
 
   private static List<Long> versions(Header header, Event event) {

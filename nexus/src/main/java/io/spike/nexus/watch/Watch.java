@@ -12,6 +12,7 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
 import io.spike.store.SealedException;
 import io.spike.store.log.LogState;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One caller's way along the log. Each change is judged by the rights in force when it is told, so that a caller hears nothing from
@@ -47,6 +49,9 @@ public final class Watch implements AutoCloseable {
   private final String path;
   /** What the paths of all begin with that the caller may be told of. */
   private final String place;
+  private final boolean withMetadata;
+  /** Null unless the caller asked for expiries. */
+  private final @Nullable ExpirySchedule expiries;
   private final long begun = System.nanoTime();
   private final AtomicBoolean closed = new AtomicBoolean();
   private long at;
@@ -55,7 +60,10 @@ public final class Watch implements AutoCloseable {
   private boolean revoked;
   private boolean denied;
 
-  Watch(Watches all, EventStore store, OpenedChanges changes, Call call, String path, long at) {
+  Watch(Watches all, EventStore store, OpenedChanges changes, Call call, String path, long at, boolean withMetadata,
+      @Nullable ExpirySchedule expiries) {
+    this.withMetadata = withMetadata;
+    this.expiries = expiries;
     this.all = all;
     this.store = store;
     this.changes = changes;
@@ -106,7 +114,9 @@ public final class Watch implements AutoCloseable {
       if (patience <= 0) {
         return List.of(mark());
       }
-      if (!(lacksKeys ? all.await(Long.MAX_VALUE, Math.min(patience, LOOK)) : all.await(at, patience))) {
+      if (!(lacksKeys
+          ? all.await(Long.MAX_VALUE, Math.min(patience, LOOK))
+          : all.await(at, Math.min(patience, expiries == null ? patience : expiries.untilNext())))) {
         return List.of();
       }
     }
@@ -120,7 +130,9 @@ public final class Watch implements AutoCloseable {
   }
 
   private Change mark() {
-    return Change.none(position());
+    return expiries == null
+        ? Change.none(position())
+        : new Change(position(), Clocks.instant(expiries.reported()), "", "", "", "", List.of());
   }
 
   private Position position() {
@@ -160,6 +172,10 @@ public final class Watch implements AutoCloseable {
         throw e;
       }
     }
+    if (!found.isEmpty() && found.getLast() instanceof Change last && last.kind().equals(Change.EXPIRED)) {
+      // Lets the caller resume without receiving these again.
+      found.add(mark());
+    }
     return found;
   }
 
@@ -167,15 +183,52 @@ public final class Watch implements AutoCloseable {
     LogState state = store.state();
     for (int looked = 0; !revoked && at < state.sequence() && found.size() < MAX && looked < STRIDE; looked++) {
       OpenedChanges.Opened entry = changes.at(at + 1);
+      if (expiries != null && !reportExpiries(expiries, entry.time(), found)) {
+        return;
+      }
       Optional<Change> wanted = entry.change().filter(this::isWanted);
       Optional<Change> told = wanted.filter(change -> mayKnow(change, store.state()));
       if (told.isEmpty() && (entry.closed() || wanted.isPresent()) && isHeldUpBy(entry.tenant())) {
         throw new SealedException("entry " + (at + 1) + " is of a tenant that does not serve");
       }
       revoked = entry.ended().filter(this::gaveSomething).isPresent() && !mayReadAny();
+      if (expiries != null) {
+        expiries.advance(entry);
+      }
       at++;
       told.ifPresent(found::add);
     }
+    if (expiries != null && !revoked && at == store.state().sequence()) {
+      reportExpiries(expiries, expiries.now(), found);
+    }
+  }
+
+  /** Adds the expiries up to {@code time}, authorized like any other change; false if the batch is full before that. */
+  private boolean reportExpiries(ExpirySchedule schedule, long time, List<WatchLine> found) {
+    while (found.size() < MAX) {
+      ExpirySchedule.Expiry due = schedule.due(at, time, this::isOpen).orElse(null);
+      if (due == null) {
+        return true;
+      }
+      Change change = new Change(position(), Clocks.instant(due.time()), Change.EXPIRED, due.path(), "", "",
+          due.versions());
+      if (mayKnow(change, store.state())) {
+        found.add(change);
+      } else if (isHeldUpBy(due.tenant())) {
+        throw new SealedException("a version has expired in a tenant that is not serving");
+      }
+      schedule.remove(due);
+    }
+    return false;
+  }
+
+  /** Whether a tenant's secrets can be read now; throws if the watch must wait for them. */
+  private boolean isOpen(int tenant) {
+    boolean open = store.isOpen(tenant);
+    if (!open && isHeldUpBy(tenant)) {
+      throw new SealedException("the keys of a watched tenant are not available");
+    }
+    return open;
   }
 
   /** Refuses to begin where nothing can be told: whoever comes again later misses nothing. */
@@ -203,8 +256,12 @@ public final class Watch implements AutoCloseable {
   }
 
   private boolean isWanted(Change change) {
-    return path.isEmpty() || change.path().equals(path)
-        || change.path().startsWith(path.endsWith("/") ? path : path + "/");
+    return covers(path, change.path()) && (withMetadata || !change.kind().equals(Change.METADATA_CHANGED));
+  }
+
+  /** Whether a watch of {@code path} includes the secret at {@code secret}. */
+  static boolean covers(String path, String secret) {
+    return path.isEmpty() || secret.equals(path) || secret.startsWith(path.endsWith("/") ? path : path + "/");
   }
 
   private boolean mayKnow(Change change, LogState state) {

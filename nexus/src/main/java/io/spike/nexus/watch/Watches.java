@@ -1,16 +1,21 @@
 package io.spike.nexus.watch;
 
 import io.spike.api.Position;
+import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.log.Await;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Reader;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogPosition;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -30,6 +35,7 @@ public final class Watches implements AutoCloseable {
 
   private final EventStore store;
   private final Reader reader;
+  private final MetadataReader metadata;
   private final OpenedChanges changes;
   private final RunningTask telling;
   private final ReentrantLock lock = new ReentrantLock();
@@ -40,11 +46,17 @@ public final class Watches implements AutoCloseable {
   private boolean closed;
 
   /** Of this store. */
-  public Watches(EventStore store, Reader reader) {
+  public Watches(EventStore store, Reader reader, MetadataReader metadata) {
     this.store = store;
     this.reader = reader;
-    this.changes = new OpenedChanges(store);
+    this.changes = new OpenedChanges(store, metadata);
+    this.metadata = metadata;
     this.telling = PeriodicTask.of("watches", GATHERED, this::tell).start();
+  }
+
+  /** Kinds of change that a caller must ask for, because released clients do not expect them. */
+  public enum Include {
+    METADATA, EXPIRY
   }
 
   /**
@@ -52,9 +64,11 @@ public final class Watches implements AutoCloseable {
    *
    * @param path of a secret, or of a folder of them, by whole segments; empty for all secrets, and policies
    * @param from a position of this log, behind which the watch begins; empty for the newest
+   * @param since the time up to which the caller has the expiries at {@code from}; empty for the time of that entry
    * @return to be closed, at the position that it begins behind
    */
-  public Result<Watch> watch(Call call, String path, Optional<Position> from) throws Exception {
+  public Result<Watch> watch(Call call, String path, Optional<Position> from, Set<Include> include,
+      Optional<Instant> since) throws Exception {
     if (from.isPresent()) {
       reader.await(from.get(), call.deadline());
     } else {
@@ -62,7 +76,16 @@ public final class Watches implements AutoCloseable {
     }
     LogPosition newest = store.state().position();
     LogPosition begin = from.map(position -> new LogPosition(position.epoch(), position.sequence())).orElse(newest);
-    Watch watch = new Watch(this, store, changes, call, path, begin.sequence());
+    String scope = call.principal().scope().map(Scope::root).orElse("");
+    ExpirySchedule expiries = include.contains(Include.EXPIRY)
+        ? new ExpirySchedule(store, metadata, path.startsWith(scope) ? path : scope,
+            secret -> Watch.covers(path, secret),
+            from.isEmpty()
+                ? metadata.now()
+                : Math.max(metadata.logTime(begin.sequence()), since.map(Clocks::nanos).orElse(0L)))
+        : null;
+    Watch watch = new Watch(this, store, changes, call, path, begin.sequence(), include.contains(Include.METADATA),
+        expiries);
     watch.requireTelling();
     places.take(call.principal().toString());
     return new Result<>(watch, begin);

@@ -2,138 +2,170 @@ package io.spike.store.metadata;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.crypto.UnopenableException;
-import java.util.ArrayList;
-import java.util.List;
+import io.spike.store.proto.SecretTerms;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What holds for a secret besides its versions, or, under {@link #ALL}, for all of a tenant. Immutable. Times and durations are
+ * The metadata of a secret or, under {@link #ALL}, the defaults for all secrets of a tenant. Immutable. Times and durations are in
  * nanoseconds, times since 1970.
  *
- * @param maxVersions how many versions are kept; 0: as elsewhere
- * @param casRequired whether a write must say which version it expects
- * @param lifetimes how long versions are there, from when on; ascending, the last one counts today
- * @param labels that somebody gave it
- * @param removed the highest version that was removed together with all that was known of the secret, 0 for none
- * @param ends when single versions end, by number, whatever lifetimes say; 0: never
- * @param created when this was first written
- * @param updated when it was written last
+ * <p>Every update starts from the stored protobuf message, so fields that a newer version has written survive it.
  */
-public record MetadataFields(int maxVersions, boolean casRequired, List<Lifetime> lifetimes,
-    SortedMap<String, String> labels, long removed, SortedMap<Long, Long> ends, long created, long updated) {
+public final class MetadataFields {
 
-  /** The name of the note about all secrets of a tenant. */
+  /** The name of the metadata record that holds a tenant's defaults. */
   public static final String ALL = "secrets";
-  /** Where nothing was ever said. */
-  public static final MetadataFields NONE = new MetadataFields(0, false, List.of(), new TreeMap<>(), 0, new TreeMap<>(),
-      0,
-      0);
+  public static final MetadataFields NONE = new MetadataFields(SecretTerms.getDefaultInstance());
 
   private static final String SECRET = "secret/";
 
-  /**
-   * Versions that are written from {@code since} on end after {@code length}.
-   *
-   * @param length 0: never; negative: never, whatever is said of single secrets
-   */
-  public record Lifetime(long since, long length) {}
+  private final SecretTerms message;
+  private final SortedMap<String, String> customMetadata = new TreeMap<>();
+  private final SortedMap<Long, Long> expiries = new TreeMap<>();
 
-  /** The name of the note about the secret at a path inside its tenant. */
+  private MetadataFields(SecretTerms message) {
+    this.message = message;
+    message.getLabelsList().forEach(label -> customMetadata.put(label.getName(), label.getValue()));
+    message.getEndsList().forEach(end -> expiries.put(end.getVersion(), end.getTime()));
+  }
+
+  private MetadataFields(SecretTerms.Builder message) {
+    this(message.build());
+  }
+
+  /** The name of the metadata record of the secret at a path inside its tenant. */
   public static String name(String path) {
     return SECRET + path;
   }
 
-  /** The path of the secret that the note of this name is about; empty for any other note. */
+  /** The inverse of {@link #name}; empty for a record that does not belong to a secret. */
   public static Optional<String> path(String name) {
     return name.startsWith(SECRET) ? Optional.of(name.substring(SECRET.length())) : Optional.empty();
   }
 
-  /** How long a version that was written at {@code time} is there; 0: for ever, negative: as {@link Lifetime} says. */
+  /** What deleting a secret with all its metadata leaves behind: the highest version number that it had. */
+  public static MetadataFields removed(long highest) {
+    return new MetadataFields(SecretTerms.newBuilder().setRemoved(highest));
+  }
+
+  /** The highest version that was deleted together with the metadata; 0 if none was. */
+  public long removed() {
+    return message.getRemoved();
+  }
+
+  public static MetadataFields decode(byte[] content) throws UnopenableException {
+    try {
+      return new MetadataFields(SecretTerms.parseFrom(content));
+    } catch (InvalidProtocolBufferException e) {
+      throw new UnopenableException("the record is not secret metadata: " + e.getMessage());
+    }
+  }
+
+  /** Equal metadata gives equal bytes. */
+  public byte[] encode() {
+    return message.toByteArray();
+  }
+
+  /** How many versions are kept; 0 if not set. */
+  public int maxVersions() {
+    return message.getMaxVersions();
+  }
+
+  public MetadataFields withMaxVersions(int max) {
+    return new MetadataFields(message.toBuilder().setMaxVersions(max));
+  }
+
+  /** Whether a write must state the version it expects. */
+  public boolean casRequired() {
+    return message.getCasRequired();
+  }
+
+  public MetadataFields withCasRequired(boolean required) {
+    return new MetadataFields(message.toBuilder().setCasRequired(required));
+  }
+
+  /** The lifetime of a version written at {@code time}; 0 if not set. A negative default disables expiry for the whole tenant. */
   public long lifetime(long time) {
     long length = 0;
-    for (Lifetime each : lifetimes) {
-      length = each.since <= time ? each.length : length;
+    for (SecretTerms.Lifetime each : message.getLifetimesList()) {
+      length = each.getSince() <= time ? each.getLength() : length;
     }
     return length;
   }
 
-  /** The text of the note: protobuf, the same bytes for the same terms. */
-  public byte[] encode() {
-    var out = io.spike.store.proto.SecretTerms.newBuilder().setMaxVersions(maxVersions).setCasRequired(casRequired)
-        .setRemoved(removed).setCreated(created).setUpdated(updated);
-    lifetimes.forEach(each -> out.addLifetimesBuilder().setSince(each.since).setLength(each.length));
-    labels.forEach((name, value) -> out.addLabelsBuilder().setName(name).setValue(value));
-    ends.forEach((version, time) -> out.addEndsBuilder().setVersion(version).setTime(time));
-    return out.build().toByteArray();
-  }
-
-  /** Reads what {@link #encode} wrote. */
-  public static MetadataFields decode(byte[] content) throws UnopenableException {
-    try {
-      var in = io.spike.store.proto.SecretTerms.parseFrom(content);
-      List<Lifetime> lifetimes = new ArrayList<>();
-      in.getLifetimesList().forEach(each -> lifetimes.add(new Lifetime(each.getSince(), each.getLength())));
-      SortedMap<String, String> labels = new TreeMap<>();
-      in.getLabelsList().forEach(each -> labels.put(each.getName(), each.getValue()));
-      SortedMap<Long, Long> ends = new TreeMap<>();
-      in.getEndsList().forEach(each -> ends.put(each.getVersion(), each.getTime()));
-      return new MetadataFields(in.getMaxVersions(), in.getCasRequired(), List.copyOf(lifetimes), labels,
-          in.getRemoved(),
-          ends, in.getCreated(), in.getUpdated());
-    } catch (InvalidProtocolBufferException e) {
-      throw new UnopenableException("the note is not about a secret: " + e.getMessage());
-    }
-  }
-
-  /** The same with other labels. */
-  public MetadataFields withLabels(Map<String, String> others) {
-    return new MetadataFields(maxVersions, casRequired, lifetimes, new TreeMap<>(others), removed, ends, created,
-        updated);
-  }
-
-  /** The same that keeps so many versions. */
-  public MetadataFields withMaxVersions(int most) {
-    return new MetadataFields(most, casRequired, lifetimes, labels, removed, ends, created, updated);
-  }
-
-  /** The same with another rule for writes. */
-  public MetadataFields withCasRequired(boolean required) {
-    return new MetadataFields(maxVersions, required, lifetimes, labels, removed, ends, created, updated);
-  }
-
-  /** The same with another lifetime from {@code now} on. */
+  /** Sets the lifetime of versions written from {@code now} on. */
   public MetadataFields withLifetime(long now, long length) {
-    if (lifetime(Long.MAX_VALUE) == length) {
-      return this;
-    }
-    List<Lifetime> all = new ArrayList<>(lifetimes);
-    all.add(new Lifetime(now, length));
-    return new MetadataFields(maxVersions, casRequired, List.copyOf(all), labels, removed, ends, created, updated);
+    return lifetime(Long.MAX_VALUE) == length
+        ? this
+        : new MetadataFields(
+            message.toBuilder().addLifetimes(SecretTerms.Lifetime.newBuilder().setSince(now).setLength(length)));
   }
 
-  /** The same with these ends instead of those known. */
-  public MetadataFields withEnds(Map<Long, Long> others) {
-    return new MetadataFields(maxVersions, casRequired, lifetimes, labels, removed, new TreeMap<>(others), created,
-        updated);
+  /** Whether a lifetime or an expiry time was ever set. */
+  public boolean mayExpire() {
+    return message.getLifetimesCount() > 0 || message.getEndsCount() > 0;
   }
 
-  /** The same as of now. */
+  public SortedMap<String, String> customMetadata() {
+    return Collections.unmodifiableSortedMap(customMetadata);
+  }
+
+  public MetadataFields withCustomMetadata(Map<String, String> entries) {
+    Map<String, SecretTerms.Label> old = new HashMap<>();
+    message.getLabelsList().forEach(label -> old.put(label.getName(), label));
+    SecretTerms.Builder next = message.toBuilder().clearLabels();
+    new TreeMap<>(entries).forEach((name, value) -> next.addLabels(
+        old.getOrDefault(name, SecretTerms.Label.getDefaultInstance()).toBuilder().setName(name).setValue(value)));
+    return new MetadataFields(next);
+  }
+
+  /** Expiry times by version number, which override the lifetime; 0 means never. */
+  public SortedMap<Long, Long> expiries() {
+    return Collections.unmodifiableSortedMap(expiries);
+  }
+
+  public MetadataFields withExpiries(Map<Long, Long> times) {
+    Map<Long, SecretTerms.End> old = new HashMap<>();
+    message.getEndsList().forEach(end -> old.put(end.getVersion(), end));
+    SecretTerms.Builder next = message.toBuilder().clearEnds();
+    new TreeMap<>(times).forEach((version, time) -> next.addEnds(
+        old.getOrDefault(version, SecretTerms.End.getDefaultInstance()).toBuilder().setVersion(version).setTime(time)));
+    return new MetadataFields(next);
+  }
+
+  /** When the metadata was first written; 0 if it never was. */
+  public long created() {
+    return message.getCreated();
+  }
+
+  public long updated() {
+    return message.getUpdated();
+  }
+
+  /** Records an update at {@code now}. */
   public MetadataFields at(long now) {
-    return new MetadataFields(maxVersions, casRequired, lifetimes, labels, removed, ends, created == 0 ? now : created,
-        now);
+    return new MetadataFields(message.toBuilder().setCreated(created() == 0 ? now : created()).setUpdated(now));
   }
 
-  /** Nothing but that all versions up to {@code highest} were removed. */
-  public static MetadataFields removed(long highest) {
-    return new MetadataFields(0, false, List.of(), new TreeMap<>(), highest, new TreeMap<>(), 0, 0);
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof MetadataFields that && message.equals(that.message);
   }
 
-  /** Without labels, which people write. */
+  @Override
+  public int hashCode() {
+    return message.hashCode();
+  }
+
+  /** Omits custom metadata, which is user text. */
   @Override
   public String toString() {
-    return "SecretTerms[" + labels.size() + " labels]";
+    return "MetadataFields[" + customMetadata.size() + " custom keys]";
   }
 }

@@ -60,7 +60,7 @@ public final class MetadataUse extends KeyedProjection {
    * that a full tenant can still recover a version.
    */
   public static long bytes(MetadataFields terms) {
-    MetadataFields counted = terms.withEnds(Map.of());
+    MetadataFields counted = terms.withExpiries(Map.of());
     return counted.equals(MetadataFields.removed(terms.removed()))
         ? 0
         : Payload.sizeOf(counted.encode().length + FRAMING);
@@ -83,6 +83,11 @@ public final class MetadataUse extends KeyedProjection {
   /** What the metadata of one path inside a tenant adds. */
   public Use at(int tenant, String path) {
     return ledger(tenant).map(ledger -> ledger.at(path)).orElse(Use.NONE);
+  }
+
+  /** The paths inside a tenant that begin with {@code prefix} and have or once had metadata, in order. */
+  public List<String> paths(int tenant, String prefix) {
+    return ledger(tenant).map(ledger -> ledger.paths(prefix)).orElse(List.of());
   }
 
   private Optional<Ledger> ledger(int tenant) {
@@ -159,6 +164,11 @@ public final class MetadataUse extends KeyedProjection {
       return byPath.getOrDefault(path, Use.NONE);
     }
 
+    synchronized List<String> paths(String prefix) {
+      refresh();
+      return byPath.tailMap(prefix).keySet().stream().takeWhile(path -> path.startsWith(prefix)).toList();
+    }
+
     private void refresh() {
       if (!loaded) {
         List<Blinded> all = new ArrayList<>();
@@ -203,7 +213,7 @@ public final class MetadataUse extends KeyedProjection {
     }
 
     private void set(String path, Use use) {
-      Use old = use.equals(Use.NONE) ? byPath.remove(path) : byPath.put(path, use);
+      Use old = byPath.put(path, use);
       Use change = use.minus(old == null ? Use.NONE : old);
       Consumer<String> add = prefix -> sums.computeIfPresent(prefix, (_, sum) -> sum.plus(change));
       add.accept("");

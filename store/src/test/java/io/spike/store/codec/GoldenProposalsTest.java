@@ -24,22 +24,22 @@ import io.spike.store.entry.Part;
 import io.spike.store.entry.PartInfo;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.LogPart;
-import io.spike.store.node.NodeEvent;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.TokenExpiry;
+import io.spike.store.node.NodeEvent;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Command;
+import io.spike.store.proposal.Encrypter;
 import io.spike.store.proposal.LogAtEncryption;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPart;
-import io.spike.store.proposal.Proposal;
-import io.spike.store.proposal.Encrypter;
-import io.spike.store.proposal.Mutation;
 import io.spike.store.proto.Batch;
 import io.spike.store.proto.Descriptor;
 import io.spike.store.rocks.Change;
@@ -52,7 +52,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,9 +128,9 @@ class GoldenProposalsTest {
 
   @Test
   void notesAreReadAndWrittenAsEver() throws Exception {
-    MetadataFields terms = new MetadataFields(5, true,
-        List.of(new MetadataFields.Lifetime(0x0102, 0x0304), new MetadataFields.Lifetime(0x0506, -1)),
-        new TreeMap<>(Map.of("owner", "a team")), 7, new TreeMap<>(Map.of(8L, 0x0708L)), 9, 10);
+    MetadataFields terms = MetadataFields.removed(7).withMaxVersions(5).withCasRequired(true)
+        .withLifetime(0x0102, 0x0304).withLifetime(0x0506, -1).withCustomMetadata(Map.of("owner", "a team"))
+        .withExpiries(Map.of(8L, 0x0708L)).at(9).at(10);
     assertThat(hex(terms.encode())).isEqualTo(hex(golden("plaintext-terms")));
     assertThat(MetadataFields.decode(golden("plaintext-terms"))).isEqualTo(terms);
     assertThat(hex(new TokenExpiry(0x0102).encode())).isEqualTo(hex(golden("plaintext-token")));

@@ -21,17 +21,19 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
-import io.spike.nexus.secret.SecretEdits;
-import io.spike.nexus.secret.SecretEdits.Change;
 import io.spike.nexus.secret.SecretPaths;
+import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.secret.SecretValue;
+import io.spike.nexus.secret.VersionChange;
+import io.spike.nexus.secret.VersionChange.Action;
+import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.tenant.TenantPath;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -39,28 +41,28 @@ import org.jspecify.annotations.Nullable;
 /** Our own routes that change secrets: patches, check-and-set, and answers that say what changed. */
 final class SecretEditRoutes {
 
-  private final SecretEdits edits;
+  private final SecretService secrets;
 
-  private SecretEditRoutes(SecretEdits edits) {
-    this.edits = edits;
+  private SecretEditRoutes(SecretService secrets) {
+    this.secrets = secrets;
   }
 
-  static List<SpikeRoute> of(SecretEdits edits) {
-    SecretEditRoutes routes = new SecretEditRoutes(edits);
+  static List<SpikeRoute> of(SecretService secrets) {
+    SecretEditRoutes routes = new SecretEditRoutes(secrets);
     return List.of(
         post(Routes.SECRETS_WRITE,
             json(Operation.SECRET_PUT, SecretWriteCodecs.WRITE_REQUEST::decode, WriteSecretRequest::path, routes::write,
                 code -> SecretWriteCodecs.WRITE_ANSWER.encode(WriteSecretAnswer.failed(code)))
                 .checked(SecretEditRoutes::fault)),
-        post(Routes.SECRETS_DELETE, routes.versions(Operation.SECRET_DELETE, Change.DELETE)),
-        post(Routes.SECRETS_UNDELETE, routes.versions(Operation.SECRET_UNDELETE, Change.UNDELETE)),
-        post(Routes.SECRETS_DESTROY, routes.versions(Operation.SECRET_DESTROY, Change.DESTROY)));
+        post(Routes.SECRETS_DELETE, routes.versions(Operation.SECRET_DELETE, Action.DELETE)),
+        post(Routes.SECRETS_UNDELETE, routes.versions(Operation.SECRET_UNDELETE, Action.UNDELETE)),
+        post(Routes.SECRETS_DESTROY, routes.versions(Operation.SECRET_DESTROY, Action.DESTROY)));
   }
 
-  private Route<RemoveVersionsRequest> versions(Operation operation, Change change) {
+  private Route<RemoveVersionsRequest> versions(Operation operation, Action action) {
     return json(operation, SecretWriteCodecs.REMOVE_REQUEST::decode, RemoveVersionsRequest::path, (call, request) -> {
-      Result<Long> current = edits.change(call, TenantPath.parse(request.path()), change,
-          request.all() ? Optional.empty() : Optional.of(request.versions()), request.cas());
+      Result<Long> current = secrets.change(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
+          new VersionChange(action, request.versions(), request.all(), request.cas()));
       return Responses.json(SecretWriteCodecs.REMOVE_ANSWER.encode(new RemoveVersionsAnswer(current.value(), null)),
           current.position());
     }, code -> SecretWriteCodecs.REMOVE_ANSWER.encode(new RemoveVersionsAnswer(0, code)))
@@ -80,23 +82,25 @@ final class SecretEditRoutes {
 
   private HttpResponse write(Call call, WriteSecretRequest request) throws Exception {
     TenantPath place = TenantPath.parse(request.path());
-    Result<SecretEdits.Written> written = request.patch()
-        ? edits.patch(call, place, json -> patched(json, request), request.cas())
+    Result<SecretService.Found> written = request.patch()
+        ? secrets.patch(call, place, VersionSelection.CURRENT, json -> patched(json, request), request.cas())
         : whole(call, place, request);
-    try (SecretEdits.Written made = written.value()) {
-      Set<String> before = keys(made.before());
+    SecretState.Version version = written.value().version();
+    try (SecretValue replaced = secrets.replacedBy(call, place, version)) {
+      Set<String> before = keys(replaced);
       SecretValues now = request.values();
       List<String> lost = request.patch() ? List.of() : without(before, now == null ? Set.of() : now.names());
-      List<String> missing = made.before() == null ? List.of() : without(request.removedKeys(), before);
+      List<String> missing = replaced == null ? List.of() : without(request.removedKeys(), before);
+      List<String> neighbours = version.number() == 1 ? secrets.names().neighbours(call, place) : List.of();
       return Responses.json(SecretWriteCodecs.WRITE_ANSWER.encode(
-          new WriteSecretAnswer(made.version(), lost, missing, made.neighbours(), null)), written.position());
+          new WriteSecretAnswer(version.number(), lost, missing, neighbours, null)), written.position());
     }
   }
 
-  private Result<SecretEdits.Written> whole(Call call, TenantPath place, WriteSecretRequest request) throws Exception {
+  private Result<SecretService.Found> whole(Call call, TenantPath place, WriteSecretRequest request) throws Exception {
     byte[] json = limited(ValuesJson.encode(request.values()));
     try {
-      return edits.write(call, place, json, request.cas());
+      return secrets.write(call, place, VersionSelection.CURRENT, json, request.cas());
     } finally {
       Crypto.wipe(json);
     }

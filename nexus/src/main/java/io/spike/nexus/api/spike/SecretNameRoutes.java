@@ -4,6 +4,7 @@ import static io.spike.nexus.api.spike.SpikeRoute.json;
 import static io.spike.nexus.api.spike.SpikeRoute.post;
 
 import io.spike.api.GetSecretRequest;
+import io.spike.api.GoDuration;
 import io.spike.api.Limits;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
@@ -20,13 +21,17 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.secret.SecretDescription;
 import io.spike.nexus.secret.SecretNames;
 import io.spike.nexus.secret.SecretPaths;
+import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.secret.SecretValue;
-import io.spike.nexus.secret.SecretVersions;
+import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.policy.ReservedPaths;
-import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,16 +39,14 @@ import org.jspecify.annotations.Nullable;
 /** Our own routes that tell of secrets and not of their values. */
 final class SecretNameRoutes {
 
-  private final SecretNames names;
-  private final SecretVersions versions;
+  private final SecretService secrets;
 
-  private SecretNameRoutes(SecretNames names, SecretVersions versions) {
-    this.names = names;
-    this.versions = versions;
+  private SecretNameRoutes(SecretService secrets) {
+    this.secrets = secrets;
   }
 
-  static List<SpikeRoute> of(SecretNames names, SecretVersions versions) {
-    SecretNameRoutes routes = new SecretNameRoutes(names, versions);
+  static List<SpikeRoute> of(SecretService secrets) {
+    SecretNameRoutes routes = new SecretNameRoutes(secrets);
     return List.of(
         post(Routes.SECRETS_NAMES,
             json(Operation.SECRET_NAMES, SecretNameCodecs.NAMES_REQUEST::decode, _ -> ReservedPaths.SECRETS,
@@ -64,7 +67,7 @@ final class SecretNameRoutes {
 
   private HttpResponse names(Call call, ListNamesRequest request) throws Exception {
     int limit = request.limit() == 0 ? Limits.MAX_NAMES : (int) request.limit();
-    Result<SecretNames.Page> found = names.find(call, new SecretNames.Wanted(request.prefix(), request.deep(),
+    Result<SecretNames.Page> found = secrets.names().find(call, new SecretNames.Wanted(request.prefix(), request.deep(),
         request.contains(), request.withDeleted(), request.after(), limit));
     List<ListNamesAnswer.Name> page = found.value().names().stream()
         .map(name -> new ListNamesAnswer.Name(name.path(), name.folder(), name.deleted())).toList();
@@ -74,26 +77,33 @@ final class SecretNameRoutes {
 
   private HttpResponse details(Call call, GetSecretRequest request) throws Exception {
     TenantPath place = TenantPath.parse(request.path());
-    Result<SecretVersions.Described> found = versions.describe(call, place, Limits.MAX_VERSIONS_DESCRIBED);
-    try (SecretVersions.Described described = found.value()) {
-      Secret secret = described.secret();
-      List<SecretDetails.Version> all = new ArrayList<>();
-      for (SecretVersions.Version version : described.versions()) {
-        all.add(version(version));
+    Result<SecretDescription> found = secrets.describe(call, place, VersionSelection.CURRENT,
+        Limits.MAX_VERSIONS_DESCRIBED);
+    try (SecretDescription described = found.value()) {
+      SecretState secret = described.secret();
+      List<SecretDetails.Version> versions = new ArrayList<>();
+      for (SecretDescription.Version version : described.versions()) {
+        versions.add(version(version));
       }
       return Responses.json(SecretNameCodecs.DETAILS.encode(new SecretDetails(place.full(), secret.current(),
-          secret.maxVersions(), Clocks.instant(secret.created()), Clocks.instant(secret.updated()),
-          described.read(), all, null)),
-          found.position());
+          described.maxVersions(), Clocks.instant(secret.created()), Clocks.instant(secret.updated()),
+          described.lastRead(), secret.casRequired(),
+          secret.lifetime() == 0 ? "" : GoDuration.format(Duration.ofNanos(secret.lifetime())),
+          secret.metadata().customMetadata(), versions, null)), found.position());
     }
   }
 
-  private static SecretDetails.Version version(SecretVersions.Version version) throws BadMessageException {
-    Secret.Version state = version.state();
-    long ended = state.destroyed() != 0 ? state.destroyed() : state.deleted();
-    State readersGet = state.live() ? State.LIVE : state.hidden() ? State.DELETED : State.DESTROYED;
-    return new SecretDetails.Version(state.number(), readersGet, version.restorable(), Clocks.instant(state.created()),
-        ended == 0 ? null : Clocks.instant(ended), version.writtenBy(), keys(version.value()));
+  private static SecretDetails.Version version(SecretDescription.Version described) throws BadMessageException {
+    SecretState.Version version = described.state();
+    State state = version.readable() ? State.LIVE : version.destroyed() ? State.DESTROYED : State.DELETED;
+    return new SecretDetails.Version(version.number(), state, described.restorable(),
+        Clocks.instant(version.stored().created()),
+        time(version.destroyed() ? version.stored().destroyed() : version.deleted()), described.writtenBy(),
+        keys(described.value()), time(version.stored().live() ? version.expiry() : 0));
+  }
+
+  private static @Nullable Instant time(long nanos) {
+    return nanos == 0 ? null : Clocks.instant(nanos);
   }
 
   private static List<String> keys(@Nullable SecretValue value) throws BadMessageException {

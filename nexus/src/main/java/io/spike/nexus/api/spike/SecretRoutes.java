@@ -21,13 +21,16 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.secret.SecretDescription;
 import io.spike.nexus.secret.SecretImport;
 import io.spike.nexus.secret.SecretPaths;
+import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.secret.SecretValue;
-import io.spike.nexus.secret.Secrets;
-import io.spike.store.log.LogPosition;
+import io.spike.nexus.secret.VersionChange;
+import io.spike.nexus.secret.VersionChange.Action;
+import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.policy.ReservedPaths;
-import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import java.util.SortedMap;
@@ -39,24 +42,24 @@ public final class SecretRoutes {
 
   private static final int MAX_VERSIONS_NAMED = 10_000;
 
-  private final Secrets secrets;
+  private final SecretService secrets;
   private final SecretImport imports;
 
-  private SecretRoutes(Secrets secrets, SecretImport imports) {
+  private SecretRoutes(SecretService secrets, SecretImport imports) {
     this.secrets = secrets;
     this.imports = imports;
   }
 
   /** The routes. */
-  public static List<SpikeRoute> of(Secrets secrets, SecretImport imports) {
+  public static List<SpikeRoute> of(SecretService secrets, SecretImport imports) {
     SecretRoutes routes = new SecretRoutes(secrets, imports);
     return List.of(
         post(Routes.SECRETS,
             json(Operation.SECRET_PUT, PutRequest::parse, PutRequest::path, routes::put, Responses::empty)
                 .checked(PutRequest::fault)),
-        post(Routes.SECRETS, Routes.ACTION_DELETE, versions(Operation.SECRET_DELETE, secrets::delete)),
-        post(Routes.SECRETS, Routes.ACTION_UNDELETE, versions(Operation.SECRET_UNDELETE, secrets::undelete)),
-        post(Routes.SECRETS, Routes.ACTION_DESTROY, versions(Operation.SECRET_DESTROY, secrets::destroy)),
+        post(Routes.SECRETS, Routes.ACTION_DELETE, routes.versions(Operation.SECRET_DELETE, Action.DELETE)),
+        post(Routes.SECRETS, Routes.ACTION_UNDELETE, routes.versions(Operation.SECRET_UNDELETE, Action.UNDELETE)),
+        post(Routes.SECRETS, Routes.ACTION_DESTROY, routes.versions(Operation.SECRET_DESTROY, Action.DESTROY)),
         post(Routes.SECRETS, Routes.ACTION_GET,
             json(Operation.SECRET_GET, SecretCodecs.GET_REQUEST::decode, GetSecretRequest::path, routes::get,
                 code -> SecretCodecs.GET_ANSWER.encode(new GetSecretAnswer(null, code)))
@@ -74,14 +77,10 @@ public final class SecretRoutes {
                 .checked(ImportRequest::fault)));
   }
 
-  /** What becomes of versions that are named. */
-  private interface VersionsWork {
-    LogPosition on(Call call, TenantPath place, List<Long> versions) throws Exception;
-  }
-
-  private static Route<SecretVersionsRequest> versions(Operation operation, VersionsWork work) {
+  private Route<SecretVersionsRequest> versions(Operation operation, Action action) {
     return json(operation, SecretCodecs.VERSIONS_REQUEST::decode, SecretVersionsRequest::path,
-        (call, request) -> Responses.done(work.on(call, TenantPath.parse(request.path()), request.versions())),
+        (call, request) -> Responses.done(secrets.change(call, TenantPath.parse(request.path()),
+            VersionSelection.CURRENT, VersionChange.of(action, request.versions())).position()),
         Responses::empty).checked(SecretRoutes::fault);
   }
 
@@ -111,33 +110,30 @@ public final class SecretRoutes {
   }
 
   private HttpResponse list(Call call) throws Exception {
-    Result<List<String>> paths = secrets.list(call);
+    Result<List<String>> paths = secrets.names().all(call);
     return Responses.json(SecretCodecs.LIST_ANSWER.encode(new ListSecretsAnswer(paths.value(), null)),
         paths.position());
   }
 
   /** SPIKE's rule: the version asked for must be live, then all of them are shown. */
   private HttpResponse metadata(Call call, GetSecretRequest request) throws Exception {
-    Result<Secret> secret = secrets.metadata(call, TenantPath.parse(request.path()));
-    if (secret.value().live(request.version()).isEmpty()) {
-      throw Secrets.noVersion();
+    Result<SecretDescription> found = secrets.describe(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
+        0);
+    SecretState secret = found.value().secret();
+    if (secret.version(VersionSelection.CURRENT, request.version()).filter(SecretState.Version::readable).isEmpty()) {
+      throw SecretService.NO_VERSION;
     }
-    return Responses.json(SecretCodecs.METADATA_ANSWER.encode(answer(secret.value())), secret.position());
-  }
-
-  private static SecretMetadataAnswer answer(Secret secret) {
     SortedMap<Long, SecretVersion> versions = new TreeMap<>();
-    for (Secret.Version version : secret.versions()) {
-      versions.put(version.number(), new SecretVersion(Clocks.instant(version.created()), version.number(),
-          version.live() ? null : Clocks.instant(ended(version))));
+    for (SecretState.Version version : secret.versions(VersionSelection.CURRENT)) {
+      // SPIKE has no destroyed versions, so its clients see them as deleted.
+      long deleted = version.deleted() != 0 ? version.deleted() : version.stored().destroyed();
+      versions.put(version.number(), new SecretVersion(Clocks.instant(version.stored().created()), version.number(),
+          version.readable() ? null : Clocks.instant(deleted)));
     }
-    return new SecretMetadataAnswer(versions, new SecretMetadata(secret.current(), secret.oldest(),
-        Clocks.instant(secret.created()), Clocks.instant(secret.updated()), secret.maxVersions()), null);
-  }
-
-  /** SPIKE knows no destroyed versions: to its clients one is deleted. */
-  private static long ended(Secret.Version version) {
-    return version.deleted() != 0 ? version.deleted() : version.destroyed();
+    SecretMetadata metadata = new SecretMetadata(secret.current(), secret.oldest(), Clocks.instant(secret.created()),
+        Clocks.instant(secret.updated()), found.value().maxVersions());
+    return Responses.json(SecretCodecs.METADATA_ANSWER.encode(new SecretMetadataAnswer(versions, metadata, null)),
+        found.position());
   }
 
   private HttpResponse take(Call call, ImportRequest request) throws Exception {

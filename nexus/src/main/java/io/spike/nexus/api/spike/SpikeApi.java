@@ -57,8 +57,8 @@ public final class SpikeApi implements Api {
     List<SpikeRoute> routes = new ArrayList<>();
     if (!lite) {
       routes.addAll(SecretRoutes.of(services.secrets(), services.secretImport()));
-      routes.addAll(SecretEditRoutes.of(services.secretEdits()));
-      routes.addAll(SecretNameRoutes.of(services.secretNames(), services.secretVersions()));
+      routes.addAll(SecretEditRoutes.of(services.secrets()));
+      routes.addAll(SecretNameRoutes.of(services.secrets()));
       routes.addAll(PolicyRoutes.of(services.policies()));
       routes.addAll(PolicyCheckRoutes.of(services.policyChecks()));
     }

@@ -12,8 +12,15 @@ import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.watch.Watch;
 import io.spike.nexus.watch.Watches;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Ours: what changes, as it comes, in one long answer of JSON lines. */
@@ -29,39 +36,60 @@ final class WatchRoutes {
   }
 
   /** As sent; empty where nothing is. */
-  private record VaultRequest(String path, String from) {}
+  private record Query(String path, String from, String include, String since) {}
 
   static List<SpikeRoute> of(Watches watches) {
     // As one that is streamed: it holds nothing of a body for all the time that it lasts.
     return List.of(SpikeRoute.get(Routes.WATCH, new Route<>(Operation.WATCH,
-        (request, _) -> new VaultRequest(request.query(PATH).orElse(""), request.query(FROM).orElse("")),
+        (request, _) -> new Query(request.query(PATH).orElse(""), request.query(FROM).orElse(""),
+            request.query("include").orElse(""), request.query("since").orElse("")),
         WatchRoutes::subject, WatchRoutes::subject, WatchRoutes::fault, new WatchRoutes(watches)::watch, null, false,
         null,
         true)));
   }
 
-  private static String subject(VaultRequest asked) {
+  private static String subject(Query asked) {
     return asked.path.isEmpty() ? Routes.WATCH : asked.path;
   }
 
-  private static @Nullable String fault(VaultRequest asked) {
+  private static @Nullable String fault(Query asked) {
     if (asked.path.length() > Limits.MAX_PATH_BYTES) {
       return "path must be at most " + Limits.MAX_PATH_BYTES + " characters long";
     }
     try {
       from(asked);
-      return null;
     } catch (IllegalArgumentException _) {
       return "from must be a position such as 1.42";
     }
+    try {
+      include(asked);
+    } catch (IllegalArgumentException _) {
+      return "include must be metadata, expiry, or both separated by a comma";
+    }
+    try {
+      // Throws for a time that nanoseconds since 1970 cannot hold.
+      boolean hasSince = since(asked).map(time -> Duration.between(Instant.EPOCH, time).toNanos()).isPresent();
+      return hasSince && asked.from.isEmpty() ? "since requires from" : null;
+    } catch (DateTimeParseException | ArithmeticException _) {
+      return "since must be a time such as 2026-01-02T03:04:05Z";
+    }
   }
 
-  private static Optional<Position> from(VaultRequest asked) {
+  private static Set<Watches.Include> include(Query query) {
+    return Arrays.stream(query.include.split(",")).filter(word -> !word.isEmpty())
+        .map(word -> Watches.Include.valueOf(word.toUpperCase(Locale.ROOT))).collect(Collectors.toSet());
+  }
+
+  private static Optional<Instant> since(Query query) {
+    return query.since.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(query.since));
+  }
+
+  private static Optional<Position> from(Query asked) {
     return asked.from.isEmpty() ? Optional.empty() : Optional.of(Position.parse(asked.from));
   }
 
-  private HttpResponse watch(Call call, VaultRequest asked) throws Exception {
-    Result<Watch> watch = watches.watch(call, asked.path, from(asked));
+  private HttpResponse watch(Call call, Query asked) throws Exception {
+    Result<Watch> watch = watches.watch(call, asked.path, from(asked), include(asked), since(asked));
     return Responses.lines(new Lines<>(watch.value(), WatchCodecs.LINE) {
       @Override
       List<WatchLine> next() throws Exception {

@@ -42,22 +42,7 @@ final class Durations {
         : GoDuration.parse(text, MAX).toNanos();
   }
 
-  /** As Go writes them: {@code 0s}, {@code 30m0s}, {@code 768h0m0s}. */
   static String format(long nanos) {
-    if (nanos < 0) {
-      return "-" + format(-nanos);
-    }
-    Duration length = Duration.ofNanos(nanos);
-    long hours = length.toHours();
-    String seconds = fraction(length) + "s";
-    return hours > 0
-        ? hours + "h" + length.toMinutesPart() + "m" + seconds
-        : length.toMinutesPart() > 0 ? length.toMinutesPart() + "m" + seconds : seconds;
-  }
-
-  private static String fraction(Duration length) {
-    return length.getNano() == 0
-        ? Integer.toString(length.toSecondsPart())
-        : String.format("%d.%09d", length.toSecondsPart(), length.getNano()).replaceAll("0+$", "");
+    return GoDuration.format(Duration.ofNanos(nanos));
   }
 }

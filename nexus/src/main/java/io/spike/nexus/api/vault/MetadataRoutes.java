@@ -8,12 +8,15 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
-import io.spike.nexus.kv.KvNames;
-import io.spike.nexus.kv.KvSecret;
-import io.spike.nexus.kv.KvSecrets;
+import io.spike.nexus.secret.MetadataUpdate;
+import io.spike.nexus.secret.SecretDescription;
+import io.spike.nexus.secret.SecretNames;
+import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.secret.SecretState;
+import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.metadata.MetadataFields;
-import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,17 +31,15 @@ final class MetadataRoutes {
   private static final String OMITTED = "Secrets whose path has an empty, '.' or '..' segment are not listed, because Vault's "
       + "clients cannot address them. See them with 'spike secret list'.";
 
-  private final KvSecrets secrets;
-  private final KvNames names;
+  private final SecretService secrets;
 
-  private MetadataRoutes(KvSecrets secrets, KvNames names) {
+  private MetadataRoutes(SecretService secrets) {
     this.secrets = secrets;
-    this.names = names;
   }
 
   /** The routes, by path below the mount and by method. */
-  static Map<String, Map<String, Route<?>>> of(KvSecrets secrets, KvNames names, Index index) {
-    MetadataRoutes routes = new MetadataRoutes(secrets, names);
+  static Map<String, Map<String, Route<?>>> of(SecretService secrets, Index index) {
+    MetadataRoutes routes = new MetadataRoutes(secrets);
     Route<?> list = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::full,
         index.reached((call, asked) -> routes.list(call, asked, false)));
     Route<?> scan = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::full,
@@ -60,26 +61,26 @@ final class MetadataRoutes {
   }
 
   private HttpResponse read(Call call, VaultRequest asked) throws Exception {
-    Result<KvSecret> found = secrets.describe(call, asked.place());
-    KvSecret secret = found.value();
-    MetadataFields own = secret.own();
-    List<KvSecret.Version> versions = secret.versions();
-    Optional<Secret> written = Optional.ofNullable(secret.secret()).filter(_ -> secret.newest() != 0);
+    Result<SecretDescription> found = secrets.describe(call, asked.place(), VersionSelection.NEWEST, 0);
+    SecretState secret = found.value().secret();
+    long newest = secret.head(VersionSelection.NEWEST);
+    MetadataFields own = secret.metadata();
+    List<SecretState.Version> versions = secret.versions(VersionSelection.NEWEST);
     long first = versions.isEmpty() ? 0 : versions.getFirst().number();
     return Envelope.data(call, asked, found.position(), out -> {
       out.name("cas_required").bool(own.casRequired()).name("created_time")
-          .string(SecretRoutes.time(written.map(Secret::created).orElse(own.created())))
-          .name("current_version").number(secret.newest()).name("custom_metadata");
-      SecretRoutes.labels(out, own.labels());
+          .string(SecretRoutes.time(newest == 0 ? own.created() : secret.created()))
+          .name("current_version").number(newest).name("custom_metadata");
+      SecretRoutes.labels(out, own.customMetadata());
       out.name("delete_version_after").string(Durations.format(own.lifetime(Long.MAX_VALUE)))
           .name("max_versions").number(own.maxVersions())
           .name("oldest_version").number(first > 1 ? first : 0).name("updated_time")
-          .string(SecretRoutes.time(versions.isEmpty() ? own.updated() : versions.getLast().state().created()))
+          .string(SecretRoutes.time(versions.isEmpty() ? own.updated() : versions.getLast().stored().created()))
           .name("versions").beginObject();
-      for (KvSecret.Version version : versions) {
+      for (SecretState.Version version : versions) {
         out.name(Long.toString(version.number())).beginObject()
-            .name("created_time").string(SecretRoutes.time(version.state().created()))
-            .name("deletion_time").string(SecretRoutes.time(version.ends()))
+            .name("created_time").string(SecretRoutes.time(version.stored().created()))
+            .name("deletion_time").string(SecretRoutes.deletionTime(version))
             .name("destroyed").bool(version.destroyed()).endObject();
       }
       out.endObject();
@@ -87,7 +88,7 @@ final class MetadataRoutes {
   }
 
   private HttpResponse write(Call call, VaultRequest asked) throws Exception {
-    KvSecrets.Change change = change(asked, false);
+    MetadataUpdate change = change(asked, false);
     if (asked.unreadFields().size() == asked.fields().size()) {
       return Envelope.done(call, asked, null);
     }
@@ -95,24 +96,27 @@ final class MetadataRoutes {
   }
 
   private HttpResponse patch(Call call, VaultRequest asked) throws Exception {
-    SecretRoutes.requireMergePatch(asked);
-    KvSecrets.Change change = change(asked, true);
-    secrets.describe(call, asked.place());
+    Optional<HttpResponse> refusal = SecretRoutes.unlessMergePatch(asked);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    MetadataUpdate change = change(asked, true);
+    secrets.describe(call, asked.place(), VersionSelection.NEWEST, 0);
     return changed(call, asked, change);
   }
 
   /** Who lets writes go without check-and-set is told where all secrets need it. */
-  private HttpResponse changed(Call call, VaultRequest asked, KvSecrets.Change change) throws Exception {
+  private HttpResponse changed(Call call, VaultRequest asked, MetadataUpdate change) throws Exception {
     boolean mandated = !asked.truth("cas_required").orElse(true)
-        && secrets.termsOfAll(call, asked.namespace()).value().casRequired();
+        && secrets.defaults(call, asked.namespace()).value().casRequired();
     if (mandated) {
       asked.warn(MANDATED);
     }
-    return Envelope.done(call, asked, secrets.change(call, asked.place(), change));
+    return Envelope.done(call, asked, secrets.updateMetadata(call, asked.place(), change));
   }
 
   /** What the fields that were sent make of a secret's terms; a patch takes null for the usual. */
-  private static KvSecrets.Change change(VaultRequest asked, boolean patch) throws Failure {
+  private static MetadataUpdate change(VaultRequest asked, boolean patch) throws Failure {
     requireNoVersions(asked);
     OptionalLong most = versions(asked, patch);
     Optional<Boolean> cas = patch && isNull(asked, "cas_required") ? Optional.of(false) : asked.truth("cas_required");
@@ -131,8 +135,28 @@ final class MetadataRoutes {
       MetadataFields next = most.isPresent() ? old.withMaxVersions((int) most.getAsLong()) : old;
       next = cas.isPresent() ? next.withCasRequired(cas.get()) : next;
       next = length.isPresent() ? next.withLifetime(now, length.getAsLong()) : next;
-      return labels == null ? next : next.withLabels(Labels.changed(old.labels(), labels, patch));
+      return labels == null ? next : next.withCustomMetadata(customMetadata(old.customMetadata(), labels, patch));
     };
+  }
+
+  /** Replaces the custom metadata, or patches it, where null removes a key. Like Vault, it converts other scalars to strings. */
+  private static Map<String, String> customMetadata(Map<String, String> old, RawJson sent, boolean patch)
+      throws Failure {
+    Map<String, String> next = new HashMap<>(patch && !sent.isNull() ? old : Map.of());
+    Map<String, RawJson> members = sent.isObject() ? sent.members() : Map.of();
+    for (Map.Entry<String, RawJson> member : members.entrySet()) {
+      RawJson value = member.getValue();
+      if (value.isObject() || value.isArray()) {
+        throw VaultRequest.invalid("custom_metadata", "a value is no string");
+      }
+      if (value.isNull()) {
+        next.compute(member.getKey(), (_, _) -> patch ? null : "");
+      } else {
+        next.put(member.getKey(),
+            value.isString() ? value.text() : value.text().replace("true", "1").replace("false", "0"));
+      }
+    }
+    return next;
   }
 
   /** Who expects a version of the metadata must not believe that it was compared. */
@@ -157,7 +181,7 @@ final class MetadataRoutes {
   }
 
   private HttpResponse readConfig(Call call, VaultRequest asked) throws Exception {
-    Result<MetadataFields> found = secrets.termsOfAll(call, asked.namespace());
+    Result<MetadataFields> found = secrets.defaults(call, asked.namespace());
     MetadataFields all = found.value();
     return Envelope.data(call, asked, found.position(),
         out -> out.name("cas_required").bool(all.casRequired()).name("delete_version_after")
@@ -174,7 +198,7 @@ final class MetadataRoutes {
       return Envelope.done(call, asked, null);
     }
     long now = System.currentTimeMillis() * 1_000_000;
-    return Envelope.done(call, asked, secrets.changeAll(call, asked.namespace(), old -> {
+    return Envelope.done(call, asked, secrets.updateDefaults(call, asked.namespace(), old -> {
       MetadataFields next = most.isPresent() ? old.withMaxVersions((int) most.getAsLong()) : old;
       next = cas.isPresent() ? next.withCasRequired(cas.get()) : next;
       return length.isPresent() ? next.withLifetime(now, Math.max(length.getAsLong(), NEVER)) : next;
@@ -183,9 +207,9 @@ final class MetadataRoutes {
 
   private HttpResponse list(Call call, VaultRequest asked, boolean deep) throws Exception {
     String below = asked.path().isEmpty() || asked.path().endsWith("/") ? asked.path() : asked.path() + "/";
-    Result<KvNames.Listing> found = names.list(call, new KvNames.Wanted(asked.namespace(), below, deep,
-        asked.queryText("after"), Math.clamp(asked.query("limit"), 0, Integer.MAX_VALUE)));
-    KvNames.Listing listing = found.value();
+    Result<SecretNames.Folder> found = secrets.names().folder(call, asked.namespace(), below, deep,
+        asked.queryText("after"), Math.clamp(asked.query("limit"), 0, Integer.MAX_VALUE));
+    SecretNames.Folder listing = found.value();
     if (listing.omitted()) {
       asked.warn(OMITTED);
     }

@@ -1,5 +1,6 @@
 package io.spike.nexus.api.vault;
 
+import io.spike.api.ErrorCode;
 import io.spike.api.Limits;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.JsonOutput;
@@ -10,15 +11,18 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
-import io.spike.nexus.kv.KvSecret;
-import io.spike.nexus.kv.KvSecrets;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.secret.SecretState;
+import io.spike.nexus.secret.VersionChange;
+import io.spike.nexus.secret.VersionChange.Action;
+import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogPosition;
-import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
@@ -30,14 +34,14 @@ final class SecretRoutes {
   private static final String MERGE_PATCH = "application/merge-patch+json";
   private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w.+-]+/[\\w.+-]+");
 
-  private final KvSecrets secrets;
+  private final SecretService secrets;
 
-  private SecretRoutes(KvSecrets secrets) {
+  private SecretRoutes(SecretService secrets) {
     this.secrets = secrets;
   }
 
   /** The routes, by path below the mount and by method. */
-  static Map<String, Map<String, Route<?>>> of(KvSecrets secrets, Index index) {
+  static Map<String, Map<String, Route<?>>> of(SecretService secrets, Index index) {
     SecretRoutes routes = new SecretRoutes(secrets);
     Route<?> write = VaultRequest.secret(Operation.SECRET_PUT, routes::write);
     return Map.of(
@@ -46,20 +50,20 @@ final class SecretRoutes {
             "POST", write,
             "PATCH", VaultRequest.secret(Operation.SECRET_PUT, routes::patch),
             "DELETE", VaultRequest.secret(Operation.SECRET_DELETE,
-                (call, asked) -> Envelope.done(call, asked, secrets.delete(call, asked.place(), List.of())))),
+                (call, asked) -> routes.change(call, asked, Action.DELETE, List.of()))),
         "subkeys/{path...}",
         Map.of("GET", VaultRequest.secret(Operation.SECRET_SUBKEYS, index.reached(routes::subkeys))),
-        "delete/{path...}", Map.of("POST", numbered(Operation.SECRET_DELETE, secrets::delete)),
-        "undelete/{path...}", Map.of("POST", numbered(Operation.SECRET_UNDELETE, secrets::undelete)),
-        "destroy/{path...}", Map.of("POST", numbered(Operation.SECRET_DESTROY, secrets::destroy)));
+        "delete/{path...}", Map.of("POST", routes.numbered(Operation.SECRET_DELETE, Action.DELETE)),
+        "undelete/{path...}", Map.of("POST", routes.numbered(Operation.SECRET_UNDELETE, Action.UNDELETE)),
+        "destroy/{path...}", Map.of("POST", routes.numbered(Operation.SECRET_DESTROY, Action.DESTROY)));
   }
 
-  /** What becomes of versions that are named. */
-  private interface VersionsWork {
-    LogPosition on(Call call, TenantPath place, List<Long> versions) throws Exception;
+  private HttpResponse change(Call call, VaultRequest asked, Action action, List<Long> versions) throws Exception {
+    return Envelope.done(call, asked,
+        secrets.change(call, asked.place(), VersionSelection.NEWEST, VersionChange.of(action, versions)).position());
   }
 
-  private static Route<VaultRequest> numbered(Operation operation, VersionsWork work) {
+  private Route<VaultRequest> numbered(Operation operation, Action action) {
     return VaultRequest.secret(operation, (call, asked) -> {
       List<Long> versions = asked.versions();
       if (versions.isEmpty()) {
@@ -68,33 +72,34 @@ final class SecretRoutes {
                 ? "no version number provided"
                 : "No version number provided");
       }
-      return Envelope.done(call, asked, work.on(call, asked.place(), versions));
+      return change(call, asked, action, versions);
     });
   }
 
   private HttpResponse read(Call call, VaultRequest asked) throws Exception {
-    Result<KvSecrets.Found> found = secrets.read(call, asked.place(), asked.query("version"));
-    try (KvSecrets.Found there = found.value()) {
+    Result<SecretService.Found> found = secrets.read(call, asked.place(), VersionSelection.NEWEST,
+        asked.query("version"));
+    try (SecretService.Found there = found.value()) {
       return answer(call, asked, found.position(), there, "data",
           there.value() == null ? null : RawJson.of(there.value().json()));
     }
   }
 
   /** A version that readers do not get is 404, and says why. */
-  private static HttpResponse answer(Call call, VaultRequest asked, LogPosition position, KvSecrets.Found found,
+  private static HttpResponse answer(Call call, VaultRequest asked, LogPosition position, SecretService.Found found,
       String name,
       @Nullable RawJson data) {
     return Envelope.data(found.value() == null ? 404 : 200, call, asked, position, out -> {
       out.name(name).raw(data == null ? RawJson.NULL : data).name("metadata").beginObject();
-      metadata(out, found.secret().own().labels(), found.version());
+      metadata(out, found.metadata().customMetadata(), found.version());
       out.endObject();
     });
   }
 
-  private static void metadata(JsonOutput out, SortedMap<String, String> labels, KvSecret.Version version) {
-    out.name("created_time").string(time(version.state().created())).name("custom_metadata");
+  private static void metadata(JsonOutput out, SortedMap<String, String> labels, SecretState.Version version) {
+    out.name("created_time").string(time(version.stored().created())).name("custom_metadata");
     labels(out, labels);
-    out.name("deletion_time").string(time(version.ends())).name("destroyed").bool(version.destroyed())
+    out.name("deletion_time").string(deletionTime(version)).name("destroyed").bool(version.destroyed())
         .name("version").number(version.number());
   }
 
@@ -109,6 +114,11 @@ final class SecretRoutes {
     out.endObject();
   }
 
+  /** When the version was deleted, or else when it expires. */
+  static String deletionTime(SecretState.Version version) {
+    return time(version.deleted() != 0 ? version.deleted() : version.expiry());
+  }
+
   /** Empty where it never was. */
   static String time(long nanos) {
     return nanos == 0 ? "" : GoTime.format(Clocks.instant(nanos));
@@ -116,8 +126,9 @@ final class SecretRoutes {
 
   private HttpResponse subkeys(Call call, VaultRequest asked) throws Exception {
     long depth = asked.query("depth");
-    Result<KvSecrets.Found> found = secrets.read(call, asked.place(), asked.query("version"));
-    try (KvSecrets.Found there = found.value()) {
+    Result<SecretService.Found> found = secrets.read(call, asked.place(), VersionSelection.NEWEST,
+        asked.query("version"));
+    try (SecretService.Found there = found.value()) {
       return answer(call, asked, found.position(), there, "subkeys",
           there.value() == null ? null : structure(RawJson.of(there.value().json()), depth == 0 ? -1 : depth));
     }
@@ -136,7 +147,7 @@ final class SecretRoutes {
   private HttpResponse write(Call call, VaultRequest asked) throws Exception {
     byte[] json = data(asked).bytes();
     try {
-      return written(call, asked, secrets.write(call, asked.place(), json, cas(asked)));
+      return written(call, asked, secrets.write(call, asked.place(), VersionSelection.NEWEST, json, cas(asked)));
     } finally {
       Crypto.wipe(json);
     }
@@ -176,16 +187,19 @@ final class SecretRoutes {
     }
   }
 
-  private static HttpResponse written(Call call, VaultRequest asked, Result<KvSecrets.Found> made) {
-    KvSecrets.Found now = made.value();
+  private static HttpResponse written(Call call, VaultRequest asked, Result<SecretService.Found> made) {
+    SecretService.Found now = made.value();
     return Envelope.data(200, call, asked, made.position(),
-        out -> metadata(out, now.secret().own().labels(), now.version()));
+        out -> metadata(out, now.metadata().customMetadata(), now.version()));
   }
 
   private HttpResponse patch(Call call, VaultRequest asked) throws Exception {
-    requireMergePatch(asked);
+    Optional<HttpResponse> refusal = unlessMergePatch(asked);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
     RawJson patch = data(asked);
-    Result<KvSecrets.Found> made = secrets.patch(call, asked.place(), old -> {
+    Result<SecretService.Found> made = secrets.patch(call, asked.place(), VersionSelection.NEWEST, old -> {
       byte[] json = RawJson.of(old).patched(patch);
       if (json.length > Limits.MAX_VALUE_BYTES) {
         Crypto.wipe(json);
@@ -193,21 +207,22 @@ final class SecretRoutes {
       }
       return json;
     }, cas(asked));
-    KvSecrets.Found now = made.value();
-    return now.version().gone()
+    SecretService.Found now = made.value();
+    return !now.version().readable()
         ? Envelope.data(404, call, asked, made.position(),
-            out -> metadata(out, now.secret().own().labels(), now.version()))
+            out -> metadata(out, now.metadata().customMetadata(), now.version()))
         : written(call, asked, made);
   }
 
-  /** Clients fall back to read and write where they are told that a patch is not taken. */
-  static void requireMergePatch(VaultRequest asked) throws Failure {
+  /** The 415 response if the body is not a merge patch. Clients then fall back to a read and a write. */
+  static Optional<HttpResponse> unlessMergePatch(VaultRequest asked) throws Failure {
     String type = asked.in().header("Content-Type").orElse("").split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
     if (!MEDIA_TYPE.matcher(type).matches()) {
       throw Failure.badRequest("mime: no media type");
     }
-    if (!type.equals(MERGE_PATCH)) {
-      throw VaultFailures.noPatch(type);
-    }
+    return type.equals(MERGE_PATCH)
+        ? Optional.empty()
+        : Optional.of(VaultFailures.told(415, ErrorCode.API_BAD_REQUEST.wire(),
+            "PATCH requires Content-Type of " + MERGE_PATCH + ", provided " + type));
   }
 }

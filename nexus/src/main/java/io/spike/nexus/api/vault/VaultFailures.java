@@ -7,7 +7,7 @@ import io.spike.api.Reason;
 import io.spike.api.wire.JsonOutput;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.kv.KvSecrets;
+import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.tenant.Tenants;
 import java.util.List;
 
@@ -30,22 +30,20 @@ final class VaultFailures {
   static final Failure NO_CREDENTIALS = Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
 
   private static final String JSON = "application/json";
-  private static final String NO_PATCH = "PATCH requires Content-Type of application/merge-patch+json, provided ";
+  private static final String CAS_MISMATCH = "check-and-set parameter did not match the current version";
 
   private VaultFailures() {}
-
-  /** Rendered as 415: a patch came as {@code type}, which is printable ASCII. */
-  static Failure noPatch(String type) {
-    return Failure.badRequest(NO_PATCH + type);
-  }
 
   static HttpResponse render(Failure failure) {
     String sentence = failure.sentence() == null ? "internal error" : failure.sentence();
     if (failure == UNSUPPORTED || failure == NO_PUSH) {
       return errors(405, several(sentence));
     }
-    if (sentence.startsWith(NO_PATCH)) {
-      return errors(415, sentence);
+    if (failure == SecretService.CAS_REQUIRED) {
+      return errors(400, "check-and-set parameter required for this call");
+    }
+    if (!failure.violations().isEmpty()) {
+      return errors(400, several(failure.violations().toArray(String[]::new)));
     }
     if (failure == TOO_LARGE) {
       return errors(413, sentence);
@@ -59,10 +57,10 @@ final class VaultFailures {
     }
     return switch (failure.code()) {
       case ACCESS_UNAUTHORIZED -> errors(403, failure == NO_CREDENTIALS ? sentence : several("permission denied"));
-      case API_NOT_FOUND -> failure == NO_NAMESPACE || sentence.equals(Tenants.UNKNOWN)
+      case API_NOT_FOUND -> failure == NO_NAMESPACE || failure == Tenants.UNKNOWN
           ? errors(404, "namespace not found")
           : errors(404);
-      case ENTITY_EXISTS -> errors(400, KvSecrets.MISMATCH);
+      case ENTITY_EXISTS -> errors(400, CAS_MISMATCH);
       case TENANT_SUSPENDED ->
         errors(503, "API access to this namespace has been locked by an administrator: " + sentence);
       case TENANT_SEALED -> errors(503, "namespace is sealed");

@@ -55,8 +55,8 @@ public final class VaultKvApi implements Api {
   public VaultKvApi(Services services, Set<String> others) {
     Index index = new Index(services.node(), services.tokens());
     Map<String, Map<String, Route<?>>> all = new HashMap<>();
-    SecretRoutes.of(services.kvSecrets(), index).forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
-    MetadataRoutes.of(services.kvSecrets(), services.kvNames(), index)
+    SecretRoutes.of(services.secrets(), index).forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
+    MetadataRoutes.of(services.secrets(), index)
         .forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
     all.putAll(MountRoutes.of());
     all.putAll(StatusRoutes.of(services.node()));

@@ -10,8 +10,8 @@ import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Match;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretValue;
-import io.spike.nexus.secret.Secrets;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.tenant.TenantPath;
 import java.net.URLDecoder;
@@ -29,10 +29,10 @@ final class Webhook {
 
   private static final String ROOT = "/secrets/";
 
-  private final Secrets secrets;
+  private final SecretService secrets;
   private final Route<?> route;
 
-  Webhook(Secrets secrets, Index index) {
+  Webhook(SecretService secrets, Index index) {
     this.secrets = secrets;
     this.route = VaultRequest.secret(Operation.SECRET_GET, index.reached(this::read));
   }

@@ -1,4 +1,4 @@
-package io.spike.nexus.kv;
+package io.spike.nexus.secret;
 
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.RefusedException;
@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
 
 /**
  * Writes of which nobody could say whether they took effect. Vault's clients send such a request again and do not say that it is the same,
@@ -50,6 +49,12 @@ final class IdempotencyCache {
     T as(Attempt attempt) throws Exception;
   }
 
+  /** Examines the result of a write. */
+  @FunctionalInterface
+  interface Check<T> {
+    boolean test(T result) throws Exception;
+  }
+
   /**
    * Does {@code write}.
    *
@@ -58,7 +63,7 @@ final class IdempotencyCache {
    *     forgotten what the first was, since its values are gone
    * @param parts who writes what and where: equal for equal requests
    */
-  <T> T once(Attempt own, Write<T> write, Predicate<T> stands, byte[]... parts) throws Exception {
+  <T> T once(Attempt own, Write<T> write, Check<T> stands, byte[]... parts) throws Exception {
     String what = HexFormat.of().formatHex(digest(parts));
     Optional<Attempt> first = earlier(what).filter(attempt -> !attempt.equals(own));
     if (first.isPresent()) {

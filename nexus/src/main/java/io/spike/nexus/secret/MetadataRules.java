@@ -1,0 +1,60 @@
+package io.spike.nexus.secret;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.nexus.call.Failure;
+import io.spike.store.metadata.MetadataFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Validates metadata before it is written, through any API. The limits and the messages are Vault's. */
+final class MetadataRules {
+
+  private static final int MAX_KEYS = 64;
+  private static final int MAX_KEY_BYTES = 128;
+  private static final int MAX_VALUE_BYTES = 512;
+  private static final String PREFIX = "custom_metadata validation failed: ";
+
+  private MetadataRules() {}
+
+  /** Checks only what changes, so that a value written under other rules does not block unrelated updates. */
+  static void validate(MetadataFields old, MetadataFields next) throws Failure {
+    List<String> violations = next.customMetadata().equals(old.customMetadata())
+        ? List.of()
+        : violations(next.customMetadata());
+    if (!violations.isEmpty()) {
+      throw Failure.invalid(violations);
+    }
+  }
+
+  private static List<String> violations(Map<String, String> custom) {
+    if (custom.size() > MAX_KEYS) {
+      return List.of(PREFIX + "payload must contain at most " + MAX_KEYS + " keys, provided " + custom.size());
+    }
+    List<String> violations = new ArrayList<>();
+    custom.forEach((key, value) -> {
+      checkLength(violations, "length of key \"" + key + "\"", "key", key, MAX_KEY_BYTES);
+      checkLength(violations, "length of value for key \"" + key + "\"", "value", value, MAX_VALUE_BYTES);
+      if (!isPrintable(key)) {
+        violations.add(PREFIX + "a key contains unprintable characters");
+      }
+      if (!isPrintable(value)) {
+        violations.add(PREFIX + "value for key \"" + key + "\" contains unprintable characters");
+      }
+    });
+    return violations;
+  }
+
+  private static void checkLength(List<String> violations, String subject, String kind, String text, int max) {
+    int length = text.getBytes(UTF_8).length;
+    if (length == 0 || length > max) {
+      violations.add(PREFIX + subject + " is " + length + " but must be 0 < len(" + kind + ") <= " + max);
+    }
+  }
+
+  private static boolean isPrintable(String text) {
+    return text.codePoints().noneMatch(c -> Character.isISOControl(c) || !Character.isDefined(c)
+        || (Character.isSpaceChar(c) && c != ' '));
+  }
+}

@@ -1,0 +1,323 @@
+package io.spike.nexus.secret;
+
+import static io.spike.nexus.secret.VersionSelection.CURRENT;
+import static io.spike.nexus.secret.VersionSelection.NEWEST;
+
+import io.spike.api.ErrorCode;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.log.ReadView;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.Writer;
+import io.spike.nexus.tenant.Tenants;
+import io.spike.store.EventStore;
+import io.spike.store.log.LogPosition;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.secret.Secret;
+import io.spike.store.tenant.TenantPath;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and changes secrets and their metadata for the SPIKE, native and Vault APIs. The APIs differ only in their {@link VersionSelection}
+ * and in how they present results. Paths arrive {@linkplain SecretPaths validated} and authorized. Thread-safe.
+ */
+@SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
+public final class SecretService {
+
+  /** A write without a check-and-set value to a secret that requires one. */
+  public static final Failure CAS_REQUIRED = Failure.badRequest("this secret requires check-and-set (cas_required):"
+      + " write it with 'spike secret put --cas N', or with 'cas' in POST /v1/secrets/write, where N is the current"
+      + " version from 'spike secret metadata get', or 0 if there is none");
+  /** The version does not exist or is not readable. */
+  public static final Failure NO_VERSION = Failure.notFound("there is no such version");
+
+  private final EventStore store;
+  private final Tenants tenants;
+  private final Reader reader;
+  private final Writer writer;
+  private final MetadataReader metadata;
+  private final SecretNames names;
+  private final IdempotencyCache retries;
+  private final int maxVersions;
+  private final Function<String, Optional<Instant>> lastRead;
+
+  /**
+   * Creates the service.
+   *
+   * @param maxVersions how many versions a new secret keeps unless its metadata says otherwise
+   * @param lastRead when the values at a path were last read, as far as this node knows
+   */
+  public SecretService(EventStore store, Tenants tenants, Reader reader, Writer writer, MetadataReader metadata,
+      InstantSource clock, int maxVersions, Function<String, Optional<Instant>> lastRead) {
+    this.store = store;
+    this.tenants = tenants;
+    this.reader = reader;
+    this.writer = writer;
+    this.metadata = metadata;
+    this.names = new SecretNames(store, reader, metadata);
+    this.retries = new IdempotencyCache(clock);
+    this.maxVersions = maxVersions;
+    this.lastRead = lastRead;
+  }
+
+  /**
+   * A version with the metadata of its secret. The caller closes it.
+   *
+   * @param value null if the version is not readable, and in the result of a write
+   */
+  public record Found(MetadataFields metadata, SecretState.Version version, @Nullable SecretValue value)
+      implements
+        AutoCloseable {
+
+    @Override
+    public void close() {
+      if (value != null) {
+        value.close();
+      }
+    }
+  }
+
+  /** Listing. */
+  public SecretNames names() {
+    return names;
+  }
+
+  // ---- reads
+
+  /** The values of a readable version, 0 meaning the current one. The caller closes them. */
+  public Result<SecretValue> get(Call call, TenantPath path, long version) throws Exception {
+    Result<Found> found = read(call, path, CURRENT, version);
+    SecretValue value = found.value().value();
+    if (value == null) {
+      throw NO_VERSION;
+    }
+    return new Result<>(value, found.position());
+  }
+
+  /** A version, 0 meaning the selected one, with its values if it is readable. */
+  public Result<Found> read(Call call, TenantPath path, VersionSelection selection, long version) throws Exception {
+    call.rights().requireAuthorized(path);
+    Result<Found> found = reader.read(call, view -> read(call, view, path, selection, version));
+    if (found.value().value() != null) {
+      call.reads(found.value().version().number());
+    }
+    return found;
+  }
+
+  private Found read(Call call, ReadView view, TenantPath path, VersionSelection selection, long number)
+      throws Exception {
+    int tenant = view.tenant(path.tenant()).orElseThrow(Tenants::unknown);
+    MetadataReader.Snapshot snapshot = metadata.of(call, view);
+    // Finding one live version in the past is much cheaper than rebuilding all of them.
+    SecretState secret = selection == CURRENT
+        ? snapshot.settings(tenant, path.path())
+        : snapshot.secret(tenant, path.path());
+    SecretState.Version version = (selection == CURRENT
+        ? view.version(tenant, path.path(), number).map(secret::describe)
+        : secret.version(selection, Math.max(number, 0)))
+        .orElseThrow(() -> selection == NEWEST || view.isPast() || store.secret(tenant, path.path()).isPresent()
+            ? NO_VERSION
+            : names.noSecret(call, path));
+    if (!version.readable()) {
+      return new Found(secret.metadata(), version, null);
+    }
+    if (view.isPast() && metadata.latest().secret(tenant, path.path()).version(CURRENT, version.number())
+        .filter(SecretState.Version::readable).isEmpty()) {
+      // Reading as of an earlier moment must not get around a later delete or expiry.
+      call.rights().requireSuper();
+    }
+    Optional<SecretValue> value = SecretValue.read(store, version.stored());
+    if (value.isEmpty() && view.isPast()) {
+      throw Failure.of(ErrorCode.VALUE_ERASED,
+          "version " + version.number() + " was there then, its value was erased since");
+    }
+    return new Found(secret.metadata(), version, value.orElse(null));
+  }
+
+  /**
+   * A secret's versions and metadata.
+   *
+   * @param detailed for how many of the newest versions to look up the writer and the value
+   */
+  public Result<SecretDescription> describe(Call call, TenantPath path, VersionSelection selection, int detailed)
+      throws Exception {
+    call.rights().requireAuthorized(path);
+    return reader.read(call, view -> {
+      int tenant = view.tenant(path.tenant()).orElseThrow(Tenants::unknown);
+      SecretState secret = metadata.of(call, view).secret(tenant, path.path());
+      if (!secret.exists(selection)) {
+        throw names.noSecret(call, path);
+      }
+      SecretState today = view.isPast() ? metadata.latest().settings(tenant, path.path()) : secret;
+      boolean mayRead = mayRead(call, path);
+      List<SecretDescription.Version> versions = new ArrayList<>();
+      secret.versions(selection).reversed().stream().limit(detailed).forEach(version -> {
+        Optional<SecretValue> value = SecretValue.read(store, version.stored());
+        long expiry = today.describe(version.stored()).expiry();
+        boolean shown = mayRead && (expiry == 0 || expiry > today.time());
+        if (!shown) {
+          value.ifPresent(SecretValue::close);
+        }
+        versions.add(new SecretDescription.Version(version,
+            store.descriptor(version.stored().sequence()).map(descriptor -> descriptor.actor()).orElse(""),
+            version.restorable() && value.isPresent(), shown ? value.orElse(null) : null));
+      });
+      return new SecretDescription(secret, secret.maxVersions(maxVersions),
+          detailed == 0 ? null : lastRead.apply(path.full()).orElse(null), versions);
+    });
+  }
+
+  /** A tenant's settings for all its secrets. */
+  public Result<MetadataFields> defaults(Call call, String tenant) throws Exception {
+    return reader.read(call,
+        view -> view.tenant(tenant).map(metadata.of(call, view)::defaults).orElse(MetadataFields.NONE));
+  }
+
+  // ---- writes
+
+  /** {@link #write} without check-and-set, for callers that need only the version number. Does not wait for this node to apply it. */
+  public Result<Long> put(Call call, TenantPath path, byte[] json) throws Exception {
+    Result<Secret.Version> written = valueWrite(creating(call, path), CURRENT, OptionalLong.empty()).put(json);
+    return new Result<>(written.value().number(), written.position());
+  }
+
+  /**
+   * Writes a new version.
+   *
+   * @param json the values in their stored form; the caller wipes them
+   * @param cas the version that {@code selection} must select, 0 for none; empty for any
+   */
+  public Result<Found> write(Call call, TenantPath path, VersionSelection selection, byte[] json, OptionalLong cas)
+      throws Exception {
+    SecretLog log = creating(call, path);
+    return written(log, valueWrite(log, selection, cas).put(json));
+  }
+
+  /**
+   * Writes a new version derived from the selected one.
+   *
+   * @param cas as for {@link #write}
+   * @return the new version; or the newest one if it is not readable, in which case nothing is written
+   */
+  public Result<Found> patch(Call call, TenantPath path, VersionSelection selection, Patch patch, OptionalLong cas)
+      throws Exception {
+    SecretLog log = confirmed(call, path);
+    if (selection == CURRENT ? store.secret(log.tenant(), path.path()).isEmpty() : log.state().head(NEWEST) == 0) {
+      throw names.noSecret(call, path);
+    }
+    Optional<Result<Secret.Version>> written = valueWrite(log, selection, cas).patch(patch, mayRead(call, path));
+    if (written.isPresent()) {
+      return written(log, written.get());
+    }
+    SecretState secret = log.state();
+    SecretState.Version unreadable = secret.version(selection, 0)
+        .filter(version -> selection == NEWEST && !version.readable())
+        .orElseThrow(() -> Failure.notFound("no version is there to patch"));
+    return new Result<>(new Found(secret.metadata(), unreadable, null), store.state().position());
+  }
+
+  /** Reports the version as it was written, whatever has happened to it since: after an error, the client would write it again. */
+  private static Result<Found> written(SecretLog log, Result<Secret.Version> written) throws Exception {
+    log.await(written.position().sequence());
+    SecretState secret = log.metadata().latest().settings(log.tenant(), log.path());
+    return new Result<>(new Found(secret.metadata(),
+        new SecretState.Version(written.value(), secret.describe(written.value()).expiry(), false), null),
+        written.position());
+  }
+
+  /** The values that were current just before {@code written}, if the caller may read them. The caller closes them. */
+  public @Nullable SecretValue replacedBy(Call call, TenantPath path, SecretState.Version written) throws Failure {
+    int tenant = tenants.known(path.tenant());
+    // Read as of the entry before, because a secret that keeps one version has already dropped it.
+    return !mayRead(call, path)
+        ? null
+        : store.asOf(written.stored().sequence() - 1).version(tenant, path.path(), 0)
+            .filter(version -> metadata.latest().settings(tenant, path.path()).describe(version).readable())
+            .flatMap(version -> SecretValue.read(store, version)).orElse(null);
+  }
+
+  /** Deletes, undeletes or destroys versions, and returns the version that is current afterwards, 0 for none. */
+  public Result<Long> change(Call call, TenantPath path, VersionSelection selection, VersionChange change)
+      throws Exception {
+    Optional<SecretLog> log = confirmedIfTenantExists(call, path);
+    if (log.isEmpty() && selection == NEWEST) {
+      return new Result<>(0L, store.state().position());
+    }
+    if (store.secret(log.orElseThrow(Tenants::unknown).tenant(), path.path()).isEmpty() && selection == CURRENT) {
+      throw names.noSecret(call, path);
+    }
+    LogPosition position = new VersionEdit(log.get(), selection).apply(change);
+    return new Result<>(log.get().state().current(), position);
+  }
+
+  /** Destroys all versions and deletes the metadata. Version numbers are not reused. */
+  public LogPosition remove(Call call, TenantPath path) throws Exception {
+    Optional<SecretLog> log = confirmedIfTenantExists(call, path);
+    return log.isEmpty() ? store.state().position() : new VersionEdit(log.get(), NEWEST).remove();
+  }
+
+  /** Updates a secret's metadata. The secret need not have a version yet. */
+  public LogPosition updateMetadata(Call call, TenantPath path, MetadataUpdate update) throws Exception {
+    return update(creating(call, path), MetadataFields.name(path.path()), update);
+  }
+
+  /** Updates a tenant's settings for all its secrets. */
+  public LogPosition updateDefaults(Call call, String tenant, MetadataUpdate update) throws Exception {
+    return update(log(call, tenants.existingOrNew(call, tenant), ""), MetadataFields.ALL, update);
+  }
+
+  private LogPosition update(SecretLog log, String name, MetadataUpdate update) throws Exception {
+    reader.confirm(log.call().deadline());
+    while (true) {
+      long sequence = store.notes().sequence(log.tenant(), name);
+      MetadataFields old = metadata.fields(sequence);
+      MetadataFields next = update.of(old);
+      MetadataRules.validate(old, next);
+      try {
+        return log.commit(List.of(SecretLog.replace(name, sequence, next.at(metadata.now()))));
+      } catch (Failure e) {
+        if (!SecretLog.isConflict(e)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private ValueWrite valueWrite(SecretLog log, VersionSelection selection, OptionalLong cas) {
+    return new ValueWrite(log, selection, cas, retries, maxVersions);
+  }
+
+  /** For a write that may create the tenant. */
+  private SecretLog creating(Call call, TenantPath path) throws Exception {
+    call.rights().requireAuthorized(path);
+    return log(call, tenants.existingOrNew(call, path.tenant()), path.path());
+  }
+
+  private SecretLog confirmed(Call call, TenantPath path) throws Exception {
+    return confirmedIfTenantExists(call, path).orElseThrow(Tenants::unknown);
+  }
+
+  /** For a change that is derived from the secret's state, so that this node must catch up first. */
+  private Optional<SecretLog> confirmedIfTenantExists(Call call, TenantPath path) throws Exception {
+    call.rights().requireAuthorized(path);
+    reader.confirm(call.deadline());
+    return store.tenant(path.tenant()).map(tenant -> log(call, tenant, path.path()));
+  }
+
+  private SecretLog log(Call call, int tenant, String path) {
+    return new SecretLog(store, reader, writer, metadata, call, tenant, path);
+  }
+
+  private boolean mayRead(Call call, TenantPath path) {
+    return call.rights().allow(Operation.SECRET_GET, path.full(), store.state());
+  }
+}

@@ -1,0 +1,154 @@
+package io.spike.nexus.secret;
+
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.secret.Secret;
+import io.spike.store.secret.SecretCommand;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A secret at one moment, without its values: the stored versions combined with the metadata, which the log cannot read. All APIs take
+ * settings and expiry from here. Immutable. Times and durations are in nanoseconds, times since 1970.
+ *
+ * @param stored null if no version was ever written, or only {@linkplain MetadataReader.Snapshot#settings the settings} were read
+ * @param metadataSequence the sequence of the entry that holds {@code metadata}; 0 if there is none
+ * @param defaults the tenant's settings for all its secrets
+ * @param time the moment at which expiry is evaluated
+ */
+public record SecretState(@Nullable Secret stored, long metadataSequence, MetadataFields metadata,
+    MetadataFields defaults, long time) {
+
+  /**
+   * One version.
+   *
+   * @param expiry when it expires or expired; 0 for never
+   * @param expired whether it is unreadable only because it has expired
+   */
+  public record Version(Secret.Version stored, long expiry, boolean expired) {
+
+    public long number() {
+      return stored.number();
+    }
+
+    public boolean readable() {
+      return stored.live() && !expired;
+    }
+
+    public boolean destroyed() {
+      return !stored.hasValue();
+    }
+
+    /** Whether undelete would make it readable again. */
+    public boolean restorable() {
+      return stored.hidden() || expired;
+    }
+
+    /** When it was deleted or expired; 0 if neither happened. */
+    public long deleted() {
+      return expired ? expiry : stored.deleted();
+    }
+  }
+
+  /** Whether a write must state the version it expects. */
+  public boolean casRequired() {
+    return metadata.casRequired() || defaults.casRequired();
+  }
+
+  /** How many versions the next write keeps; {@code standard} applies to a new secret without a setting. */
+  public int maxVersions(int standard) {
+    int configured = Math.max(metadata.maxVersions(), defaults.maxVersions());
+    return configured != 0 ? configured : stored != null ? stored.maxVersions() : standard;
+  }
+
+  /**
+   * The command that writes the next version and applies {@link #maxVersions}.
+   *
+   * @param current the version that the log must have as current, 0 for none; empty for any
+   */
+  public SecretCommand writeCommand(OptionalLong current, int standardMaxVersions) {
+    if (metadata.maxVersions() == 0 && defaults.maxVersions() == 0) {
+      return new SecretCommand.WriteSecret(current, standardMaxVersions);
+    }
+    SecretCommand write = new SecretCommand.WriteKeeping(maxVersions(standardMaxVersions));
+    return current.isPresent() ? new SecretCommand.IfCurrent(current.getAsLong(), write) : write;
+  }
+
+  /** The lifetime of a version written from now on; 0 if it does not expire. */
+  public long lifetime() {
+    return lifetime(Long.MAX_VALUE);
+  }
+
+  private long lifetime(long created) {
+    long ofTenant = defaults.lifetime(created);
+    long own = metadata.lifetime(created);
+    return ofTenant < 0 ? 0 : ofTenant == 0 || own == 0 ? ofTenant + own : Math.min(ofTenant, own);
+  }
+
+  /** False if no version has ever had an expiry time. */
+  public boolean mayExpire() {
+    return metadata.mayExpire() || defaults.mayExpire();
+  }
+
+  /** Applies the metadata to a stored version of this secret. */
+  public Version describe(Secret.Version version) {
+    long lifetime = lifetime(version.created());
+    long expiry = metadata.expiries().getOrDefault(version.number(), lifetime == 0 ? 0 : version.created() + lifetime);
+    return new Version(version, expiry, version.live() && expiry != 0 && expiry <= time);
+  }
+
+  /** The versions that are kept, ascending. KV version 2 forgets those that were deleted together with the metadata. */
+  public List<Version> versions(VersionSelection selection) {
+    return stored == null
+        ? List.of()
+        : stored.versions().stream().filter(version -> isKnown(selection, version)).map(this::describe).toList();
+  }
+
+  /** A version by its number, readable or not; 0 means the {@link #head}. */
+  public Optional<Version> version(VersionSelection selection, long number) {
+    return Optional.ofNullable(stored).flatMap(secret -> secret.version(number == 0 ? head(selection) : number))
+        .filter(version -> isKnown(selection, version)).map(this::describe);
+  }
+
+  private boolean isKnown(VersionSelection selection, Secret.Version version) {
+    return selection == VersionSelection.CURRENT || version.number() > metadata.removed();
+  }
+
+  /** The number of the version that {@code selection} selects, even if it has expired; 0 if there is none. */
+  public long head(VersionSelection selection) {
+    return stored == null ? 0 : switch (selection) {
+      case CURRENT -> stored.current();
+      case NEWEST -> stored.highest() > metadata.removed() ? stored.highest() : 0;
+    };
+  }
+
+  /** The version that a read without a number returns; 0 if there is none. Expiry does not fall back to an older version. */
+  public long current() {
+    return version(VersionSelection.CURRENT, 0).filter(Version::readable).map(Version::number).orElse(0L);
+  }
+
+  /** SPIKE's oldest version; 0 if there is none. */
+  public long oldest() {
+    List<Version> versions = versions(VersionSelection.CURRENT);
+    return stored != null && versions.stream().noneMatch(Version::expired)
+        ? stored.oldest()
+        : versions.stream().filter(Version::readable).mapToLong(Version::number).findFirst().orElse(0);
+  }
+
+  /** Whether the secret has versions or metadata. */
+  public boolean exists(VersionSelection selection) {
+    return metadata.created() != 0
+        || (stored != null && (selection == VersionSelection.CURRENT || head(selection) != 0));
+  }
+
+  /** When the first version was written or, if there is none, the metadata. */
+  public long created() {
+    return stored == null ? metadata.created() : stored.created();
+  }
+
+  /** When the current version last changed or, if there never was one, the metadata. */
+  public long updated() {
+    return stored == null ? metadata.updated() : stored.updated();
+  }
+}
