@@ -139,7 +139,7 @@ final class Attempts implements AutoCloseable {
       Failure last = null;
       while (true) {
         checkOpen();
-        URI address = endpoints.next(tried, operation.isRead());
+        URI address = endpoints.next(tried, operation.endpoint().prefersNearestNode());
         if (address == null) {
           if (last == null || isHopeless())
             throw failed(last);
@@ -289,14 +289,16 @@ final class Attempts implements AutoCloseable {
         return builder.version(HttpClient.Version.HTTP_1_1).build();
       if (streamed != null) {
         // Streams of any size would hold up the small requests of a connection that they shared.
-        return builder.version(HttpClient.Version.HTTP_1_1).header("Content-Type", operation.contentType())
+        return builder.version(HttpClient.Version.HTTP_1_1)
+            .header("Content-Type", operation.endpoint().requestContentType())
             .expectContinue(streamed.isLarge())
             .POST(streamed.body()).build();
       }
       byte[] body = operation.body();
       return body == null
           ? builder.build()
-          : builder.header("Content-Type", operation.contentType()).POST(HttpRequest.BodyPublishers.ofByteArray(body))
+          : builder.header("Content-Type", operation.endpoint().requestContentType())
+              .POST(HttpRequest.BodyPublishers.ofByteArray(body))
               .build();
     }
 

@@ -4,10 +4,8 @@ import io.spike.api.AuditGap;
 import io.spike.api.AuditPage;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
-import io.spike.api.ErrorCode;
 import io.spike.api.Recording;
 import io.spike.api.Retention;
-import io.spike.api.Routes;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
@@ -15,9 +13,7 @@ import io.spike.api.UnusedAnswer;
 import io.spike.api.UnusedRequest;
 import io.spike.api.WhoCanAnswer;
 import io.spike.api.WhoCanRequest;
-import io.spike.api.wire.AuditQueryCodecs;
-import io.spike.api.wire.AuditUseCodecs;
-import io.spike.api.wire.Codec;
+import io.spike.api.endpoint.AuditEndpoints;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +54,7 @@ public final class Audit {
 
   /** One page of records, newest first. */
   public AuditPage page(AuditQuery query) {
-    AuditPage page = post(Routes.AUDIT_QUERY, AuditQueryCodecs.QUERY.encode(query), AuditQueryCodecs.PAGE,
-        AuditPage::err);
+    AuditPage page = client.call(AuditEndpoints.AUDIT_QUERY, query);
     page.gaps().forEach(gaps);
     return page;
   }
@@ -111,8 +105,7 @@ public final class Audit {
     Map<Kind, SecretUse> uses = new LinkedHashMap<>();
     String next = "";
     do {
-      SecretUsesAnswer page = post(Routes.AUDIT_USES, AuditUseCodecs.USES_REQUEST.encode(request.after(next)),
-          AuditUseCodecs.USES_ANSWER, SecretUsesAnswer::err);
+      SecretUsesAnswer page = client.call(AuditEndpoints.AUDIT_USES, request.after(next));
       page.gaps().forEach(gaps);
       page.uses()
           .forEach(use -> uses.merge(
@@ -129,9 +122,7 @@ public final class Audit {
    * @param action {@code read}, {@code write} or {@code list}
    */
   public WhoCanAnswer whoCan(String path, String action) {
-    WhoCanAnswer answer = post(Routes.AUDIT_WHO_CAN,
-        AuditUseCodecs.WHO_CAN_REQUEST.encode(new WhoCanRequest(path, action)),
-        AuditUseCodecs.WHO_CAN_ANSWER, WhoCanAnswer::err);
+    WhoCanAnswer answer = client.call(AuditEndpoints.AUDIT_WHO_CAN, new WhoCanRequest(path, action));
     answer.gaps().forEach(gaps);
     return answer;
   }
@@ -143,9 +134,7 @@ public final class Audit {
     Set<AuditGap> leftOut = new LinkedHashSet<>();
     String next = "";
     do {
-      UnusedAnswer page = post(Routes.AUDIT_UNUSED,
-          AuditUseCodecs.UNUSED_REQUEST.encode(new UnusedRequest(since, next)),
-          AuditUseCodecs.UNUSED_ANSWER, UnusedAnswer::err);
+      UnusedAnswer page = client.call(AuditEndpoints.AUDIT_UNUSED, new UnusedRequest(since, next));
       secrets.addAll(page.secrets());
       policies.addAll(page.policies());
       leftOut.addAll(page.gaps());
@@ -162,8 +151,7 @@ public final class Audit {
    * @return how they are
    */
   public String recording(String tenant, String mode) {
-    return post(Routes.AUDIT_RECORDING, AuditUseCodecs.RECORDING.encode(new Recording(tenant, mode, null)),
-        AuditUseCodecs.RECORDING, Recording::err).mode();
+    return client.call(AuditEndpoints.AUDIT_RECORDING, new Recording(tenant, mode, null)).mode();
   }
 
   /**
@@ -175,13 +163,6 @@ public final class Audit {
    * @return what is set, in days
    */
   public Retention retention(String tenant, @Nullable Long answers, @Nullable Long denials) {
-    return post(Routes.AUDIT_RETENTION, AuditUseCodecs.RETENTION.encode(new Retention(tenant, answers, denials, null)),
-        AuditUseCodecs.RETENTION, Retention::err);
-  }
-
-  private <T> T post(String route, byte[] body, Codec<T> codec, Function<T, @Nullable ErrorCode> err) {
-    T answer = client.post(route, Routes.ACTION_NONE, body, codec);
-    client.check(err.apply(answer));
-    return answer;
+    return client.call(AuditEndpoints.AUDIT_RETENTION, new Retention(tenant, answers, denials, null));
   }
 }

@@ -1,6 +1,6 @@
 package io.spike.client;
 
-import io.spike.api.Routes;
+import io.spike.api.endpoint.OperatorEndpoints;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,7 +22,7 @@ public final class Backups {
    */
   public void save(OutputStream file) throws IOException {
     // Of unknown length, so that the server is given the time that it takes to write it.
-    client.pass(Routes.BACKUP_SAVE, new Upload(InputStream::nullInputStream, -1, true), file);
+    client.pass(OperatorEndpoints.SAVE_BACKUP, new Upload(InputStream::nullInputStream, -1, true), file);
   }
 
   /**
@@ -31,6 +31,6 @@ public final class Backups {
    * @param part as the file has it
    */
   public void restore(byte[] part) {
-    client.octets(Routes.BACKUP_RESTORE, part);
+    client.call(OperatorEndpoints.RESTORE_BACKUP, part);
   }
 }

@@ -2,9 +2,7 @@ package io.spike.client;
 
 import io.spike.api.MemberDetails;
 import io.spike.api.MemberRequest;
-import io.spike.api.MembersAnswer;
-import io.spike.api.Routes;
-import io.spike.api.wire.MemberCodecs;
+import io.spike.api.endpoint.OperatorEndpoints;
 import java.util.List;
 
 /** Who votes on what the log holds, and who leads; from {@link SpikeClient#members()}, and fails as that does. */
@@ -18,7 +16,7 @@ public final class Members {
 
   /** Those that vote, and those that ask to. */
   public List<MemberDetails> list() {
-    return client.get(Routes.CLUSTER_MEMBERS, MemberCodecs.ANSWER).members();
+    return client.call(OperatorEndpoints.MEMBERS).members();
   }
 
   /**
@@ -27,23 +25,16 @@ public final class Members {
    * @return all as they are now; a conflict, with the reason, where it is refused
    */
   public List<MemberDetails> add(String node) {
-    return change(Routes.withAction(Routes.CLUSTER_MEMBERS, Routes.ACTION_ADD), node);
+    return client.call(OperatorEndpoints.ADD_MEMBER, new MemberRequest(node)).members();
   }
 
   /** Takes a node out of those that vote, whether it runs or not; as {@link #add}. */
   public List<MemberDetails> remove(String node) {
-    return change(Routes.withAction(Routes.CLUSTER_MEMBERS, Routes.ACTION_REMOVE), node);
+    return client.call(OperatorEndpoints.REMOVE_MEMBER, new MemberRequest(node)).members();
   }
 
   /** Has this node lead, or any other than the one that leads for an empty name; as {@link #add}. */
   public List<MemberDetails> lead(String node) {
-    return change(Routes.OPERATOR_TRANSFER, node);
-  }
-
-  private List<MemberDetails> change(String route, String node) {
-    MembersAnswer answer = client.post(route, Routes.ACTION_NONE, MemberCodecs.REQUEST.encode(new MemberRequest(node)),
-        MemberCodecs.ANSWER);
-    client.check(answer.err());
-    return answer.members();
+    return client.call(OperatorEndpoints.OPERATOR_TRANSFER, new MemberRequest(node)).members();
   }
 }

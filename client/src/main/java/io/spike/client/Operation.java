@@ -1,6 +1,6 @@
 package io.spike.client;
 
-import io.spike.api.Routes;
+import io.spike.api.endpoint.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,25 +8,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param target path and query
  * @param body null for a GET
- * @param contentType of the body
- * @param passage what is sent and received instead of {@code body}, piece by piece; null for nothing
+ * @param streamed sends and receives the bodies in chunks, in place of {@code body}; null if they are held in memory
  */
-record Operation(String target, byte @Nullable [] body, String contentType, @Nullable StreamedCall streamed) {
+record Operation(Endpoint<?, ?> endpoint, String target, byte @Nullable [] body, @Nullable StreamedCall streamed) {
 
-  /** Held whole. */
-  Operation(String target, byte @Nullable [] body, String contentType) {
-    this(target, body, contentType, null);
-  }
-
-  /** With a body in JSON, or none. */
-  Operation(String target, byte @Nullable [] body) {
-    this(target, body, "application/json");
-  }
-
-  /** Whether any node answers it as well as the leader, for the price of a question to that one. */
-  boolean isRead() {
-    return target.endsWith("=" + Routes.ACTION_GET) || target.endsWith("=" + Routes.ACTION_LIST)
-        || target.equals(Routes.SECRETS_NAMES);
+  Operation(Endpoint<?, ?> endpoint, byte @Nullable [] body) {
+    this(endpoint, endpoint.target(), body, null);
   }
 
   /** The target alone; a body may hold a secret. */

@@ -3,15 +3,13 @@ package io.spike.client;
 import io.spike.api.AuditSpan;
 import io.spike.api.DiffAnswer;
 import io.spike.api.DiffRequest;
-import io.spike.api.Routes;
 import io.spike.api.SimulateAnswer;
 import io.spike.api.SimulateRequest;
 import io.spike.api.SpanRequest;
 import io.spike.api.WhyAnswer;
 import io.spike.api.WhyRequest;
-import io.spike.api.wire.AuditCodecs;
-import io.spike.api.wire.ReportCodecs;
-import io.spike.api.wire.SimulateCodecs;
+import io.spike.api.endpoint.AuditEndpoints;
+import io.spike.api.endpoint.PolicyEndpoints;
 
 /** Reports on the log. Thread-safe. */
 public final class Reports {
@@ -24,8 +22,7 @@ public final class Reports {
 
   /** A page of what changed between two moments. */
   public DiffAnswer diff(DiffRequest request) {
-    return client.post(Routes.AUDIT_DIFF, Routes.ACTION_NONE, ReportCodecs.DIFF_REQUEST.encode(request),
-        ReportCodecs.DIFF_ANSWER);
+    return client.call(AuditEndpoints.AUDIT_DIFF, request);
   }
 
   /**
@@ -34,20 +31,16 @@ public final class Reports {
    * @param reference id of the request that was denied, {@link SpikeException#requestId} where a call of this client was
    */
   public WhyAnswer why(String reference) {
-    return client.post(Routes.AUDIT_WHY, Routes.ACTION_NONE, ReportCodecs.WHY_REQUEST.encode(new WhyRequest(reference)),
-        ReportCodecs.WHY_ANSWER);
+    return client.call(AuditEndpoints.AUDIT_WHY, new WhyRequest(reference));
   }
 
   /** A page of what changed policies would have meant for accesses on record. */
   public SimulateAnswer simulate(SimulateRequest request) {
-    return client.post(Routes.POLICY_SIMULATE, Routes.ACTION_NONE, SimulateCodecs.REQUEST.encode(request),
-        SimulateCodecs.ANSWER);
+    return client.call(PolicyEndpoints.SIMULATE_POLICIES, request);
   }
 
   /** What proves a span of the log, not verified here: {@link io.spike.client.audit.SpanVerifier} does that. */
   public AuditSpan span(long first, long last) {
-    return client.post(Routes.AUDIT_SPAN, Routes.ACTION_NONE,
-        AuditCodecs.SPAN_REQUEST.encode(new SpanRequest(first, last, true)),
-        AuditCodecs.SPAN);
+    return client.call(AuditEndpoints.AUDIT_SPAN, new SpanRequest(first, last, true));
   }
 }

@@ -1,36 +1,27 @@
 package io.spike.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.spike.api.AuditBundle;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ConsistencyProof;
 import io.spike.api.ConsistencyRequest;
-import io.spike.api.DecryptAnswer;
 import io.spike.api.DecryptRequest;
-import io.spike.api.EmptyAnswer;
+import io.spike.api.EmptyRequest;
 import io.spike.api.EncryptAnswer;
 import io.spike.api.EncryptRequest;
 import io.spike.api.ErrorCode;
 import io.spike.api.ExplainAnswer;
 import io.spike.api.ExplainRequest;
-import io.spike.api.GetSecretAnswer;
 import io.spike.api.GetSecretRequest;
 import io.spike.api.HealthAnswer;
-import io.spike.api.ImportCipherKeyAnswer;
 import io.spike.api.ImportCipherKeyRequest;
-import io.spike.api.ImportSecretAnswer;
 import io.spike.api.ImportSecretRequest;
 import io.spike.api.LintAnswer;
 import io.spike.api.LintRequest;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
-import io.spike.api.ListPoliciesAnswer;
 import io.spike.api.ListPoliciesRequest;
-import io.spike.api.ListSecretsAnswer;
 import io.spike.api.LogAnswer;
 import io.spike.api.LogRequest;
-import io.spike.api.PolicyAnswer;
 import io.spike.api.PolicyDetails;
 import io.spike.api.PolicyHistoryAnswer;
 import io.spike.api.PolicyHistoryRequest;
@@ -46,30 +37,20 @@ import io.spike.api.RestoreAnswer;
 import io.spike.api.RestoreRequest;
 import io.spike.api.RotateAnswer;
 import io.spike.api.RotateRequest;
-import io.spike.api.Routes;
 import io.spike.api.SecretDetails;
 import io.spike.api.SecretMetadataAnswer;
 import io.spike.api.SecretValues;
 import io.spike.api.SecretVersionsRequest;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
-import io.spike.api.wire.AuditCodecs;
+import io.spike.api.endpoint.AuditEndpoints;
+import io.spike.api.endpoint.CipherEndpoints;
+import io.spike.api.endpoint.Endpoint;
+import io.spike.api.endpoint.OperatorEndpoints;
+import io.spike.api.endpoint.PolicyEndpoints;
+import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.BadMessageException;
-import io.spike.api.wire.CipherCodecs;
-import io.spike.api.wire.CipherKeyCodecs;
-import io.spike.api.wire.ClusterCodecs;
 import io.spike.api.wire.Codec;
-import io.spike.api.wire.EmptyCodecs;
-import io.spike.api.wire.ImportCodecs;
-import io.spike.api.wire.LogCodecs;
-import io.spike.api.wire.OperatorCodecs;
-import io.spike.api.wire.PolicyCheckCodecs;
-import io.spike.api.wire.PolicyCodecs;
-import io.spike.api.wire.PolicyHistoryCodecs;
-import io.spike.api.wire.RotateCodecs;
-import io.spike.api.wire.SecretCodecs;
-import io.spike.api.wire.SecretNameCodecs;
-import io.spike.api.wire.SecretWriteCodecs;
 import io.spike.client.Failure.Verdict;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -89,8 +70,6 @@ import org.jspecify.annotations.Nullable;
  * SVIDs rotate underneath without a failed call.
  */
 public final class SpikeClient implements AutoCloseable {
-
-  private static final String OCTETS = "application/octet-stream";
 
   private final Attempts attempts;
   private final CallOptions options;
@@ -116,17 +95,35 @@ public final class SpikeClient implements AutoCloseable {
   }
 
   /**
+   * Calls any endpoint in {@link io.spike.api.endpoint}, with the same retries and errors as the other methods. Both bodies are held
+   * in memory and wiped after use; {@code request} itself is neither wiped nor closed.
+   *
+   * @throws IllegalArgumentException for the watch endpoint; use {@link #changes()}
+   */
+  public <Q, R> R call(Endpoint<Q, R> endpoint, Q request) {
+    if (endpoint.hasQueryParameters())
+      throw new IllegalArgumentException(endpoint + " streams its response; use changes().watch()");
+    byte[] body = endpoint.hasBody() ? endpoint.requestCodec().encode(request) : null;
+    try {
+      return decode(attempts.call(new Operation(endpoint, body), options), endpoint.responseCodec());
+    } finally {
+      if (body != null && endpoint.requestType() != byte[].class)
+        Arrays.fill(body, (byte) 0);
+    }
+  }
+
+  /** Calls an endpoint that has no parameters. */
+  public <R> R call(Endpoint<EmptyRequest, R> endpoint) {
+    return call(endpoint, EmptyRequest.INSTANCE);
+  }
+
+  /**
    * Writes a new version.
    *
    * @param values null for a version without values; not closed here
    */
   public void put(String path, @Nullable SecretValues values) {
-    byte[] body = SecretCodecs.PUT_REQUEST.encode(new PutSecretRequest(path, values));
-    try {
-      done(post(Routes.SECRETS, Routes.ACTION_NONE, body, EmptyCodecs.ANSWER));
-    } finally {
-      Arrays.fill(body, (byte) 0);
-    }
+    call(SecretEndpoints.PUT_SECRET, new PutSecretRequest(path, values));
   }
 
   /** The current version's values; null where it was put without any. The caller closes the result. */
@@ -140,31 +137,22 @@ public final class SpikeClient implements AutoCloseable {
    * @param version 0 for the current one
    */
   public @Nullable SecretValues get(String path, long version) {
-    byte[] body = SecretCodecs.GET_REQUEST.encode(new GetSecretRequest(path, version));
-    GetSecretAnswer answer = post(Routes.SECRETS, Routes.ACTION_GET, body, SecretCodecs.GET_ANSWER);
-    check(answer.err());
-    return answer.data();
+    return call(SecretEndpoints.GET_SECRET, new GetSecretRequest(path, version)).data();
   }
 
   /** All paths in byte order, those of fully deleted secrets included. */
   public List<String> list() {
-    ListSecretsAnswer answer = post(Routes.SECRETS, Routes.ACTION_LIST, EmptyCodecs.request(),
-        SecretCodecs.LIST_ANSWER);
-    check(answer.err());
-    List<String> keys = answer.keys();
-    return keys == null ? List.of() : keys;
+    return Objects.requireNonNullElse(call(SecretEndpoints.LIST_SECRETS).keys(), List.of());
   }
 
   /** Deletes softly: {@code undelete} brings the versions back. Empty, or 0 among them, means the current one. */
   public void delete(String path, List<Long> versions) {
-    byte[] body = SecretCodecs.VERSIONS_REQUEST.encode(new SecretVersionsRequest(path, versions));
-    done(post(Routes.SECRETS, Routes.ACTION_DELETE, body, EmptyCodecs.ANSWER));
+    call(SecretEndpoints.DELETE_SECRET, new SecretVersionsRequest(path, versions));
   }
 
   /** Brings deleted versions back; not found when there was nothing to bring back. */
   public void undelete(String path, List<Long> versions) {
-    byte[] body = SecretCodecs.VERSIONS_REQUEST.encode(new SecretVersionsRequest(path, versions));
-    done(post(Routes.SECRETS, Routes.ACTION_UNDELETE, body, EmptyCodecs.ANSWER));
+    call(SecretEndpoints.UNDELETE_SECRET, new SecretVersionsRequest(path, versions));
   }
 
   /**
@@ -172,8 +160,7 @@ public final class SpikeClient implements AutoCloseable {
    * current one; unknown versions are skipped.
    */
   public void destroy(String path, List<Long> versions) {
-    byte[] body = SecretCodecs.VERSIONS_REQUEST.encode(new SecretVersionsRequest(path, versions));
-    done(post(Routes.SECRETS, Routes.ACTION_DESTROY, body, EmptyCodecs.ANSWER));
+    call(SecretEndpoints.DESTROY_SECRET, new SecretVersionsRequest(path, versions));
   }
 
   /**
@@ -182,10 +169,7 @@ public final class SpikeClient implements AutoCloseable {
    * @param version one that must exist and be live; 0 for the current one
    */
   public SecretMetadataAnswer metadata(String path, long version) {
-    byte[] body = SecretCodecs.GET_REQUEST.encode(new GetSecretRequest(path, version));
-    SecretMetadataAnswer answer = post(Routes.SECRETS_METADATA, Routes.ACTION_GET, body, SecretCodecs.METADATA_ANSWER);
-    check(answer.err());
-    return answer;
+    return call(SecretEndpoints.METADATA, new GetSecretRequest(path, version));
   }
 
   /**
@@ -195,14 +179,7 @@ public final class SpikeClient implements AutoCloseable {
    * @throws SpikeException of kind CONFLICT, with the current version, where that is not the expected one
    */
   public WriteSecretAnswer write(WriteSecretRequest request) {
-    byte[] body = SecretWriteCodecs.WRITE_REQUEST.encode(request);
-    try {
-      WriteSecretAnswer answer = post(Routes.SECRETS_WRITE, Routes.ACTION_NONE, body, SecretWriteCodecs.WRITE_ANSWER);
-      check(answer.err());
-      return answer;
-    } finally {
-      Arrays.fill(body, (byte) 0);
-    }
+    return call(SecretEndpoints.WRITE_SECRET, request);
   }
 
   /**
@@ -211,45 +188,32 @@ public final class SpikeClient implements AutoCloseable {
    * @throws SpikeException as {@link #write}
    */
   public RemoveVersionsAnswer delete(RemoveVersionsRequest request) {
-    return remove(Routes.SECRETS_DELETE, request);
+    return call(SecretEndpoints.DELETE_VERSIONS, request);
   }
 
   /** Brings hidden versions back; otherwise as {@link #delete(RemoveVersionsRequest)}. */
   public RemoveVersionsAnswer undelete(RemoveVersionsRequest request) {
-    return remove(Routes.SECRETS_UNDELETE, request);
+    return call(SecretEndpoints.UNDELETE_VERSIONS, request);
   }
 
   /** Removes the values of versions for good; otherwise as {@link #delete(RemoveVersionsRequest)}. */
   public RemoveVersionsAnswer destroy(RemoveVersionsRequest request) {
-    return remove(Routes.SECRETS_DESTROY, request);
-  }
-
-  private RemoveVersionsAnswer remove(String route, RemoveVersionsRequest request) {
-    RemoveVersionsAnswer answer = post(route, Routes.ACTION_NONE, SecretWriteCodecs.REMOVE_REQUEST.encode(request),
-        SecretWriteCodecs.REMOVE_ANSWER);
-    check(answer.err());
-    return answer;
+    return call(SecretEndpoints.DESTROY_VERSIONS, request);
   }
 
   /** A page of secrets' names that we may see. */
   public ListNamesAnswer names(ListNamesRequest request) {
-    ListNamesAnswer answer = post(Routes.SECRETS_NAMES, Routes.ACTION_NONE,
-        SecretNameCodecs.NAMES_REQUEST.encode(request), SecretNameCodecs.NAMES_ANSWER);
-    check(answer.err());
-    return answer;
+    return call(SecretEndpoints.SECRET_NAMES, request);
   }
 
   /** All that is known about a secret but its values; also of one without a live version. */
   public SecretDetails details(String path) {
-    SecretDetails answer = post(Routes.SECRETS_DETAILS, Routes.ACTION_NONE,
-        SecretCodecs.GET_REQUEST.encode(new GetSecretRequest(path, 0)), SecretNameCodecs.DETAILS);
-    check(answer.err());
-    return answer;
+    return call(SecretEndpoints.SECRET_DETAILS, new GetSecretRequest(path, 0));
   }
 
   /** Creates a policy, or replaces the one of its name; a conflict where its check-and-set fails. */
   public void putPolicy(PutPolicyRequest policy) {
-    done(post(Routes.POLICIES, Routes.ACTION_NONE, PolicyCodecs.PUT_REQUEST.encode(policy), EmptyCodecs.ANSWER));
+    call(PolicyEndpoints.PUT_POLICY, policy);
   }
 
   /** The policy of that name, in force. */
@@ -263,25 +227,19 @@ public final class SpikeClient implements AutoCloseable {
    * @param version 0 for the one in force
    */
   public PolicyDetails policy(String name, long version) {
-    byte[] body = PolicyCodecs.ID_REQUEST.encode(new PolicyIdRequest(name, OptionalLong.empty(), version));
-    PolicyAnswer answer = post(Routes.POLICIES, Routes.ACTION_GET, body, PolicyCodecs.ANSWER);
-    check(answer.err());
-    return Objects.requireNonNull(answer.policy());
+    PolicyIdRequest request = new PolicyIdRequest(name, OptionalLong.empty(), version);
+    return Objects.requireNonNull(call(PolicyEndpoints.GET_POLICY, request).policy());
   }
 
   /** The policies in force by name; a filter that is not empty must equal the stored pattern, the first one wins. */
   public List<PolicyDetails> policies(String spiffeIdPattern, String pathPattern) {
-    byte[] body = PolicyCodecs.LIST_REQUEST.encode(new ListPoliciesRequest(spiffeIdPattern, pathPattern));
-    ListPoliciesAnswer answer = post(Routes.POLICIES, Routes.ACTION_LIST, body, PolicyCodecs.LIST_ANSWER);
-    check(answer.err());
-    List<PolicyDetails> policies = answer.policies();
-    return policies == null ? List.of() : policies;
+    ListPoliciesRequest request = new ListPoliciesRequest(spiffeIdPattern, pathPattern);
+    return Objects.requireNonNullElse(call(PolicyEndpoints.LIST_POLICIES, request).policies(), List.of());
   }
 
   /** Ends a policy, of that version where one is given. */
   public void deletePolicy(String name, OptionalLong version) {
-    byte[] body = PolicyCodecs.ID_REQUEST.encode(new PolicyIdRequest(name, version));
-    done(post(Routes.POLICIES, Routes.ACTION_DELETE, body, EmptyCodecs.ANSWER));
+    call(PolicyEndpoints.DELETE_POLICY, new PolicyIdRequest(name, version));
   }
 
   /**
@@ -290,18 +248,12 @@ public final class SpikeClient implements AutoCloseable {
    * @param from the {@code next} of the page before; 0 for the first page
    */
   public PolicyHistoryAnswer policyHistory(String name, long from) {
-    PolicyHistoryAnswer answer = post(Routes.POLICY_HISTORY, Routes.ACTION_NONE,
-        PolicyHistoryCodecs.REQUEST.encode(new PolicyHistoryRequest(name, from)), PolicyHistoryCodecs.ANSWER);
-    check(answer.err());
-    return answer;
+    return call(PolicyEndpoints.POLICY_HISTORY, new PolicyHistoryRequest(name, from));
   }
 
   /** Whether somebody may do something, and why; as of an earlier moment where the options say so. */
   public ExplainAnswer explain(ExplainRequest question) {
-    ExplainAnswer answer = post(Routes.POLICY_EXPLAIN, Routes.ACTION_NONE,
-        PolicyCheckCodecs.EXPLAIN_REQUEST.encode(question), PolicyCheckCodecs.EXPLAIN_ANSWER);
-    check(answer.err());
-    return answer;
+    return call(PolicyEndpoints.EXPLAIN, question);
   }
 
   /**
@@ -310,36 +262,27 @@ public final class SpikeClient implements AutoCloseable {
    * @param tenant whose, by name; empty for our own: a scoped pilot's tenant, or the system tenant
    */
   public LintAnswer lint(String tenant, List<PutPolicyRequest> policies) {
-    LintAnswer answer = post(Routes.POLICY_LINT, Routes.ACTION_NONE,
-        PolicyCheckCodecs.LINT_REQUEST.encode(new LintRequest(tenant, policies)), PolicyCheckCodecs.LINT_ANSWER);
-    check(answer.err());
-    return answer;
+    return call(PolicyEndpoints.LINT, new LintRequest(tenant, policies));
   }
 
   /** Has all nodes wipe their keys until {@link #unseal} or a restore; a sealed cluster stays as it is. */
   public void seal() {
-    done(post(Routes.OPERATOR_SEAL, Routes.ACTION_NONE, EmptyCodecs.request(), EmptyCodecs.ANSWER));
+    call(OperatorEndpoints.OPERATOR_SEAL);
   }
 
   /** Lets nodes take the root key from the Keepers again; not ready while these do not give it. */
   public void unseal() {
-    done(post(Routes.OPERATOR_UNSEAL, Routes.ACTION_NONE, EmptyCodecs.request(), EmptyCodecs.ANSWER));
+    call(OperatorEndpoints.OPERATOR_UNSEAL);
   }
 
   /** Has a key replaced by another; returns once the other is current. */
   public RotateAnswer rotate(RotateRequest request) {
-    RotateAnswer answer = post(Routes.OPERATOR_ROTATE, Routes.ACTION_NONE, RotateCodecs.REQUEST.encode(request),
-        RotateCodecs.ANSWER);
-    check(answer.err());
-    return answer;
+    return call(OperatorEndpoints.OPERATOR_ROTATE, request);
   }
 
   /** All recovery shards, for the recover role alone; the caller closes the result. */
   public RecoverAnswer recover() {
-    RecoverAnswer answer = post(Routes.OPERATOR_RECOVER, Routes.ACTION_NONE, EmptyCodecs.request(),
-        OperatorCodecs.RECOVER_ANSWER);
-    check(answer.err());
-    return answer;
+    return call(OperatorEndpoints.OPERATOR_RECOVER);
   }
 
   /**
@@ -348,14 +291,7 @@ public final class SpikeClient implements AutoCloseable {
    * @param request stays with the caller
    */
   public RestoreAnswer restore(RestoreRequest request) {
-    byte[] body = OperatorCodecs.RESTORE_REQUEST.encode(request);
-    try {
-      RestoreAnswer answer = post(Routes.OPERATOR_RESTORE, Routes.ACTION_NONE, body, OperatorCodecs.RESTORE_ANSWER);
-      check(answer.err());
-      return answer;
-    } finally {
-      Arrays.fill(body, (byte) 0);
-    }
+    return call(OperatorEndpoints.OPERATOR_RESTORE, request);
   }
 
   /**
@@ -364,16 +300,12 @@ public final class SpikeClient implements AutoCloseable {
    * @return a blob, see {@link io.spike.api.CipherFormat}
    */
   public byte[] encrypt(byte[] plaintext) {
-    return octets(Routes.CIPHER_ENCRYPT, plaintext);
-  }
-
-  byte[] octets(String target, byte[] body) {
-    return attempts.call(new Operation(target, body, OCTETS), options);
+    return call(CipherEndpoints.ENCRYPT_BYTES, plaintext);
   }
 
   /** The plaintext of a blob, which the caller wipes; invalid where no key of our tenant opens it. */
   public byte[] decrypt(byte[] blob) {
-    return attempts.call(new Operation(Routes.CIPHER_DECRYPT, blob, OCTETS), options);
+    return call(CipherEndpoints.DECRYPT_BYTES, blob);
   }
 
   /**
@@ -384,7 +316,7 @@ public final class SpikeClient implements AutoCloseable {
    * @throws IOException where {@code plaintext} cannot be read or {@code blob} not be written
    */
   public void encrypt(Upload plaintext, OutputStream blob) throws IOException {
-    pass(Routes.CIPHER_ENCRYPT, plaintext, blob);
+    pass(CipherEndpoints.ENCRYPT_BYTES, plaintext, blob);
   }
 
   /**
@@ -393,13 +325,13 @@ public final class SpikeClient implements AutoCloseable {
    * @param plaintext gets nothing at all where the blob is not as it was encrypted
    */
   public void decrypt(Upload blob, OutputStream plaintext) throws IOException {
-    pass(Routes.CIPHER_DECRYPT, blob, plaintext);
+    pass(CipherEndpoints.DECRYPT_BYTES, blob, plaintext);
   }
 
-  void pass(String target, Upload upload, OutputStream answer) throws IOException {
+  void pass(Endpoint<byte[], byte[]> endpoint, Upload upload, OutputStream answer) throws IOException {
     StreamedCall streamed = new StreamedCall(upload, answer);
     try {
-      attempts.call(new Operation(target, null, OCTETS, streamed), options);
+      attempts.call(new Operation(endpoint, endpoint.target(), null, streamed), options);
     } catch (SpikeException e) {
       IOException ours = streamed.failure();
       if (ours != null)
@@ -410,23 +342,12 @@ public final class SpikeClient implements AutoCloseable {
 
   /** As {@link #encrypt(byte[])}, with the blob's parts apart; the request is not closed here. */
   public EncryptAnswer encrypt(EncryptRequest request) {
-    byte[] body = CipherCodecs.ENCRYPT_REQUEST.encode(request);
-    try {
-      EncryptAnswer answer = post(Routes.CIPHER_ENCRYPT, Routes.ACTION_NONE, body, CipherCodecs.ENCRYPT_ANSWER);
-      check(answer.err());
-      return answer;
-    } finally {
-      Arrays.fill(body, (byte) 0);
-    }
+    return call(CipherEndpoints.ENCRYPT, request);
   }
 
   /** As {@link #decrypt(byte[])}, from the blob's parts; code {@code api_internal_error} where no key opens them, as in SPIKE. */
   public byte[] decrypt(DecryptRequest request) {
-    byte[] body = CipherCodecs.DECRYPT_REQUEST.encode(request);
-    DecryptAnswer answer = post(Routes.CIPHER_DECRYPT, Routes.ACTION_NONE, body, CipherCodecs.DECRYPT_ANSWER);
-    check(answer.err());
-    byte[] plaintext = answer.plaintext();
-    return plaintext == null ? new byte[0] : plaintext;
+    return Objects.requireNonNullElse(call(CipherEndpoints.DECRYPT, request).plaintext(), new byte[0]);
   }
 
   /**
@@ -437,15 +358,7 @@ public final class SpikeClient implements AutoCloseable {
    * @return false where the tenant had it already
    */
   public boolean importCipherKey(String tenant, byte[] key) {
-    byte[] body = CipherKeyCodecs.IMPORT_REQUEST.encode(new ImportCipherKeyRequest(tenant, key));
-    try {
-      ImportCipherKeyAnswer answer = post(Routes.CIPHER_KEY_IMPORT, Routes.ACTION_NONE, body,
-          CipherKeyCodecs.IMPORT_ANSWER);
-      check(answer.err());
-      return answer.imported();
-    } finally {
-      Arrays.fill(body, (byte) 0);
-    }
+    return call(CipherEndpoints.IMPORT_CIPHER_KEY, new ImportCipherKeyRequest(tenant, key)).imported();
   }
 
   /**
@@ -456,14 +369,7 @@ public final class SpikeClient implements AutoCloseable {
    * @return false where it was there already
    */
   public boolean importSecret(ImportSecretRequest version) {
-    byte[] body = ImportCodecs.REQUEST.encode(version);
-    try {
-      ImportSecretAnswer answer = post(Routes.OPERATOR_IMPORT, Routes.ACTION_NONE, body, ImportCodecs.ANSWER);
-      check(answer.err());
-      return answer.imported();
-    } finally {
-      Arrays.fill(body, (byte) 0);
-    }
+    return call(SecretEndpoints.IMPORT_SECRET, version).imported();
   }
 
   /**
@@ -474,30 +380,22 @@ public final class SpikeClient implements AutoCloseable {
    * @param kind as docs/verify.md names it; empty for all
    */
   public LogAnswer log(long from, long to, String kind) {
-    byte[] body = LogCodecs.REQUEST.encode(new LogRequest(from, to, kind));
-    LogAnswer answer = post(Routes.AUDIT_LOG, Routes.ACTION_NONE, body, LogCodecs.ANSWER);
-    check(answer.err());
-    return answer;
+    return call(AuditEndpoints.AUDIT_LOG, new LogRequest(from, to, kind));
   }
 
   /** All nodes and Keepers, as the answering node sees them. */
   public ClusterAnswer cluster() {
-    return decode(attempts.call(new Operation(Routes.CLUSTER, null), options), ClusterCodecs.CLUSTER_ANSWER);
+    return call(OperatorEndpoints.CLUSTER);
   }
 
   /** The newest signed head of the log that the answering node has: a C2SP tlog-checkpoint. */
   public String checkpoint() {
-    return new String(attempts.call(new Operation(Routes.AUDIT_CHECKPOINT, null), options), UTF_8);
+    return call(AuditEndpoints.AUDIT_CHECKPOINT);
   }
 
   /** The log's public key as the answering node says it, in C2SP's form, without a line end. */
   public String logKey() {
-    return line(Routes.AUDIT_KEY);
-  }
-
-  /** A text that is told to everybody, without a line end. */
-  String line(String route) {
-    return new String(attempts.call(new Operation(route, null), options), UTF_8).strip();
+    return call(AuditEndpoints.AUDIT_KEY).strip();
   }
 
   /**
@@ -506,8 +404,7 @@ public final class SpikeClient implements AutoCloseable {
    * @param sequence of the entry, from 1
    */
   public AuditBundle prove(long sequence) {
-    byte[] body = AuditCodecs.PROVE_REQUEST.encode(new ProveRequest(sequence));
-    return post(Routes.AUDIT_PROVE, Routes.ACTION_NONE, body, AuditCodecs.BUNDLE);
+    return call(AuditEndpoints.AUDIT_PROVE, new ProveRequest(sequence));
   }
 
   /**
@@ -526,8 +423,7 @@ public final class SpikeClient implements AutoCloseable {
    * @param to entries that it covers; 0 for the newest
    */
   public ConsistencyProof consistency(long size, long to) {
-    byte[] body = AuditCodecs.CONSISTENCY_REQUEST.encode(new ConsistencyRequest(size, to));
-    return post(Routes.AUDIT_CONSISTENCY, Routes.ACTION_NONE, body, AuditCodecs.CONSISTENCY_PROOF);
+    return call(AuditEndpoints.AUDIT_CONSISTENCY, new ConsistencyRequest(size, to));
   }
 
   /** Reports on the log. */
@@ -542,7 +438,8 @@ public final class SpikeClient implements AutoCloseable {
 
   /** One node, asked once; a node that is sealed or without a leader answers too. */
   public HealthAnswer health(URI address) {
-    return decode(attempts.ask(address, new Operation(Routes.HEALTH, null)).body(), ClusterCodecs.HEALTH_ANSWER);
+    return decode(attempts.ask(address, new Operation(OperatorEndpoints.HEALTH, null)).body(),
+        OperatorEndpoints.HEALTH.responseCodec());
   }
 
   /** The newest position of all answers so far; null before the first. */
@@ -576,34 +473,18 @@ public final class SpikeClient implements AutoCloseable {
     attempts.close();
   }
 
-  <T> T get(String route, Codec<T> codec) {
-    return decode(attempts.call(new Operation(route, null), options), codec);
-  }
-
-  <T> T post(String route, String action, byte[] body, Codec<T> codec) {
-    byte[] answer = attempts.call(new Operation(Routes.withAction(route, action), body), options);
+  private <T> T decode(byte[] body, Codec<T> codec) {
     try {
-      return decode(answer, codec);
-    } finally {
-      Arrays.fill(answer, (byte) 0);
-    }
-  }
-
-  private <T> T decode(byte[] answer, Codec<T> codec) {
-    try {
-      return codec.decode(answer);
+      T response = codec.decode(body);
+      ErrorCode err = codec.errorOf(response);
+      if (err != null)
+        throw unusable("the answer with status 200 has the error code " + err.wire(), err, null);
+      return response;
     } catch (BadMessageException e) {
       throw unusable("the answer is none of SPIKE's: " + e.getMessage(), ErrorCode.GEN_GENERAL_FAILURE, e);
+    } finally {
+      Arrays.fill(body, (byte) 0);
     }
-  }
-
-  private void done(EmptyAnswer answer) {
-    check(answer.err());
-  }
-
-  void check(@Nullable ErrorCode err) {
-    if (err != null)
-      throw unusable("the answer with status 200 has the error code " + err.wire(), err, null);
   }
 
   private SpikeException unusable(String text, ErrorCode code, @Nullable Exception cause) {

@@ -2,7 +2,6 @@ package io.spike.client;
 
 import io.spike.api.RestoreAnswer;
 import io.spike.api.RestoreRequest;
-import io.spike.api.Routes;
 import io.spike.api.TenantAnswer;
 import io.spike.api.TenantDetails;
 import io.spike.api.TenantExportAnswer;
@@ -17,19 +16,12 @@ import io.spike.api.TenantPartsAnswer;
 import io.spike.api.TenantRequest;
 import io.spike.api.TenantRestoreAnswer;
 import io.spike.api.TenantRestoreRequest;
-import io.spike.api.wire.Codec;
-import io.spike.api.wire.EmptyCodecs;
-import io.spike.api.wire.OperatorCodecs;
-import io.spike.api.wire.TenantCodecs;
-import io.spike.api.wire.TenantGrantCodecs;
-import io.spike.api.wire.TenantMoveCodecs;
-import io.spike.api.wire.TenantPartCodecs;
-import io.spike.api.wire.TenantRestoreCodecs;
+import io.spike.api.endpoint.Endpoint;
+import io.spike.api.endpoint.TenantEndpoints;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -47,22 +39,22 @@ public final class Tenants {
 
   /** Creates a tenant; a conflict where there is one of that name, or was. */
   public TenantDetails create(TenantRequest tenant) {
-    return one(Routes.ACTION_NONE, tenant);
+    return one(TenantEndpoints.CREATE_TENANT, tenant);
   }
 
   /** The tenant of that name. */
   public TenantDetails get(String name) {
-    return one(Routes.ACTION_GET, TenantRequest.of(name));
+    return one(TenantEndpoints.GET_TENANT, TenantRequest.of(name));
   }
 
   /** All tenants, by name. */
   public List<TenantDetails> list() {
-    return send(Routes.ACTION_LIST, EmptyCodecs.request()).tenants();
+    return client.call(TenantEndpoints.LIST_TENANTS).tenants();
   }
 
   /** Changes limits, class and labels; what {@code tenant} does not mention stays. */
   public TenantDetails update(TenantRequest tenant) {
-    return one(Routes.ACTION_UPDATE, tenant);
+    return one(TenantEndpoints.UPDATE_TENANT, tenant);
   }
 
   /**
@@ -74,39 +66,32 @@ public final class Tenants {
    *     missing stays
    */
   public TenantPartsAnswer.Part limitPart(String name, String part, Map<String, Long> limits) {
-    return parts(Routes.ACTION_UPDATE, new TenantPartRequest(name, part, limits)).getFirst();
+    return client.call(TenantEndpoints.UPDATE_SCOPE, new TenantPartRequest(name, part, limits)).parts().getFirst();
   }
 
   /** The parts of a tenant that have limits, by folder; a part's pilot and auditor are told of that part and those in it. */
   public List<TenantPartsAnswer.Part> parts(String name) {
-    return parts(Routes.ACTION_LIST, new TenantPartRequest(name, "", Map.of()));
-  }
-
-  private List<TenantPartsAnswer.Part> parts(String action, TenantPartRequest request) {
-    TenantPartsAnswer answer = client.post(Routes.TENANT_PARTS, action, TenantPartCodecs.REQUEST.encode(request),
-        TenantPartCodecs.ANSWER);
-    client.check(answer.err());
-    return answer.parts();
+    return client.call(TenantEndpoints.LIST_SCOPES, new TenantPartRequest(name, "", Map.of())).parts();
   }
 
   /** Has reads and writes refused, by kind {@link SpikeException.Kind#CLOSED}, until {@link #resume}; changes no data. */
   public TenantDetails suspend(String name) {
-    return one(Routes.ACTION_SUSPEND, TenantRequest.of(name));
+    return one(TenantEndpoints.SUSPEND_TENANT, TenantRequest.of(name));
   }
 
   /** Has them served again. */
   public TenantDetails resume(String name) {
-    return one(Routes.ACTION_RESUME, TenantRequest.of(name));
+    return one(TenantEndpoints.RESUME_TENANT, TenantRequest.of(name));
   }
 
   /** Closes its values to superusers: they get names, versions and counts from then on. */
   public TenantDetails close(String name) {
-    return one(Routes.ACTION_CLOSE, TenantRequest.of(name));
+    return one(TenantEndpoints.CLOSE_TENANT, TenantRequest.of(name));
   }
 
   /** Opens them again; for the tenant's own pilot alone. */
   public TenantDetails open(String name) {
-    return one(Routes.ACTION_OPEN, TenantRequest.of(name));
+    return one(TenantEndpoints.OPEN_TENANT, TenantRequest.of(name));
   }
 
   /**
@@ -116,29 +101,23 @@ public final class Tenants {
    * @param time from now, at most 24 hours; none ends the grant that there is
    */
   public TenantGrantsAnswer.Grant breakGlass(String name, String reason, Duration time) {
-    return grants(Routes.ACTION_NONE, new TenantGrantRequest(name, reason, time.toSeconds())).getFirst();
+    TenantGrantRequest request = new TenantGrantRequest(name, reason, time.toSeconds());
+    return client.call(TenantEndpoints.BREAK_GLASS, request).grants().getFirst();
   }
 
   /** The newest such grants, newest first. */
   public List<TenantGrantsAnswer.Grant> grants(String name) {
-    return grants(Routes.ACTION_LIST, new TenantGrantRequest(name, "", 0));
-  }
-
-  private List<TenantGrantsAnswer.Grant> grants(String action, TenantGrantRequest request) {
-    TenantGrantsAnswer answer = client.post(Routes.TENANT_GRANTS, action, TenantGrantCodecs.REQUEST.encode(request),
-        TenantGrantCodecs.ANSWER);
-    client.check(answer.err());
-    return answer.grants();
+    return client.call(TenantEndpoints.LIST_GRANTS, new TenantGrantRequest(name, "", 0)).grants();
   }
 
   /** Has all nodes wipe the tenant's keys, until {@link #unseal}; others are served meanwhile. */
   public TenantDetails seal(String name) {
-    return one(Routes.ACTION_SEAL, TenantRequest.of(name));
+    return one(TenantEndpoints.SEAL_TENANT, TenantRequest.of(name));
   }
 
   /** Has them opened again. */
   public TenantDetails unseal(String name) {
-    return one(Routes.ACTION_UNSEAL, TenantRequest.of(name));
+    return one(TenantEndpoints.UNSEAL_TENANT, TenantRequest.of(name));
   }
 
   /**
@@ -149,13 +128,12 @@ public final class Tenants {
    * @param shards 32 bytes each, as SPIKE deals keys, by index from 1 without a gap; stay with the caller
    */
   public TenantDetails holdKey(String name, int threshold, SortedMap<Integer, byte[]> shards) {
-    return key(Routes.ACTION_NONE, new TenantKeyRequest(name, threshold, shards), TenantCodecs.ANSWER).tenants()
-        .getFirst();
+    return one(TenantEndpoints.HOLD_TENANT_KEY, new TenantKeyRequest(name, threshold, shards));
   }
 
   /** Has the cluster's own key alone open the tenant again; for its own pilot. */
   public TenantDetails returnKey(String name) {
-    return key(Routes.ACTION_RETURN, new TenantKeyRequest(name, 0, null), TenantCodecs.ANSWER).tenants().getFirst();
+    return one(TenantEndpoints.RETURN_TENANT_KEY, new TenantKeyRequest(name, 0, null));
   }
 
   /**
@@ -165,18 +143,8 @@ public final class Tenants {
    */
   public RestoreAnswer giveShard(String name, RestoreRequest shard) {
     byte[] bytes = shard.shard();
-    return key(Routes.ACTION_SHARD, new TenantKeyRequest(name, 0, new TreeMap<>(
-        Map.of((int) Math.min(shard.id(), Integer.MAX_VALUE), bytes == null ? new byte[0] : bytes))),
-        OperatorCodecs.RESTORE_ANSWER);
-  }
-
-  private <T> T key(String action, TenantKeyRequest request, Codec<T> answer) {
-    byte[] body = TenantCodecs.KEY_REQUEST.encode(request);
-    try {
-      return client.post(Routes.TENANT_KEY, action, body, answer);
-    } finally {
-      Arrays.fill(body, (byte) 0);
-    }
+    return client.call(TenantEndpoints.SUBMIT_TENANT_SHARD, new TenantKeyRequest(name, 0, new TreeMap<>(
+        Map.of((int) Math.min(shard.id(), Integer.MAX_VALUE), bytes == null ? new byte[0] : bytes))));
   }
 
   /**
@@ -184,7 +152,7 @@ public final class Tenants {
    * proves it then.
    */
   public TenantDetails erase(String name) {
-    return one(Routes.ACTION_ERASE, new TenantRequest(name, null, null, Map.of(), null, name, List.of()));
+    return one(TenantEndpoints.ERASE_TENANT, new TenantRequest(name, null, null, Map.of(), null, name, List.of()));
   }
 
   /**
@@ -192,15 +160,12 @@ public final class Tenants {
    * repeated with {@link TenantRestoreAnswer#next}, {@link TenantRestoreAnswer#to} and {@link TenantRestoreAnswer#seen} of the answer.
    */
   public TenantRestoreAnswer restore(TenantRestoreRequest request) {
-    TenantRestoreAnswer answer = client.post(Routes.TENANT_RESTORE, Routes.ACTION_NONE,
-        TenantRestoreCodecs.REQUEST.encode(request), TenantRestoreCodecs.ANSWER);
-    client.check(answer.err());
-    return answer;
+    return client.call(TenantEndpoints.TENANT_RESTORE, request);
   }
 
   /** The key that a tenant is encrypted for that is to come to this cluster; no secret. */
   public String importKey() {
-    return client.line(Routes.TENANT_IMPORT_KEY);
+    return client.call(TenantEndpoints.TENANT_IMPORT_KEY).strip();
   }
 
   /**
@@ -231,10 +196,7 @@ public final class Tenants {
 
   /** One part of such a file. */
   public TenantExportAnswer export(TenantExportRequest request) {
-    TenantExportAnswer answer = client.post(Routes.TENANT_EXPORT, Routes.ACTION_NONE,
-        TenantMoveCodecs.EXPORT_REQUEST.encode(request), TenantMoveCodecs.EXPORT_ANSWER);
-    client.check(answer.err());
-    return answer;
+    return client.call(TenantEndpoints.TENANT_EXPORT, request);
   }
 
   /**
@@ -254,19 +216,10 @@ public final class Tenants {
 
   /** Takes one part of such a file. */
   public TenantImportAnswer take(TenantImportRequest request) {
-    TenantImportAnswer answer = client.post(Routes.TENANT_IMPORT, Routes.ACTION_NONE,
-        TenantMoveCodecs.IMPORT_REQUEST.encode(request), TenantMoveCodecs.IMPORT_ANSWER);
-    client.check(answer.err());
-    return answer;
+    return client.call(TenantEndpoints.TENANT_IMPORT, request);
   }
 
-  private TenantDetails one(String action, TenantRequest tenant) {
-    return send(action, TenantCodecs.REQUEST.encode(tenant)).tenants().getFirst();
-  }
-
-  private TenantAnswer send(String action, byte[] body) {
-    TenantAnswer answer = client.post(Routes.TENANTS, action, body, TenantCodecs.ANSWER);
-    client.check(answer.err());
-    return answer;
+  private <Q> TenantDetails one(Endpoint<Q, TenantAnswer> endpoint, Q request) {
+    return client.call(endpoint, request).tenants().getFirst();
   }
 }

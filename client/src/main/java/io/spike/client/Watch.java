@@ -9,6 +9,7 @@ import io.spike.api.Routes;
 import io.spike.api.SecretMetadata;
 import io.spike.api.WatchEnd;
 import io.spike.api.WatchLine;
+import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.WatchCodecs;
 import io.spike.client.Failure.Verdict;
@@ -134,7 +135,7 @@ public final class Watch implements AutoCloseable {
         String id = options.requestId() == null ? attempts.freshId() : options.requestId();
         SpikeException failure = null;
         try {
-          attempts.call(new Operation(target(), null, "", StreamedCall.receiving(lines, silence)),
+          attempts.call(new Operation(SecretEndpoints.WATCH, target(), null, StreamedCall.receiving(lines, silence)),
               options.withRequestId(id));
         } catch (SpikeException e) {
           failure = !lines.any && (!begun || isFinal(e)) ? e : null;

@@ -2,6 +2,7 @@ package io.spike.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.spike.api.AsOf;
@@ -11,11 +12,16 @@ import io.spike.api.EncryptAnswer;
 import io.spike.api.EncryptRequest;
 import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
+import io.spike.api.ImportSecretRequest;
+import io.spike.api.MemberDetails;
+import io.spike.api.MemberRequest;
 import io.spike.api.NodeRole;
 import io.spike.api.Position;
 import io.spike.api.Reason;
-import io.spike.api.ImportSecretRequest;
 import io.spike.api.SecretValues;
+import io.spike.api.WatchRequest;
+import io.spike.api.endpoint.OperatorEndpoints;
+import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.client.FakeNode.Reply;
 import io.spike.client.SpikeException.Kind;
 import io.spike.identity.SpiffeId;
@@ -29,9 +35,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,6 +99,25 @@ class SpikeClientTest {
     SpikeException failure = catchThrowableOfType(SpikeException.class, call::run);
     assertThat(failure).isNotNull();
     return failure;
+  }
+
+  @Test
+  void callSendsWhatTheEndpointDeclares() throws IOException {
+    FakeNode node = node(Reply.ok("{\"members\":[{\"name\":\"nexus-4\"}]}"));
+    SpikeClient client = client(node.address());
+    byte[] chunk = {'a', 'b'};
+
+    assertThat(client.call(OperatorEndpoints.ADD_MEMBER, new MemberRequest("nexus-4")).members())
+        .extracting(MemberDetails::name).containsExactly("nexus-4");
+    client.call(OperatorEndpoints.MEMBERS);
+    client.call(OperatorEndpoints.RESTORE_BACKUP, chunk);
+
+    assertThat(node.seen).extracting(seen -> seen.target() + " " + seen.body()).containsExactly(
+        "/v1/cluster/members?action=add {\"node\":\"nexus-4\"}", "/v1/cluster/members ",
+        "/v1/operator/backup/restore ab");
+    assertThat(chunk).as("the caller's array is not wiped").containsExactly('a', 'b');
+    assertThatThrownBy(() -> client.call(SecretEndpoints.WATCH, new WatchRequest("", "", "", "")))
+        .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("changes().watch()");
   }
 
   @Test

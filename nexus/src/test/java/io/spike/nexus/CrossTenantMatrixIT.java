@@ -75,7 +75,7 @@ class CrossTenantMatrixIT {
     }
   }
 
-  private static PeerRpc spike(SpikeRoute route) {
+  private static PeerRpc spike(SpikeRoute<?> route) {
     String target = route.path() + (route.action().isEmpty() ? "" : "?action=" + route.action());
     return new PeerRpc(route.operation(), target, (tenant, sequence, client) -> route.method().equals("GET")
         ? client.get(target)

@@ -68,10 +68,10 @@ class Invariant07DenialsOnRecordIT {
   @Test
   void every_route_there_is_denies_and_records(TestCluster cluster) throws Exception {
     EventStore store = cluster.shown();
-    List<SpikeRoute> routes = cluster.node(cluster.leader()).spike().routes().stream()
+    List<SpikeRoute<?>> routes = cluster.node(cluster.leader()).spike().routes().stream()
         .filter(route -> !OPEN_TO_ALL.contains(route.operation())).toList();
     assertThat(routes).hasSizeGreaterThan(6);
-    for (SpikeRoute route : routes) {
+    for (SpikeRoute<?> route : routes) {
       // A caller each, since those of one are folded after the first ten in a second.
       String id = TestCluster.STRANGER + "/all/" + routes.indexOf(route);
       RawHttps stranger = cluster.client(cluster.leader(), id);

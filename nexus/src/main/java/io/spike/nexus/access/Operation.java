@@ -1,7 +1,5 @@
 package io.spike.nexus.access;
 
-import static io.spike.nexus.access.RequiredPermissions.policy;
-import static io.spike.nexus.access.RequiredPermissions.role;
 import static io.spike.nexus.access.Operation.Scoped.AS_OTHERS;
 import static io.spike.nexus.access.Operation.Scoped.NOBODY;
 import static io.spike.nexus.access.Operation.Scoped.PILOT;
@@ -11,6 +9,8 @@ import static io.spike.nexus.access.Operation.Trait.ONE_SECRET;
 import static io.spike.nexus.access.Operation.Trait.PARTS;
 import static io.spike.nexus.access.Operation.Trait.UNRECORDED;
 import static io.spike.nexus.access.Operation.Trait.VALUES;
+import static io.spike.nexus.access.RequiredPermissions.policy;
+import static io.spike.nexus.access.RequiredPermissions.role;
 
 import io.spike.identity.Role;
 import io.spike.store.policy.Permission;
@@ -205,8 +205,12 @@ public enum Operation {
 
   /** What a policy must permit for the operation of this word; empty where no policy can allow it, or none has the word. */
   public static Optional<Permission> permission(String word) {
-    return Arrays.stream(values()).filter(operation -> operation.word.equals(word)).findFirst()
-        .map(operation -> operation.needs.permission());
+    return named(word).map(operation -> operation.needs.permission());
+  }
+
+  /** Finds an operation by its name in endpoint declarations and audit records. */
+  public static Optional<Operation> named(String word) {
+    return Arrays.stream(values()).filter(operation -> operation.word.equals(word)).findFirst();
   }
 
   RequiredPermissions needs() {

@@ -41,6 +41,11 @@ public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String
         null, false, resource, true);
   }
 
+  /** The same, authorized on {@code what} and recorded as being about it. */
+  public Route<Q> on(Function<Q, String> what) {
+    return new Route<>(operation, source, what, what, validator, handler, failed, always, authorizedFirst, streamed);
+  }
+
   /** The same, for a resource that only stands for what is asked: records say what it is about. */
   public Route<Q> about(Function<Q, String> what) {
     return new Route<>(operation, source, resource, what, validator, handler, failed, always, authorizedFirst,

@@ -1,8 +1,7 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.json;
-import static io.spike.nexus.api.spike.SpikeRoute.octets;
-import static io.spike.nexus.api.spike.SpikeRoute.post;
+import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.CipherFormat;
 import io.spike.api.DecryptAnswer;
@@ -13,10 +12,8 @@ import io.spike.api.ErrorCode;
 import io.spike.api.ImportCipherKeyAnswer;
 import io.spike.api.ImportCipherKeyRequest;
 import io.spike.api.Limits;
-import io.spike.api.Routes;
+import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.api.wire.CipherCodecs;
-import io.spike.api.wire.CipherKeyCodecs;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -51,32 +48,16 @@ final class CipherRoutes {
     this.maxJson = Math.min(cipher.maxBytes(), Limits.MAX_CIPHER_JSON_BYTES);
   }
 
-  static List<SpikeRoute> of(TenantCipher cipher, CipherKeyImport keyImport) {
+  static List<SpikeRoute<?>> of(TenantCipher cipher, CipherKeyImport keyImport) {
     CipherRoutes routes = new CipherRoutes(cipher, keyImport);
     CipherStreams streams = new CipherStreams(cipher);
     return List.of(
-        post(Routes.CIPHER_ENCRYPT,
-            json(Operation.CIPHER_ENCRYPT, CipherCodecs.ENCRYPT_REQUEST::decode, _ -> ReservedPaths.CIPHER,
-                routes::encrypt, CipherRoutes::encryptFailed).checked(routes::fault)),
-        octets(Routes.CIPHER_ENCRYPT, streams.encryption().failing(Responses.failing(CipherRoutes::encryptFailed))),
-        post(Routes.CIPHER_DECRYPT,
-            json(Operation.CIPHER_DECRYPT, CipherCodecs.DECRYPT_REQUEST::decode, _ -> ReservedPaths.CIPHER,
-                routes::decrypt, CipherRoutes::decryptFailed).checked(routes::fault)
-                .authorizedFirstBy(ReservedPaths.CIPHER)),
-        octets(Routes.CIPHER_DECRYPT, streams.decryption().failing(Responses.failing(CipherRoutes::decryptFailed))),
-        post(Routes.CIPHER_KEY_IMPORT,
-            json(Operation.CIPHER_KEY_IMPORT, CipherKeyCodecs.IMPORT_REQUEST::decode, _ -> Routes.CIPHER_KEY_IMPORT,
-                routes::importKey,
-                code -> CipherKeyCodecs.IMPORT_ANSWER.encode(new ImportCipherKeyAnswer(false, code)))
-                .checked(CipherRoutes::fault)));
-  }
-
-  private static byte[] encryptFailed(ErrorCode code) {
-    return CipherCodecs.ENCRYPT_ANSWER.encode(EncryptAnswer.failed(code));
-  }
-
-  private static byte[] decryptFailed(ErrorCode code) {
-    return CipherCodecs.DECRYPT_ANSWER.encode(new DecryptAnswer(null, code));
+        route(CipherEndpoints.ENCRYPT, routes::encrypt).on(ReservedPaths.CIPHER).checked(routes::fault),
+        streams.encryption(),
+        rawRoute(CipherEndpoints.DECRYPT, routes::decrypt).on(ReservedPaths.CIPHER).checked(routes::fault)
+            .authorizedFirstBy(ReservedPaths.CIPHER),
+        streams.decryption(),
+        route(CipherEndpoints.IMPORT_CIPHER_KEY, routes::importKey).checked(CipherRoutes::fault));
   }
 
   static String plaintextFault(long most) {
@@ -121,13 +102,13 @@ final class CipherRoutes {
         : "tenant must be [a-z0-9][a-z0-9-]{0,62}, or empty for the system tenant";
   }
 
-  private HttpResponse encrypt(Call call, EncryptRequest request) throws Exception {
+  private Result<EncryptAnswer> encrypt(Call call, EncryptRequest request) throws Exception {
     byte[] plaintext = request.plaintext();
     Result<byte[]> encrypted = cipher.encrypt(call, plaintext == null ? NOTHING : plaintext);
     byte[] bytes = encrypted.value();
-    return Responses.json(CipherCodecs.ENCRYPT_ANSWER.encode(new EncryptAnswer(CipherFormat.VERSION,
+    return new Result<>(new EncryptAnswer(CipherFormat.VERSION,
         Arrays.copyOf(bytes, CipherFormat.NONCE_BYTES),
-        Arrays.copyOfRange(bytes, CipherFormat.NONCE_BYTES, bytes.length), null)), encrypted.position());
+        Arrays.copyOfRange(bytes, CipherFormat.NONCE_BYTES, bytes.length), null), encrypted.position());
   }
 
   /** SPIKE answers 500 where the tag is wrong in JSON mode, and 400 in stream mode. */
@@ -150,10 +131,10 @@ final class CipherRoutes {
     return both;
   }
 
-  private HttpResponse importKey(Call call, ImportCipherKeyRequest request) throws Exception {
+  private Result<ImportCipherKeyAnswer> importKey(Call call, ImportCipherKeyRequest request) throws Exception {
     byte[] key = request.key();
     Result<Boolean> imported = keyImport.take(call, request.tenant(), key == null ? NOTHING : key);
-    return Responses.json(CipherKeyCodecs.IMPORT_ANSWER.encode(new ImportCipherKeyAnswer(imported.value(), null)),
+    return new Result<>(new ImportCipherKeyAnswer(imported.value(), null),
         imported.position());
   }
 }

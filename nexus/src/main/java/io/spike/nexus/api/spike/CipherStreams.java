@@ -1,14 +1,13 @@
 package io.spike.nexus.api.spike;
 
 import io.spike.api.CipherFormat;
-import io.spike.nexus.access.Operation;
+import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.cipher.Blob;
 import io.spike.nexus.cipher.TenantCipher;
-import io.spike.nexus.http.StreamingBody;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.Route;
+import io.spike.nexus.http.StreamingBody;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.policy.ReservedPaths;
 import java.io.ByteArrayInputStream;
@@ -36,13 +35,13 @@ final class CipherStreams {
     this.cipher = cipher;
   }
 
-  Route<StreamingBody> encryption() {
-    return Route.streamed(Operation.CIPHER_ENCRYPT, ReservedPaths.CIPHER, this::encrypt)
+  SpikeRoute<StreamingBody> encryption() {
+    return SpikeRoute.streamed(CipherEndpoints.ENCRYPT_BYTES, ReservedPaths.CIPHER, this::encrypt)
         .checked(body -> announcedFault(body, cipher.maxBytes(), CipherRoutes.plaintextFault(cipher.maxBytes())));
   }
 
-  Route<StreamingBody> decryption() {
-    return Route.streamed(Operation.CIPHER_DECRYPT, ReservedPaths.CIPHER, this::decrypt)
+  SpikeRoute<StreamingBody> decryption() {
+    return SpikeRoute.streamed(CipherEndpoints.DECRYPT_BYTES, ReservedPaths.CIPHER, this::decrypt)
         .checked(body -> announcedFault(body, maxBlob(), blobFault()));
   }
 

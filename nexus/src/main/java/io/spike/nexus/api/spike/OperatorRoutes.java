@@ -1,28 +1,25 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.empty;
-import static io.spike.nexus.api.spike.SpikeRoute.json;
-import static io.spike.nexus.api.spike.SpikeRoute.post;
+import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.RecoverAnswer;
 import io.spike.api.RestoreAnswer;
 import io.spike.api.RestoreRequest;
 import io.spike.api.RotateAnswer;
 import io.spike.api.RotateRequest;
-import io.spike.api.Routes;
 import io.spike.api.VerifyAnswer;
 import io.spike.api.VerifyRequest;
-import io.spike.api.wire.KeeperCodecs;
+import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.api.wire.OperatorCodecs;
-import io.spike.api.wire.RotateCodecs;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.api.Services;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.seal.KeyRotations;
 import io.spike.nexus.seal.RecoveryShards;
+import io.spike.nexus.seal.Sealing;
 import io.spike.nexus.seal.ShardReceipt;
+import io.spike.nexus.seal.Verification;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.tenant.TenantPath;
 import java.nio.ByteBuffer;
@@ -38,40 +35,30 @@ final class OperatorRoutes {
   private static final int MAX_CIPHERTEXT = 65_536;
   private static final byte[] NOTHING = {};
 
-  private final Services services;
+  private final RecoveryShards recovery;
+  private final KeyRotations keys;
+  private final Verification verification;
 
-  private OperatorRoutes(Services services) {
-    this.services = services;
+  private OperatorRoutes(RecoveryShards recovery, KeyRotations keys, Verification verification) {
+    this.recovery = recovery;
+    this.keys = keys;
+    this.verification = verification;
   }
 
-  static List<SpikeRoute> of(Services services) {
-    OperatorRoutes routes = new OperatorRoutes(services);
+  static List<SpikeRoute<?>> of(Sealing sealing, RecoveryShards recovery, KeyRotations keys,
+      Verification verification) {
+    OperatorRoutes routes = new OperatorRoutes(recovery, keys, verification);
     return List.of(
-        post(Routes.OPERATOR_RECOVER,
-            empty(Operation.OPERATOR_RECOVER, Routes.OPERATOR_RECOVER, (call, _) -> routes.recover(call),
-                code -> OperatorCodecs.RECOVER_ANSWER.encode(new RecoverAnswer(null, code))).inEveryState()),
-        post(Routes.OPERATOR_RESTORE,
-            json(Operation.OPERATOR_RESTORE, OperatorCodecs.RESTORE_REQUEST::decode, _ -> Routes.OPERATOR_RESTORE,
-                routes::restore, code -> OperatorCodecs.RESTORE_ANSWER.encode(RestoreAnswer.failed(code)))
-                .checked(routes::fault).inEveryState()),
-        post(Routes.OPERATOR_SEAL,
-            empty(Operation.OPERATOR_SEAL, Routes.OPERATOR_SEAL,
-                (call, _) -> Responses.done(services.sealing().seal(call)), Responses::empty).inEveryState()),
-        post(Routes.OPERATOR_UNSEAL,
-            empty(Operation.OPERATOR_UNSEAL, Routes.OPERATOR_UNSEAL,
-                (call, _) -> Responses.done(services.sealing().unseal(call)), Responses::empty).inEveryState()),
-        post(Routes.OPERATOR_ROTATE,
-            json(Operation.OPERATOR_ROTATE, RotateCodecs.REQUEST::decode, _ -> Routes.OPERATOR_ROTATE, routes::rotate,
-                code -> RotateCodecs.ANSWER.encode(new RotateAnswer(0, null, code)))
-                .checked(OperatorRoutes::fault)),
-        post(Routes.BOOTSTRAP_VERIFY,
-            json(Operation.BOOTSTRAP_VERIFY, KeeperCodecs.VERIFY_REQUEST::decode, _ -> Routes.BOOTSTRAP_VERIFY,
-                routes::verify, code -> KeeperCodecs.VERIFY_ANSWER.encode(new VerifyAnswer("", code)))
-                .checked(OperatorRoutes::fault).inEveryState()));
+        rawRoute(OperatorEndpoints.OPERATOR_RECOVER, (call, _) -> routes.recover(call)).inEveryState(),
+        route(OperatorEndpoints.OPERATOR_RESTORE, routes::restore).checked(routes::fault).inEveryState(),
+        rawRoute(OperatorEndpoints.OPERATOR_SEAL, (call, _) -> Responses.done(sealing.seal(call))).inEveryState(),
+        rawRoute(OperatorEndpoints.OPERATOR_UNSEAL, (call, _) -> Responses.done(sealing.unseal(call))).inEveryState(),
+        route(OperatorEndpoints.OPERATOR_ROTATE, routes::rotate).checked(OperatorRoutes::fault),
+        route(OperatorEndpoints.VERIFY, routes::verify).checked(OperatorRoutes::fault).inEveryState());
   }
 
   private HttpResponse recover(Call call) throws Exception {
-    Result<RecoveryShards.Shards> given = services.recoveryShards().recover(call);
+    Result<RecoveryShards.Shards> given = recovery.recover(call);
     SortedMap<Integer, byte[]> copies = new TreeMap<>();
     try (RecoveryShards.Shards shards = given.value(); RecoverAnswer answer = new RecoverAnswer(copies, null)) {
       shards.all().forEach(shard -> copies.put(shard.index(), shard.value().copy()));
@@ -80,7 +67,7 @@ final class OperatorRoutes {
   }
 
   private @Nullable String fault(RestoreRequest request) {
-    int maxIndex = services.recoveryShards().maxIndex();
+    int maxIndex = recovery.maxIndex();
     if (request.id() < 1 || request.id() > maxIndex) {
       return "id must be from 1 to " + maxIndex;
     }
@@ -94,14 +81,15 @@ final class OperatorRoutes {
     return any == 0 ? "shard must not be missing, null or zero" : null;
   }
 
-  private HttpResponse restore(Call call, RestoreRequest request) throws Exception {
+  private Result<RestoreAnswer> restore(Call call, RestoreRequest request) throws Exception {
     byte[] shard = request.shard();
-    Result<ShardReceipt> taken = services.recoveryShards().restore(call, Math.toIntExact(request.id()),
-        shard == null ? NOTHING : shard);
-    ShardReceipt receipt = taken.value();
-    return Responses.json(OperatorCodecs.RESTORE_ANSWER.encode(new RestoreAnswer(receipt.collected(),
-        receipt.remaining(), receipt.restored(), receipt.sentence().isEmpty() ? null : receipt.sentence(), null)),
-        taken.position());
+    return recovery.restore(call, Math.toIntExact(request.id()), shard == null ? NOTHING : shard)
+        .map(OperatorRoutes::progress);
+  }
+
+  static RestoreAnswer progress(ShardReceipt receipt) {
+    return new RestoreAnswer(receipt.collected(), receipt.remaining(), receipt.restored(),
+        receipt.sentence().isEmpty() ? null : receipt.sentence(), null);
   }
 
   private static @Nullable String fault(RotateRequest request) {
@@ -123,8 +111,7 @@ final class OperatorRoutes {
     return request.key().equals(RotateRequest.TENANT) || request.key().equals(RotateRequest.CIPHER);
   }
 
-  private HttpResponse rotate(Call call, RotateRequest request) throws Exception {
-    KeyRotations keys = services.keyRotations();
+  private Result<RotateAnswer> rotate(Call call, RotateRequest request) throws Exception {
     if (request.key().equals(RotateRequest.TENANT)) {
       return rotated(keys.rotateTenantKey(call, request.tenant()),
           "what was written before is encrypted anew, some entries at a time");
@@ -136,8 +123,8 @@ final class OperatorRoutes {
     return rotated(new Result<>(root.value().epoch(), root.position()), root.value().progress());
   }
 
-  private static HttpResponse rotated(Result<Long> epoch, @Nullable String note) {
-    return Responses.json(RotateCodecs.ANSWER.encode(new RotateAnswer(epoch.value(), note, null)), epoch.position());
+  private static Result<RotateAnswer> rotated(Result<Long> epoch, @Nullable String note) {
+    return new Result<>(new RotateAnswer(epoch.value(), note, null), epoch.position());
   }
 
   private static @Nullable String fault(VerifyRequest request) {
@@ -151,11 +138,11 @@ final class OperatorRoutes {
         : null;
   }
 
-  private HttpResponse verify(Call call, VerifyRequest request) throws Exception {
+  private Result<VerifyAnswer> verify(Call call, VerifyRequest request) throws Exception {
     byte[] nonce = request.nonce() == null ? NOTHING : request.nonce();
     byte[] ciphertext = request.ciphertext() == null ? NOTHING : request.ciphertext();
-    Result<String> hash = services.verification().verify(call,
+    Result<String> hash = verification.verify(call,
         ByteBuffer.allocate(nonce.length + ciphertext.length).put(nonce).put(ciphertext).array());
-    return Responses.json(KeeperCodecs.VERIFY_ANSWER.encode(new VerifyAnswer(hash.value(), null)), hash.position());
+    return new Result<>(new VerifyAnswer(hash.value(), null), hash.position());
   }
 }

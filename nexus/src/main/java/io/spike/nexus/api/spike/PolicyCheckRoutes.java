@@ -1,7 +1,6 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.json;
-import static io.spike.nexus.api.spike.SpikeRoute.post;
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.ExplainAnswer;
 import io.spike.api.ExplainRequest;
@@ -9,25 +8,22 @@ import io.spike.api.LintAnswer;
 import io.spike.api.LintRequest;
 import io.spike.api.Position;
 import io.spike.api.PutPolicyRequest;
-import io.spike.api.Routes;
 import io.spike.api.Validation;
-import io.spike.api.wire.PolicyCheckCodecs;
+import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.AuthorizationDecision;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.policy.PolicyChecks;
 import io.spike.nexus.policy.PolicyDraft;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Explanation;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.ReservedPaths;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import java.util.Locale;
-import io.spike.store.tenant.Tenant;
 import org.jspecify.annotations.Nullable;
 
 /** Ours: asks what policies decide, and what about them is probably not meant. */
@@ -39,15 +35,12 @@ final class PolicyCheckRoutes {
     this.checks = checks;
   }
 
-  static List<SpikeRoute> of(PolicyChecks checks) {
+  static List<SpikeRoute<?>> of(PolicyChecks checks) {
     PolicyCheckRoutes routes = new PolicyCheckRoutes(checks);
     return List.of(
-        post(Routes.POLICY_EXPLAIN,
-            json(Operation.POLICY_EXPLAIN, PolicyCheckCodecs.EXPLAIN_REQUEST::decode, _ -> ReservedPaths.ACL,
-                routes::explain, Responses::empty).checked(PolicyCheckRoutes::fault).about(ExplainRequest::path)),
-        post(Routes.POLICY_LINT,
-            json(Operation.POLICY_LINT, PolicyCheckCodecs.LINT_REQUEST::decode, PolicyCheckRoutes::place, routes::lint,
-                Responses::empty).checked(PolicyCheckRoutes::fault)));
+        route(PolicyEndpoints.EXPLAIN, routes::explain).on(ReservedPaths.ACL).about(ExplainRequest::path)
+            .checked(PolicyCheckRoutes::fault),
+        route(PolicyEndpoints.LINT, routes::lint).on(PolicyCheckRoutes::place).checked(PolicyCheckRoutes::fault));
   }
 
   /** A tenant's policies are judged, and denials recorded, as what lies in that tenant. */
@@ -81,11 +74,11 @@ final class PolicyCheckRoutes {
     return null;
   }
 
-  private HttpResponse explain(Call call, ExplainRequest request) throws Exception {
+  private Result<ExplainAnswer> explain(Call call, ExplainRequest request) throws Exception {
     Result<PolicyChecks.Explained> explained = checks.explain(call, SpiffeId.parse(request.spiffeId()), request.path(),
         Permission.ofWord(request.action()).orElseThrow());
-    return Responses.json(PolicyCheckCodecs.EXPLAIN_ANSWER.encode(answer(explained.value().decision(),
-        explained.value().explanation(), explained.position().clusterEpoch())), explained.position());
+    return new Result<>(answer(explained.value().decision(),
+        explained.value().explanation(), explained.position().clusterEpoch()), explained.position());
   }
 
   private static ExplainAnswer answer(AuthorizationDecision decision, Explanation explanation, long epoch) {
@@ -107,12 +100,11 @@ final class PolicyCheckRoutes {
     return new ExplainAnswer.PolicyVersion(policy.name(), policy.version(), new Position(epoch, policy.sequence()));
   }
 
-  private HttpResponse lint(Call call, LintRequest request) throws Exception {
+  private Result<LintAnswer> lint(Call call, LintRequest request) throws Exception {
     Result<PolicyChecks.Findings> found = checks.lint(call, request.tenant(),
         request.policies().stream().map(PolicyRoutes::draft).toList());
     List<LintAnswer.Finding> findings = found.value().findings().stream()
         .map(finding -> new LintAnswer.Finding(finding.policy(), finding.rule().word(), finding.text())).toList();
-    return Responses.json(PolicyCheckCodecs.LINT_ANSWER.encode(
-        new LintAnswer(findings, found.value().unchecked(), null)), found.position());
+    return new Result<>(new LintAnswer(findings, found.value().unchecked(), null), found.position());
   }
 }

@@ -1,7 +1,7 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.json;
-import static io.spike.nexus.api.spike.SpikeRoute.post;
+import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.ListPoliciesAnswer;
 import io.spike.api.ListPoliciesRequest;
@@ -12,11 +12,8 @@ import io.spike.api.PolicyHistoryRequest;
 import io.spike.api.PolicyIdRequest;
 import io.spike.api.Position;
 import io.spike.api.PutPolicyRequest;
-import io.spike.api.Routes;
 import io.spike.api.Validation;
-import io.spike.api.wire.PolicyCodecs;
-import io.spike.api.wire.PolicyHistoryCodecs;
-import io.spike.nexus.access.Operation;
+import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
@@ -39,25 +36,18 @@ final class PolicyRoutes {
     this.policies = policies;
   }
 
-  static List<SpikeRoute> of(Policies policies) {
+  static List<SpikeRoute<?>> of(Policies policies) {
     PolicyRoutes routes = new PolicyRoutes(policies);
     return List.of(
-        post(Routes.POLICIES,
-            json(Operation.POLICY_PUT, PolicyCodecs.PUT_REQUEST::decode, _ -> ReservedPaths.ACL, routes::put,
-                Responses::empty).checked(request -> draft(request).fault()).about(PutPolicyRequest::name)),
-        post(Routes.POLICIES, Routes.ACTION_GET,
-            json(Operation.POLICY_GET, PolicyCodecs.ID_REQUEST::decode, _ -> ReservedPaths.ACL, routes::get,
-                code -> PolicyCodecs.ANSWER.encode(new PolicyAnswer(null, code)))
-                .checked(PolicyRoutes::fault).about(PolicyIdRequest::id)),
-        post(Routes.POLICIES, Routes.ACTION_DELETE,
-            json(Operation.POLICY_DELETE, PolicyCodecs.ID_REQUEST::decode, _ -> ReservedPaths.ACL, routes::delete,
-                Responses::empty).checked(PolicyRoutes::fault).about(PolicyIdRequest::id)),
-        post(Routes.POLICIES, Routes.ACTION_LIST,
-            json(Operation.POLICY_LIST, PolicyCodecs.LIST_REQUEST::decode, _ -> ReservedPaths.ACL, routes::list,
-                code -> PolicyCodecs.LIST_ANSWER.encode(new ListPoliciesAnswer(null, code)))),
-        post(Routes.POLICY_HISTORY,
-            json(Operation.POLICY_HISTORY, PolicyHistoryCodecs.REQUEST::decode, _ -> ReservedPaths.ACL, routes::history,
-                Responses::empty).checked(PolicyRoutes::fault).about(PolicyHistoryRequest::name)));
+        rawRoute(PolicyEndpoints.PUT_POLICY, routes::put).on(ReservedPaths.ACL).about(PutPolicyRequest::name)
+            .checked(request -> draft(request).fault()),
+        route(PolicyEndpoints.GET_POLICY, routes::get).on(ReservedPaths.ACL).about(PolicyIdRequest::id)
+            .checked(PolicyRoutes::fault),
+        rawRoute(PolicyEndpoints.DELETE_POLICY, routes::delete).on(ReservedPaths.ACL).about(PolicyIdRequest::id)
+            .checked(PolicyRoutes::fault),
+        route(PolicyEndpoints.LIST_POLICIES, routes::list).on(ReservedPaths.ACL),
+        route(PolicyEndpoints.POLICY_HISTORY, routes::history).on(ReservedPaths.ACL).about(PolicyHistoryRequest::name)
+            .checked(PolicyRoutes::fault));
   }
 
   /** What somebody wants a policy to be, as a service takes it. */
@@ -81,16 +71,16 @@ final class PolicyRoutes {
     return Responses.done(policies.delete(call, request.id(), request.cas()));
   }
 
-  private HttpResponse get(Call call, PolicyIdRequest request) throws Exception {
+  private Result<PolicyAnswer> get(Call call, PolicyIdRequest request) throws Exception {
     Result<ActivePolicy> policy = policies.get(call, request.id(), request.version());
-    return Responses.json(PolicyCodecs.ANSWER.encode(new PolicyAnswer(details(policy.value()), null)),
+    return new Result<>(new PolicyAnswer(details(policy.value()), null),
         policy.position());
   }
 
-  private HttpResponse list(Call call, ListPoliciesRequest request) throws Exception {
+  private Result<ListPoliciesAnswer> list(Call call, ListPoliciesRequest request) throws Exception {
     Result<List<ActivePolicy>> all = policies.list(call);
     List<PolicyDetails> found = all.value().stream().filter(filter(request)).map(PolicyRoutes::details).toList();
-    return Responses.json(PolicyCodecs.LIST_ANSWER.encode(new ListPoliciesAnswer(found, null)), all.position());
+    return new Result<>(new ListPoliciesAnswer(found, null), all.position());
   }
 
   private static Predicate<ActivePolicy> filter(ListPoliciesRequest request) {
@@ -105,14 +95,13 @@ final class PolicyRoutes {
         Clocks.instant(policy.updated()), policy.version());
   }
 
-  private HttpResponse history(Call call, PolicyHistoryRequest request) throws Exception {
+  private Result<PolicyHistoryAnswer> history(Call call, PolicyHistoryRequest request) throws Exception {
     Result<Policies.History> page = policies.history(call, request.name(), request.from());
     long epoch = page.position().clusterEpoch();
     List<PolicyHistoryAnswer.Change> changes = page.value().changes().stream()
         .map(change -> new PolicyHistoryAnswer.Change(change.what().version(), change.what().deleted(),
             new Position(epoch, change.what().sequence()), Clocks.instant(change.what().time()), change.actor()))
         .toList();
-    return Responses.json(PolicyHistoryCodecs.ANSWER.encode(
-        new PolicyHistoryAnswer(changes, page.value().next(), null)), page.position());
+    return new Result<>(new PolicyHistoryAnswer(changes, page.value().next(), null), page.position());
   }
 }

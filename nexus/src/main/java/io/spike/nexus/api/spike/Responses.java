@@ -36,10 +36,6 @@ final class Responses {
     return json(EmptyCodecs.ANSWER.encode(EmptyAnswer.OK), position);
   }
 
-  static HttpResponse text(String text, LogPosition position) {
-    return new HttpResponse(OK, TEXT, text.getBytes(UTF_8), position);
-  }
-
   static HttpResponse octets(byte[] body, LogPosition position) {
     return new HttpResponse(OK, OCTETS, body, position);
   }
@@ -63,7 +59,7 @@ final class Responses {
   }
 
   /** The body of a failure that has a code alone. */
-  static byte[] empty(ErrorCode code) {
+  private static byte[] empty(ErrorCode code) {
     return EmptyCodecs.ANSWER.encode(new EmptyAnswer(code));
   }
 

@@ -1,26 +1,25 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.json;
-import static io.spike.nexus.api.spike.SpikeRoute.post;
+import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.Limits;
 import io.spike.api.RemoveVersionsAnswer;
 import io.spike.api.RemoveVersionsRequest;
-import io.spike.api.Routes;
 import io.spike.api.SecretValues;
 import io.spike.api.Validation;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
+import io.spike.api.endpoint.Endpoint;
+import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.SecretWriteCodecs;
 import io.spike.api.wire.ValuesJson;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.Route;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretState;
@@ -47,26 +46,23 @@ final class SecretEditRoutes {
     this.secrets = secrets;
   }
 
-  static List<SpikeRoute> of(SecretService secrets) {
+  static List<SpikeRoute<?>> of(SecretService secrets) {
     SecretEditRoutes routes = new SecretEditRoutes(secrets);
     return List.of(
-        post(Routes.SECRETS_WRITE,
-            json(Operation.SECRET_PUT, SecretWriteCodecs.WRITE_REQUEST::decode, WriteSecretRequest::path, routes::write,
-                code -> SecretWriteCodecs.WRITE_ANSWER.encode(WriteSecretAnswer.failed(code)))
-                .checked(SecretEditRoutes::fault)),
-        post(Routes.SECRETS_DELETE, routes.versions(Operation.SECRET_DELETE, Action.DELETE)),
-        post(Routes.SECRETS_UNDELETE, routes.versions(Operation.SECRET_UNDELETE, Action.UNDELETE)),
-        post(Routes.SECRETS_DESTROY, routes.versions(Operation.SECRET_DESTROY, Action.DESTROY)));
+        rawRoute(SecretEndpoints.WRITE_SECRET, routes::write).on(WriteSecretRequest::path)
+            .checked(SecretEditRoutes::fault),
+        routes.versions(SecretEndpoints.DELETE_VERSIONS, Action.DELETE),
+        routes.versions(SecretEndpoints.UNDELETE_VERSIONS, Action.UNDELETE),
+        routes.versions(SecretEndpoints.DESTROY_VERSIONS, Action.DESTROY));
   }
 
-  private Route<RemoveVersionsRequest> versions(Operation operation, Action action) {
-    return json(operation, SecretWriteCodecs.REMOVE_REQUEST::decode, RemoveVersionsRequest::path, (call, request) -> {
+  private SpikeRoute<RemoveVersionsRequest> versions(Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> endpoint,
+      Action action) {
+    return route(endpoint, (call, request) -> {
       Result<Long> current = secrets.change(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
           new VersionChange(action, request.versions(), request.all(), request.cas()));
-      return Responses.json(SecretWriteCodecs.REMOVE_ANSWER.encode(new RemoveVersionsAnswer(current.value(), null)),
-          current.position());
-    }, code -> SecretWriteCodecs.REMOVE_ANSWER.encode(new RemoveVersionsAnswer(0, code)))
-        .checked(request -> SecretRoutes.fault(request.path(), request.versions()));
+      return current.map(version -> new RemoveVersionsAnswer(version, null));
+    }).on(RemoveVersionsRequest::path).checked(request -> SecretRoutes.fault(request.path(), request.versions()));
   }
 
   private static @Nullable String fault(WriteSecretRequest request) {

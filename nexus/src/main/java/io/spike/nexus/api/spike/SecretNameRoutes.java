@@ -1,22 +1,19 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.json;
-import static io.spike.nexus.api.spike.SpikeRoute.post;
+import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
 
 import io.spike.api.GetSecretRequest;
 import io.spike.api.GoDuration;
 import io.spike.api.Limits;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
-import io.spike.api.Routes;
 import io.spike.api.SecretDetails;
 import io.spike.api.SecretDetails.State;
 import io.spike.api.SecretValues;
+import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.BadMessageException;
-import io.spike.api.wire.SecretCodecs;
 import io.spike.api.wire.SecretNameCodecs;
 import io.spike.api.wire.ValuesJson;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
@@ -45,18 +42,13 @@ final class SecretNameRoutes {
     this.secrets = secrets;
   }
 
-  static List<SpikeRoute> of(SecretService secrets) {
+  static List<SpikeRoute<?>> of(SecretService secrets) {
     SecretNameRoutes routes = new SecretNameRoutes(secrets);
     return List.of(
-        post(Routes.SECRETS_NAMES,
-            json(Operation.SECRET_NAMES, SecretNameCodecs.NAMES_REQUEST::decode, _ -> ReservedPaths.SECRETS,
-                routes::names,
-                code -> SecretNameCodecs.NAMES_ANSWER.encode(ListNamesAnswer.failed(code)))
-                .about(ListNamesRequest::prefix).checked(SecretNameRoutes::fault)),
-        post(Routes.SECRETS_DETAILS,
-            json(Operation.SECRET_METADATA, SecretCodecs.GET_REQUEST::decode, GetSecretRequest::path, routes::details,
-                code -> SecretNameCodecs.DETAILS.encode(SecretDetails.failed(code)))
-                .checked(request -> SecretPaths.fault(request.path()))));
+        rawRoute(SecretEndpoints.SECRET_NAMES, routes::names).on(ReservedPaths.SECRETS).about(ListNamesRequest::prefix)
+            .checked(SecretNameRoutes::fault),
+        rawRoute(SecretEndpoints.SECRET_DETAILS, routes::details).on(GetSecretRequest::path)
+            .checked(request -> SecretPaths.fault(request.path())));
   }
 
   private static @Nullable String fault(ListNamesRequest request) {

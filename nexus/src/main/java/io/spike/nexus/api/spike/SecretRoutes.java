@@ -1,25 +1,22 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.empty;
-import static io.spike.nexus.api.spike.SpikeRoute.json;
-import static io.spike.nexus.api.spike.SpikeRoute.post;
+import static io.spike.nexus.api.spike.SpikeRoute.parsedRoute;
+import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
 
-import io.spike.api.GetSecretAnswer;
 import io.spike.api.GetSecretRequest;
 import io.spike.api.ImportSecretAnswer;
 import io.spike.api.ListSecretsAnswer;
-import io.spike.api.Routes;
 import io.spike.api.SecretMetadata;
 import io.spike.api.SecretMetadataAnswer;
 import io.spike.api.SecretVersion;
 import io.spike.api.SecretVersionsRequest;
+import io.spike.api.endpoint.Endpoint;
+import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.ImportCodecs;
 import io.spike.api.wire.SecretCodecs;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.Route;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.secret.SecretDescription;
 import io.spike.nexus.secret.SecretImport;
@@ -51,37 +48,27 @@ public final class SecretRoutes {
   }
 
   /** The routes. */
-  public static List<SpikeRoute> of(SecretService secrets, SecretImport imports) {
+  public static List<SpikeRoute<?>> of(SecretService secrets, SecretImport imports) {
     SecretRoutes routes = new SecretRoutes(secrets, imports);
     return List.of(
-        post(Routes.SECRETS,
-            json(Operation.SECRET_PUT, PutRequest::parse, PutRequest::path, routes::put, Responses::empty)
-                .checked(PutRequest::fault)),
-        post(Routes.SECRETS, Routes.ACTION_DELETE, routes.versions(Operation.SECRET_DELETE, Action.DELETE)),
-        post(Routes.SECRETS, Routes.ACTION_UNDELETE, routes.versions(Operation.SECRET_UNDELETE, Action.UNDELETE)),
-        post(Routes.SECRETS, Routes.ACTION_DESTROY, routes.versions(Operation.SECRET_DESTROY, Action.DESTROY)),
-        post(Routes.SECRETS, Routes.ACTION_GET,
-            json(Operation.SECRET_GET, SecretCodecs.GET_REQUEST::decode, GetSecretRequest::path, routes::get,
-                code -> SecretCodecs.GET_ANSWER.encode(new GetSecretAnswer(null, code)))
-                .checked(SecretRoutes::fault)),
-        post(Routes.SECRETS, Routes.ACTION_LIST,
-            empty(Operation.SECRET_LIST, ReservedPaths.SECRETS, (call, _) -> routes.list(call),
-                code -> SecretCodecs.LIST_ANSWER.encode(new ListSecretsAnswer(null, code)))),
-        post(Routes.SECRETS_METADATA, Routes.ACTION_GET,
-            json(Operation.SECRET_METADATA, SecretCodecs.GET_REQUEST::decode, GetSecretRequest::path, routes::metadata,
-                code -> SecretCodecs.METADATA_ANSWER.encode(SecretMetadataAnswer.failed(code)))
-                .checked(SecretRoutes::fault)),
-        post(Routes.OPERATOR_IMPORT,
-            json(Operation.SECRET_IMPORT, ImportRequest::parse, ImportRequest::path, routes::take,
-                code -> ImportCodecs.ANSWER.encode(new ImportSecretAnswer(false, code)))
-                .checked(ImportRequest::fault)));
+        parsedRoute(SecretEndpoints.PUT_SECRET, PutRequest::parse, routes::put).on(PutRequest::path)
+            .checked(PutRequest::fault),
+        routes.versions(SecretEndpoints.DELETE_SECRET, Action.DELETE),
+        routes.versions(SecretEndpoints.UNDELETE_SECRET, Action.UNDELETE),
+        routes.versions(SecretEndpoints.DESTROY_SECRET, Action.DESTROY),
+        rawRoute(SecretEndpoints.GET_SECRET, routes::get).on(GetSecretRequest::path).checked(SecretRoutes::fault),
+        rawRoute(SecretEndpoints.LIST_SECRETS, (call, _) -> routes.list(call)).on(ReservedPaths.SECRETS),
+        rawRoute(SecretEndpoints.METADATA, routes::metadata).on(GetSecretRequest::path).checked(SecretRoutes::fault),
+        parsedRoute(SecretEndpoints.IMPORT_SECRET, ImportRequest::parse, routes::take).on(ImportRequest::path)
+            .checked(ImportRequest::fault));
   }
 
-  private Route<SecretVersionsRequest> versions(Operation operation, Action action) {
-    return json(operation, SecretCodecs.VERSIONS_REQUEST::decode, SecretVersionsRequest::path,
+  private SpikeRoute<SecretVersionsRequest> versions(Endpoint<SecretVersionsRequest, ?> endpoint,
+      Action action) {
+    return rawRoute(endpoint,
         (call, request) -> Responses.done(secrets.change(call, TenantPath.parse(request.path()),
-            VersionSelection.CURRENT, VersionChange.of(action, request.versions())).position()),
-        Responses::empty).checked(SecretRoutes::fault);
+            VersionSelection.CURRENT, VersionChange.of(action, request.versions())).position()))
+        .on(SecretVersionsRequest::path).checked(SecretRoutes::fault);
   }
 
   private static @Nullable String fault(GetSecretRequest request) {

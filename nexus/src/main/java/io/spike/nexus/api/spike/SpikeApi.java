@@ -1,12 +1,13 @@
 package io.spike.nexus.api.spike;
 
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.Headers;
 import io.spike.api.Reason;
 import io.spike.api.Routes;
-import io.spike.nexus.call.Failure;
 import io.spike.nexus.api.Services;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.Api;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
@@ -35,15 +36,15 @@ public final class SpikeApi implements Api {
   /** How much of a method, path or action an answer repeats: enough to recognize it, whatever was sent. */
   private static final int MAX_REPEATED = 100;
 
-  private final List<SpikeRoute> all;
-  private final PathTable<List<SpikeRoute>> table;
+  private final List<SpikeRoute<?>> all;
+  private final PathTable<List<SpikeRoute<?>>> table;
 
   /** Serves these; refuses two at one place. */
-  public SpikeApi(List<SpikeRoute> routes) {
+  public SpikeApi(List<SpikeRoute<?>> routes) {
     this.all = List.copyOf(routes);
-    Map<String, List<SpikeRoute>> byPath = new HashMap<>();
-    for (SpikeRoute route : all) {
-      List<SpikeRoute> there = byPath.computeIfAbsent(route.path(), _ -> new ArrayList<>());
+    Map<String, List<SpikeRoute<?>>> byPath = new HashMap<>();
+    for (SpikeRoute<?> route : all) {
+      List<SpikeRoute<?>> there = byPath.computeIfAbsent(route.path(), _ -> new ArrayList<>());
       if (there.stream().anyMatch(other -> serves(other, route.method(), route.action(), route.octets()))) {
         throw new IllegalArgumentException(route.method() + " " + route.path() + " is routed twice");
       }
@@ -54,7 +55,7 @@ public final class SpikeApi implements Api {
 
   /** Offers all of {@code services}; in lite mode, as in SPIKE, no secrets and no policies. */
   public static SpikeApi of(Services services, boolean lite) {
-    List<SpikeRoute> routes = new ArrayList<>();
+    List<SpikeRoute<?>> routes = new ArrayList<>();
     if (!lite) {
       routes.addAll(SecretRoutes.of(services.secrets(), services.secretImport()));
       routes.addAll(SecretEditRoutes.of(services.secrets()));
@@ -64,11 +65,13 @@ public final class SpikeApi implements Api {
     }
     routes.addAll(CipherRoutes.of(services.cipher(), services.cipherKeyImport()));
     routes.addAll(AuditRoutes.of(services.entries(), services.proofs()));
-    routes.addAll(AuditTrailRoutes.of(services));
+    routes.addAll(AuditTrailRoutes.of(services.trail(), services.uses(), services.unused(), services.tenantLife(),
+        services.retention()));
     routes.addAll(ReportRoutes.of(services.reports()));
     routes.addAll(WatchRoutes.of(services.watches()));
     routes.addAll(ClusterRoutes.of(services.node(), services.cluster(), services.membership()));
-    routes.addAll(OperatorRoutes.of(services));
+    routes.addAll(OperatorRoutes.of(services.sealing(), services.recoveryShards(), services.keyRotations(),
+        services.verification()));
     routes.addAll(BackupRoutes.of(services.backups()));
     routes.addAll(TenantRoutes.of(services.tenantLife(), services.policies()));
     routes.addAll(TenantGrantRoutes.of(services.grants()));
@@ -79,7 +82,7 @@ public final class SpikeApi implements Api {
   }
 
   /** All of them, in no order. */
-  public List<SpikeRoute> routes() {
+  public List<SpikeRoute<?>> routes() {
     return all;
   }
 
@@ -113,7 +116,7 @@ public final class SpikeApi implements Api {
   }
 
   private @Nullable Match<?> match(HttpRequest request) throws Failure {
-    Optional<PathTable.Found<List<SpikeRoute>>> there = table.find(request.path());
+    Optional<PathTable.Found<List<SpikeRoute<?>>>> there = table.find(request.path());
     if (there.isEmpty()) {
       return null;
     }
@@ -121,17 +124,17 @@ public final class SpikeApi implements Api {
     boolean octets = request.header("Content-Type").filter(OCTETS::equals).isPresent();
     String action = action(request);
     Match<?> match = null;
-    for (SpikeRoute route : there.get().value()) {
+    for (SpikeRoute<?> route : there.get().value()) {
       // Most routes care for no type of the body.
       if (serves(route, request.method(), action, octets)) {
-        return route.match();
+        return new Match<>(route.route());
       }
-      match = serves(route, request.method(), action, false) ? route.match() : match;
+      match = serves(route, request.method(), action, false) ? new Match<>(route.route()) : match;
     }
     return match;
   }
 
-  private static boolean serves(SpikeRoute route, String method, String action, boolean octets) {
+  private static boolean serves(SpikeRoute<?> route, String method, String action, boolean octets) {
     return route.octets() == octets && route.action().equals(action) && route.method().equals(method);
   }
 

@@ -1,72 +1,119 @@
 package io.spike.nexus.api.spike;
 
-import io.spike.api.ErrorCode;
-import io.spike.api.Routes;
+import io.spike.api.endpoint.Endpoint;
+import io.spike.api.wire.Codec;
 import io.spike.api.wire.EmptyCodecs;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.http.Match;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.http.StreamingBody;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Where SPIKE's face serves a route.
+ * An endpoint bound to its handler. The endpoint supplies the URL, the codecs, the error format and the operation that the pipeline
+ * authorizes and audits. The caller is authorized on the endpoint's path unless {@link #on} names another resource.
  *
- * @param method GET or POST
- * @param path of the URL
- * @param action the first value of the query parameter {@code action}, empty where there is none
- * @param octets whether the body is sent as {@code application/octet-stream}, and means something by that
- * @param match what a request there asks for
+ * @param <Q> the request as the handler receives it
  */
-public record SpikeRoute(String method, String path, String action, boolean octets, Match<?> match) {
+public record SpikeRoute<Q>(Endpoint<?, ?> endpoint, Route<Q> route) {
 
-  private static final String GET = "GET";
-  private static final String POST = "POST";
-
-  static SpikeRoute get(String path, Route<?> route) {
-    return new SpikeRoute(GET, path, Routes.ACTION_NONE, false, new Match<>(route));
+  /** Turns a request into a response message. */
+  @FunctionalInterface
+  interface Handler<Q, R> {
+    Result<R> handle(Call call, Q request) throws Exception;
   }
 
-  static SpikeRoute post(String path, Route<?> route) {
-    return post(path, Routes.ACTION_NONE, route);
+  static <Q, R> SpikeRoute<Q> route(Endpoint<Q, R> endpoint, Handler<Q, R> handler) {
+    Codec<R> codec = endpoint.responseCodec();
+    return rawRoute(endpoint, (call, request) -> {
+      Result<R> result = handler.handle(call, request);
+      return new HttpResponse(200, endpoint.responseContentType(), codec.encode(result.value()), result.position());
+    });
   }
 
-  static SpikeRoute post(String path, String action, Route<?> route) {
-    return new SpikeRoute(POST, path, action, false, new Match<>(route));
+  /** For a handler that builds its own response, to choose the status or to wipe a secret after encoding it. */
+  static <Q> SpikeRoute<Q> rawRoute(Endpoint<Q, ?> endpoint, Route.Handler<Q> handler) {
+    Codec<Q> codec = endpoint.requestCodec();
+    return parsedRoute(endpoint, endpoint.hasBody() ? codec::decode : _ -> codec.decode(EmptyCodecs.request()),
+        handler);
   }
 
-  /** What is authorized and recorded there. */
+  /** For a handler that needs the request in another form than the endpoint's type. */
+  static <Q> SpikeRoute<Q> parsedRoute(Endpoint<?, ?> endpoint, Route.Parser<Q> parser, Route.Handler<Q> handler) {
+    return bind(endpoint, new Route<>(operation(endpoint), Route.body(parser), _ -> endpoint.path(), handler));
+  }
+
+  /** For a handler that reads the body as it arrives, after the caller is authorized on {@code resource}. */
+  static SpikeRoute<StreamingBody> streamed(Endpoint<byte[], ?> endpoint, String resource,
+      Route.Handler<StreamingBody> handler) {
+    return bind(endpoint, Route.streamed(operation(endpoint), resource, handler));
+  }
+
+  /** For a long-lived GET, which reads its query parameters and reserves no memory for a body. */
+  static <Q> SpikeRoute<Q> query(Endpoint<?, ?> endpoint, Route.Source<Q> source, Route.Handler<Q> handler) {
+    return bind(endpoint, new Route<>(operation(endpoint), source, _ -> endpoint.path(), _ -> endpoint.path(),
+        _ -> null, handler, null, false, null, true));
+  }
+
+  private static <Q> SpikeRoute<Q> bind(Endpoint<?, ?> endpoint, Route<Q> route) {
+    return new SpikeRoute<>(endpoint, route.failing(Responses.failing(endpoint::errorBody)));
+  }
+
+  private static Operation operation(Endpoint<?, ?> endpoint) {
+    return Operation.named(endpoint.operation()).orElseThrow(
+        () -> new IllegalArgumentException(endpoint + " names the unknown operation '" + endpoint.operation() + "'"));
+  }
+
+  /** Authorizes the caller on the resource that a request names, and records that resource. */
+  SpikeRoute<Q> on(Function<Q, String> resource) {
+    return new SpikeRoute<>(endpoint, route.on(resource));
+  }
+
+  SpikeRoute<Q> on(String resource) {
+    return on(_ -> resource);
+  }
+
+  /** Records {@code subject} in place of the resource. Call it after {@link #on}. */
+  SpikeRoute<Q> about(Function<Q, String> subject) {
+    return new SpikeRoute<>(endpoint, route.about(subject));
+  }
+
+  /** Validates a request after authorization: {@code validator} returns the message of a 400 response, or null. */
+  SpikeRoute<Q> checked(Function<Q, @Nullable String> validator) {
+    return new SpikeRoute<>(endpoint, route.checked(validator));
+  }
+
+  /** Also serves requests while the node is sealed or the cluster is not initialized. */
+  SpikeRoute<Q> inEveryState() {
+    return new SpikeRoute<>(endpoint, route.inEveryState());
+  }
+
+  /** Authorizes the caller on {@code resource} before the body is read. */
+  SpikeRoute<Q> authorizedFirstBy(String resource) {
+    return new SpikeRoute<>(endpoint, route.authorizedFirstBy(resource));
+  }
+
+  public String method() {
+    return endpoint.method();
+  }
+
+  public String path() {
+    return endpoint.path();
+  }
+
+  public String action() {
+    return endpoint.action();
+  }
+
+  /** Whether it serves only requests with {@code Content-Type: application/octet-stream}. */
+  public boolean octets() {
+    return endpoint.requestType() == byte[].class;
+  }
+
   public Operation operation() {
-    return match.route().operation();
-  }
-
-  /** For bodies that are bytes as they are. */
-  static SpikeRoute octets(String path, Route<?> route) {
-    return new SpikeRoute(POST, path, Routes.ACTION_NONE, true, new Match<>(route));
-  }
-
-  /**
-   * A request that is JSON.
-   *
-   * @param parser throws where Go's decoder would
-   * @param resource what the caller is judged by
-   * @param failed the body that goes with a code
-   */
-  static <Q> Route<Q> json(Operation operation, Route.Parser<Q> parser, Function<Q, String> resource,
-      Route.Handler<Q> handler, Function<ErrorCode, byte[]> failed) {
-    return new Route<>(operation, Route.body(parser), resource, handler).failing(Responses.failing(failed));
-  }
-
-  /** A request that says nothing: an empty JSON object at most. */
-  static Route<Boolean> empty(Operation operation, String resource, Route.Handler<Boolean> handler,
-      Function<ErrorCode, byte[]> failed) {
-    return json(operation, body -> {
-      EmptyCodecs.checkRequest(body);
-      return true;
-    }, _ -> resource, handler, failed);
-  }
-
-  /** A request that every node answers, whatever its body. */
-  static Route<Boolean> bare(Operation operation, String resource, Route.Handler<Boolean> handler) {
-    return json(operation, body -> body.length == 0, _ -> resource, handler, Responses::empty).inEveryState();
+    return route.operation();
   }
 }

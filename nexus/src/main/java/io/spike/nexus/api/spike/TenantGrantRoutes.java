@@ -1,18 +1,14 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.json;
-import static io.spike.nexus.api.spike.SpikeRoute.post;
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 
-import io.spike.api.ErrorCode;
 import io.spike.api.Limits;
 import io.spike.api.Position;
 import io.spike.api.Routes;
 import io.spike.api.TenantGrantRequest;
 import io.spike.api.TenantGrantsAnswer;
-import io.spike.api.wire.TenantGrantCodecs;
-import io.spike.nexus.access.Operation;
+import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.tenant.OperatorGrants;
 import io.spike.store.log.LogPosition;
 import java.nio.charset.StandardCharsets;
@@ -25,17 +21,14 @@ final class TenantGrantRoutes {
 
   private TenantGrantRoutes() {}
 
-  static List<SpikeRoute> of(OperatorGrants grants) {
+  static List<SpikeRoute<?>> of(OperatorGrants grants) {
     return List.of(
-        post(Routes.TENANT_GRANTS,
-            json(Operation.TENANT_BREAK_GLASS, TenantGrantCodecs.REQUEST::decode, _ -> Routes.TENANTS,
-                (call, asked) -> answer(
-                    grants.give(call, asked.name(), asked.reason().strip(), Duration.ofSeconds(asked.seconds()))),
-                TenantGrantRoutes::failed).checked(TenantGrantRoutes::fault).about(TenantGrantRequest::name)),
-        post(Routes.TENANT_GRANTS, Routes.ACTION_LIST,
-            json(Operation.TENANT_GRANTS, TenantGrantCodecs.REQUEST::decode, _ -> Routes.TENANTS,
-                (call, asked) -> answer(grants.all(call, asked.name())), TenantGrantRoutes::failed)
-                .about(TenantGrantRequest::name)));
+        route(TenantEndpoints.BREAK_GLASS,
+            (call, request) -> answer(
+                grants.give(call, request.name(), request.reason().strip(), Duration.ofSeconds(request.seconds()))))
+            .on(Routes.TENANTS).about(TenantGrantRequest::name).checked(TenantGrantRoutes::fault),
+        route(TenantEndpoints.LIST_GRANTS, (call, request) -> answer(grants.all(call, request.name())))
+            .on(Routes.TENANTS).about(TenantGrantRequest::name));
   }
 
   private static @Nullable String fault(TenantGrantRequest asked) {
@@ -47,16 +40,12 @@ final class TenantGrantRoutes {
         : null;
   }
 
-  private static byte[] failed(ErrorCode code) {
-    return TenantGrantCodecs.ANSWER.encode(new TenantGrantsAnswer(List.of(), code));
-  }
-
-  private static HttpResponse answer(Result<List<OperatorGrants.Grant>> grants) {
-    return Responses.json(TenantGrantCodecs.ANSWER.encode(new TenantGrantsAnswer(grants.value().stream()
+  private static Result<TenantGrantsAnswer> answer(Result<List<OperatorGrants.Grant>> grants) {
+    return new Result<>(new TenantGrantsAnswer(grants.value().stream()
         .map(grant -> new TenantGrantsAnswer.Grant(position(grant.position()), grant.time(), grant.until(),
             grant.actor(),
             grant.reason()))
-        .toList(), null)), grants.position());
+        .toList(), null), grants.position());
   }
 
   private static Position position(LogPosition position) {

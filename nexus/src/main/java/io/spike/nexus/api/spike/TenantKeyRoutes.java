@@ -1,21 +1,16 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.json;
-import static io.spike.nexus.api.spike.SpikeRoute.post;
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.RestoreAnswer;
 import io.spike.api.Routes;
+import io.spike.api.TenantAnswer;
 import io.spike.api.TenantKeyRequest;
-import io.spike.api.wire.OperatorCodecs;
-import io.spike.api.wire.TenantCodecs;
-import io.spike.nexus.access.Operation;
+import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.seal.ShardReceipt;
 import io.spike.nexus.seal.TenantKeyHolding;
 import io.spike.nexus.tenant.TenantLifecycle;
-import io.spike.nexus.tenant.TenantView;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import java.util.SortedMap;
@@ -35,19 +30,15 @@ final class TenantKeyRoutes {
     this.life = life;
   }
 
-  static List<SpikeRoute> of(TenantKeyHolding keys, TenantLifecycle life) {
+  static List<SpikeRoute<?>> of(TenantKeyHolding keys, TenantLifecycle life) {
     TenantKeyRoutes routes = new TenantKeyRoutes(keys, life);
     return List.of(
-        post(Routes.TENANT_KEY,
-            json(Operation.TENANT_HOLD_KEY, TenantCodecs.KEY_REQUEST::decode, _ -> Routes.TENANTS, routes::hold,
-                TenantRoutes::failed).checked(TenantKeyRoutes::dealFault).about(TenantKeyRequest::name)),
-        post(Routes.TENANT_KEY, Routes.ACTION_RETURN,
-            json(Operation.TENANT_RETURN_KEY, TenantCodecs.KEY_REQUEST::decode, _ -> Routes.TENANTS, routes::giveBack,
-                TenantRoutes::failed).checked(TenantKeyRoutes::fault).about(TenantKeyRequest::name)),
-        post(Routes.TENANT_KEY, Routes.ACTION_SHARD,
-            json(Operation.TENANT_SHARD, TenantCodecs.KEY_REQUEST::decode, _ -> Routes.TENANTS, routes::shard,
-                code -> OperatorCodecs.RESTORE_ANSWER.encode(RestoreAnswer.failed(code)))
-                .checked(TenantKeyRoutes::shardFault).about(TenantKeyRequest::name)));
+        route(TenantEndpoints.HOLD_TENANT_KEY, routes::hold).on(Routes.TENANTS).about(TenantKeyRequest::name)
+            .checked(TenantKeyRoutes::dealFault),
+        route(TenantEndpoints.RETURN_TENANT_KEY, routes::giveBack).on(Routes.TENANTS).about(TenantKeyRequest::name)
+            .checked(TenantKeyRoutes::fault),
+        route(TenantEndpoints.SUBMIT_TENANT_SHARD, routes::shard).on(Routes.TENANTS).about(TenantKeyRequest::name)
+            .checked(TenantKeyRoutes::shardFault));
   }
 
   private static SortedMap<Integer, byte[]> shards(TenantKeyRequest request) {
@@ -75,28 +66,23 @@ final class TenantKeyRoutes {
     return shards(request).size() == 1 ? fault(request) : "shards must be one";
   }
 
-  private HttpResponse hold(Call call, TenantKeyRequest request) throws Exception {
+  private Result<TenantAnswer> hold(Call call, TenantKeyRequest request) throws Exception {
     keys.hold(call, request.name(), Math.toIntExact(request.threshold()), List.copyOf(shards(request).values()));
     return tenant(call, request.name());
   }
 
-  private HttpResponse giveBack(Call call, TenantKeyRequest request) throws Exception {
+  private Result<TenantAnswer> giveBack(Call call, TenantKeyRequest request) throws Exception {
     keys.giveBack(call, request.name());
     return tenant(call, request.name());
   }
 
-  private HttpResponse tenant(Call call, String name) throws Exception {
-    Result<TenantView> now = life.get(call, name);
-    return TenantRoutes.answer(List.of(now.value()), now.position());
+  private Result<TenantAnswer> tenant(Call call, String name) throws Exception {
+    return life.get(call, name).map(tenant -> TenantRoutes.answer(List.of(tenant)));
   }
 
-  private HttpResponse shard(Call call, TenantKeyRequest request) throws Exception {
+  private Result<RestoreAnswer> shard(Call call, TenantKeyRequest request) throws Exception {
     SortedMap<Integer, byte[]> one = shards(request);
-    Result<ShardReceipt> taken = keys.give(call, request.name(), one.firstKey(),
-        List.copyOf(one.values()).getFirst());
-    ShardReceipt receipt = taken.value();
-    return Responses.json(OperatorCodecs.RESTORE_ANSWER.encode(new RestoreAnswer(receipt.collected(),
-        receipt.remaining(), receipt.restored(), receipt.sentence().isEmpty() ? null : receipt.sentence(), null)),
-        taken.position());
+    return keys.give(call, request.name(), one.firstKey(), List.copyOf(one.values()).getFirst())
+        .map(OperatorRoutes::progress);
   }
 }

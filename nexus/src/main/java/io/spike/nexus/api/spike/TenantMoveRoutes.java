@@ -1,9 +1,6 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.bare;
-import static io.spike.nexus.api.spike.SpikeRoute.get;
-import static io.spike.nexus.api.spike.SpikeRoute.json;
-import static io.spike.nexus.api.spike.SpikeRoute.post;
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.AsOf;
 import io.spike.api.Position;
@@ -14,12 +11,9 @@ import io.spike.api.TenantImportAnswer;
 import io.spike.api.TenantImportRequest;
 import io.spike.api.TenantRestoreAnswer;
 import io.spike.api.TenantRestoreRequest;
-import io.spike.api.wire.TenantMoveCodecs;
-import io.spike.api.wire.TenantRestoreCodecs;
-import io.spike.nexus.access.Operation;
+import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.move.TenantExport;
 import io.spike.nexus.move.TenantImport;
@@ -48,27 +42,16 @@ final class TenantMoveRoutes {
     this.imports = imports;
   }
 
-  static List<SpikeRoute> of(TenantRestore restore, TenantExport exports, TenantImport imports) {
+  static List<SpikeRoute<?>> of(TenantRestore restore, TenantExport exports, TenantImport imports) {
     TenantMoveRoutes routes = new TenantMoveRoutes(restore, exports, imports);
     return List.of(
-        post(Routes.TENANT_RESTORE,
-            json(Operation.TENANT_RESTORE, TenantRestoreCodecs.REQUEST::decode,
-                request -> TenantRestore.example(request.path()), routes::restore, Responses::empty)
-                .checked(TenantMoveRoutes::fault).about(TenantRestoreRequest::path)),
-        get(Routes.TENANT_IMPORT_KEY,
-            bare(Operation.CHECKPOINT_READ, Routes.TENANT_IMPORT_KEY, (_, _) -> routes.importKey())),
-        post(Routes.TENANT_EXPORT,
-            json(Operation.TENANT_EXPORT, TenantMoveCodecs.EXPORT_REQUEST::decode,
-                request -> TenantRestore.example(root(request)), routes::export, Responses::empty)
-                .checked(TenantMoveRoutes::fault).about(TenantMoveRoutes::root)),
-        post(Routes.TENANT_IMPORT,
-            json(Operation.TENANT_IMPORT, TenantMoveCodecs.IMPORT_REQUEST::decode, _ -> Routes.TENANTS, routes::take,
-                Responses::empty).checked(request -> request.part() == null ? "part must not be missing" : null)));
-  }
-
-  private HttpResponse importKey() {
-    Result<ImportKey> key = exports.importKey();
-    return Responses.text(key.value() + "\n", key.position());
+        route(TenantEndpoints.TENANT_RESTORE, routes::restore).on(request -> TenantRestore.example(request.path()))
+            .about(TenantRestoreRequest::path).checked(TenantMoveRoutes::fault),
+        route(TenantEndpoints.TENANT_IMPORT_KEY, (_, _) -> exports.importKey().map(key -> key + "\n")).inEveryState(),
+        route(TenantEndpoints.TENANT_EXPORT, routes::export).on(request -> TenantRestore.example(root(request)))
+            .about(TenantMoveRoutes::root).checked(TenantMoveRoutes::fault),
+        route(TenantEndpoints.TENANT_IMPORT, routes::take).on(Routes.TENANTS)
+            .checked(request -> request.part() == null ? "part must not be missing" : null));
   }
 
   private static String root(TenantExportRequest request) {
@@ -87,26 +70,26 @@ final class TenantMoveRoutes {
     }
   }
 
-  private HttpResponse export(Call call, TenantExportRequest request) throws Exception {
+  private Result<TenantExportAnswer> export(Call call, TenantExportRequest request) throws Exception {
     Result<TenantExport.Part> part = exports.part(call, request.name(), ImportKey.parse(request.taker()),
         request.after());
-    return Responses.json(TenantMoveCodecs.EXPORT_ANSWER.encode(new TenantExportAnswer(part.value().encrypted(),
+    return new Result<>(new TenantExportAnswer(part.value().encrypted(),
         part.value().next(), part.value().secrets(), part.value().versions(),
         part.value().notCarried().stream().map(loss -> new TenantImportAnswer.Loss(loss.what(), loss.why())).toList(),
-        null)), part.position());
+        null), part.position());
   }
 
-  private HttpResponse take(Call call, TenantImportRequest request) throws Exception {
+  private Result<TenantImportAnswer> take(Call call, TenantImportRequest request) throws Exception {
     Result<TenantImport.Taken> result = imports.take(call, Objects.requireNonNull(request.part()), request.logKey(),
         request.dryRun());
     TenantImport.Taken taken = result.value();
     Origin origin = taken.origin();
-    return Responses.json(TenantMoveCodecs.IMPORT_ANSWER.encode(new TenantImportAnswer(origin.tenant(), origin.logKey(),
+    return new Result<>(new TenantImportAnswer(origin.tenant(), origin.logKey(),
         position(origin.position()), Clocks.instant(origin.time()), HexFormat.of().formatHex(origin.file()),
         taken.number(), taken.last(), taken.versions().carried(), taken.versions().there(),
         taken.policies().carried(), taken.policies().there(),
         taken.losses().stream().map(loss -> new TenantImportAnswer.Loss(loss.what(), loss.why())).toList(),
-        taken.history().length == 0 ? null : taken.history(), null)),
+        taken.history().length == 0 ? null : taken.history(), null),
         result.position());
   }
 
@@ -132,11 +115,11 @@ final class TenantMoveRoutes {
     return text.isEmpty() ? Optional.empty() : Optional.of(Position.parse(text));
   }
 
-  private HttpResponse restore(Call call, TenantRestoreRequest request) throws Exception {
+  private Result<TenantRestoreAnswer> restore(Call call, TenantRestoreRequest request) throws Exception {
     Result<TenantRestore.Page> page = restore.restore(call, new TenantRestore.Wanted(request.path(),
         AsOf.parse(request.to()), position(request.seen()), request.after(), request.dryRun()));
-    return Responses.json(TenantRestoreCodecs.ANSWER.encode(new TenantRestoreAnswer(position(page.value().to()),
-        position(page.value().seen()), page.value().changes(), page.value().next(), null)), page.position());
+    return new Result<>(new TenantRestoreAnswer(position(page.value().to()),
+        position(page.value().seen()), page.value().changes(), page.value().next(), null), page.position());
   }
 
   private static Position position(LogPosition position) {

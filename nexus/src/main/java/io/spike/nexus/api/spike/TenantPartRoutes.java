@@ -1,21 +1,15 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.json;
-import static io.spike.nexus.api.spike.SpikeRoute.post;
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 
-import io.spike.api.ErrorCode;
 import io.spike.api.Routes;
 import io.spike.api.TenantLimit;
 import io.spike.api.TenantPartRequest;
 import io.spike.api.TenantPartsAnswer;
-import io.spike.api.wire.TenantPartCodecs;
-import io.spike.nexus.access.Operation;
-import io.spike.nexus.call.Result;
-import io.spike.nexus.http.HttpResponse;
+import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.tenant.PartLimits;
 import io.spike.store.StoredScopes;
-import io.spike.store.log.LogPosition;
 import io.spike.store.scope.ScopeEvent;
 import java.util.Arrays;
 import java.util.List;
@@ -30,19 +24,16 @@ final class TenantPartRoutes {
 
   private TenantPartRoutes() {}
 
-  static List<SpikeRoute> of(PartLimits parts) {
+  static List<SpikeRoute<?>> of(PartLimits parts) {
     return List.of(
-        post(Routes.TENANT_PARTS, Routes.ACTION_UPDATE,
-            json(Operation.TENANT_PART_UPDATE, TenantPartCodecs.REQUEST::decode, _ -> Routes.TENANTS, (call, asked) -> {
-              Result<StoredScopes.Scope> part = parts.change(call, asked.name(), asked.part(),
-                  TenantRoutes.settings(asked.limits()));
-              return answer(List.of(part.value()), part.position());
-            }, TenantPartRoutes::failed).checked(TenantPartRoutes::fault).about(TenantPartRoutes::place)),
-        post(Routes.TENANT_PARTS, Routes.ACTION_LIST,
-            json(Operation.TENANT_PART_LIST, TenantPartCodecs.REQUEST::decode, _ -> Routes.TENANTS, (call, asked) -> {
-              Result<List<StoredScopes.Scope>> all = parts.all(call, asked.name());
-              return answer(all.value(), all.position());
-            }, TenantPartRoutes::failed).about(TenantPartRequest::name)));
+        route(TenantEndpoints.UPDATE_SCOPE,
+            (call, request) -> parts
+                .change(call, request.name(), request.part(), TenantRoutes.settings(request.limits()))
+                .map(part -> answer(List.of(part))))
+            .on(Routes.TENANTS).about(TenantPartRoutes::place).checked(TenantPartRoutes::fault),
+        route(TenantEndpoints.LIST_SCOPES,
+            (call, request) -> parts.all(call, request.name()).map(TenantPartRoutes::answer)).on(Routes.TENANTS)
+            .about(TenantPartRequest::name));
   }
 
   private static String place(TenantPartRequest asked) {
@@ -67,14 +58,8 @@ final class TenantPartRoutes {
             + " alone";
   }
 
-  private static byte[] failed(ErrorCode code) {
-    return TenantPartCodecs.ANSWER.encode(new TenantPartsAnswer(List.of(), code));
-  }
-
-  private static HttpResponse answer(List<StoredScopes.Scope> parts, LogPosition position) {
-    return Responses.json(TenantPartCodecs.ANSWER.encode(new TenantPartsAnswer(parts.stream()
-        .map(part -> new TenantPartsAnswer.Part(part.folder(), TenantRoutes.limits(part.limits()),
-            TenantRoutes.use(part.use(), LIMITS)))
-        .toList(), null)), position);
+  private static TenantPartsAnswer answer(List<StoredScopes.Scope> parts) {
+    return new TenantPartsAnswer(parts.stream().map(part -> new TenantPartsAnswer.Part(part.folder(),
+        TenantRoutes.limits(part.limits()), TenantRoutes.use(part.use(), LIMITS))).toList(), null);
   }
 }

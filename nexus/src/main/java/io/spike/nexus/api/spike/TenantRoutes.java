@@ -1,30 +1,24 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.json;
-import static io.spike.nexus.api.spike.SpikeRoute.post;
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.PutPolicyRequest;
-import io.spike.nexus.policy.Policies;
-import io.spike.store.entry.Use;
-import io.spike.api.ErrorCode;
-import io.spike.api.Routes;
 import io.spike.api.TenantAnswer;
 import io.spike.api.TenantDetails;
 import io.spike.api.TenantLimit;
 import io.spike.api.TenantRequest;
-import io.spike.api.wire.TenantCodecs;
-import io.spike.nexus.access.Operation;
+import io.spike.api.endpoint.Endpoint;
+import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.Route;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.policy.Policies;
 import io.spike.nexus.tenant.OperatorClosure;
 import io.spike.nexus.tenant.TenantChange;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.nexus.tenant.TenantView;
-import io.spike.store.log.LogPosition;
+import io.spike.store.entry.Use;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -58,37 +52,28 @@ final class TenantRoutes {
     Result<TenantView> on(Call call, TenantRequest request) throws Exception;
   }
 
-  static List<SpikeRoute> of(TenantLifecycle life, Policies policies) {
+  static List<SpikeRoute<?>> of(TenantLifecycle life, Policies policies) {
     TenantRoutes routes = new TenantRoutes(life, policies);
     return List.of(
-        routes.one(Routes.ACTION_NONE, Operation.TENANT_CREATE, routes::create),
-        routes.one(Routes.ACTION_GET, Operation.TENANT_GET, (call, request) -> life.get(call, request.name())),
-        routes.one(Routes.ACTION_UPDATE, Operation.TENANT_UPDATE, routes::update),
-        routes.one(Routes.ACTION_SUSPEND, Operation.TENANT_SUSPEND,
+        one(TenantEndpoints.CREATE_TENANT, routes::create),
+        one(TenantEndpoints.GET_TENANT, (call, request) -> life.get(call, request.name())),
+        one(TenantEndpoints.UPDATE_TENANT, routes::update),
+        one(TenantEndpoints.SUSPEND_TENANT,
             (call, request) -> life.set(call, request.name(), TenantSetting.SUSPENDED, true)),
-        routes.one(Routes.ACTION_RESUME, Operation.TENANT_RESUME,
+        one(TenantEndpoints.RESUME_TENANT,
             (call, request) -> life.set(call, request.name(), TenantSetting.SUSPENDED, false)),
-        routes.one(Routes.ACTION_CLOSE, Operation.TENANT_CLOSE,
-            (call, request) -> life.close(call, request.name(), true)),
-        routes.one(Routes.ACTION_OPEN, Operation.TENANT_OPEN,
-            (call, request) -> life.close(call, request.name(), false)),
-        routes.one(Routes.ACTION_SEAL, Operation.TENANT_SEAL,
-            (call, request) -> life.seal(call, request.name())),
-        routes.one(Routes.ACTION_UNSEAL, Operation.TENANT_UNSEAL,
-            (call, request) -> life.unseal(call, request.name())),
-        routes.one(Routes.ACTION_ERASE, Operation.TENANT_ERASE,
+        one(TenantEndpoints.CLOSE_TENANT, (call, request) -> life.close(call, request.name(), true)),
+        one(TenantEndpoints.OPEN_TENANT, (call, request) -> life.close(call, request.name(), false)),
+        one(TenantEndpoints.SEAL_TENANT, (call, request) -> life.seal(call, request.name())),
+        one(TenantEndpoints.UNSEAL_TENANT, (call, request) -> life.unseal(call, request.name())),
+        one(TenantEndpoints.ERASE_TENANT,
             (call, request) -> life.erase(call, request.name(), request.confirm())),
-        post(Routes.TENANTS, Routes.ACTION_LIST, SpikeRoute.empty(Operation.TENANT_LIST, Routes.TENANTS,
-            (call, _) -> routes.list(call), TenantRoutes::failed)));
+        route(TenantEndpoints.LIST_TENANTS, (call, _) -> life.list(call).map(TenantRoutes::answer)));
   }
 
-  private SpikeRoute one(String action, Operation operation, Act act) {
-    Route<TenantRequest> route = json(operation, TenantCodecs.REQUEST::decode, _ -> Routes.TENANTS,
-        (call, request) -> {
-          Result<TenantView> tenant = act.on(call, request);
-          return answer(List.of(tenant.value()), tenant.position());
-        }, TenantRoutes::failed);
-    return post(Routes.TENANTS, action, route.checked(TenantRoutes::fault).about(TenantRequest::name));
+  private static SpikeRoute<TenantRequest> one(Endpoint<TenantRequest, TenantAnswer> endpoint, Act act) {
+    return route(endpoint, (call, request) -> act.on(call, request).map(tenant -> answer(List.of(tenant))))
+        .about(TenantRequest::name).checked(TenantRoutes::fault);
   }
 
   private Result<TenantView> create(Call call, TenantRequest request) throws Exception {
@@ -111,18 +96,8 @@ final class TenantRoutes {
     return life.change(call, request.name(), change(request));
   }
 
-  private HttpResponse list(Call call) throws Exception {
-    Result<List<TenantView>> all = life.list(call);
-    return answer(all.value(), all.position());
-  }
-
-  static byte[] failed(ErrorCode code) {
-    return TenantCodecs.ANSWER.encode(new TenantAnswer(List.of(), code));
-  }
-
-  static HttpResponse answer(List<TenantView> tenants, LogPosition position) {
-    return Responses.json(TenantCodecs.ANSWER.encode(
-        new TenantAnswer(tenants.stream().map(TenantRoutes::details).toList(), null)), position);
+  static TenantAnswer answer(List<TenantView> tenants) {
+    return new TenantAnswer(tenants.stream().map(TenantRoutes::details).toList(), null);
   }
 
   private static @Nullable String fault(TenantRequest request) {

@@ -4,12 +4,11 @@ import io.spike.api.Limits;
 import io.spike.api.Position;
 import io.spike.api.Routes;
 import io.spike.api.WatchLine;
+import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.WatchCodecs;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.Route;
 import io.spike.nexus.watch.Watch;
 import io.spike.nexus.watch.Watches;
 import java.time.Duration;
@@ -38,14 +37,11 @@ final class WatchRoutes {
   /** As sent; empty where nothing is. */
   private record Query(String path, String from, String include, String since) {}
 
-  static List<SpikeRoute> of(Watches watches) {
-    // As one that is streamed: it holds nothing of a body for all the time that it lasts.
-    return List.of(SpikeRoute.get(Routes.WATCH, new Route<>(Operation.WATCH,
+  static List<SpikeRoute<?>> of(Watches watches) {
+    return List.of(SpikeRoute.query(SecretEndpoints.WATCH,
         (request, _) -> new Query(request.query(PATH).orElse(""), request.query(FROM).orElse(""),
             request.query("include").orElse(""), request.query("since").orElse("")),
-        WatchRoutes::subject, WatchRoutes::subject, WatchRoutes::fault, new WatchRoutes(watches)::watch, null, false,
-        null,
-        true)));
+        new WatchRoutes(watches)::watch).on(WatchRoutes::subject).checked(WatchRoutes::fault));
   }
 
   private static String subject(Query asked) {

@@ -1,0 +1,48 @@
+package io.spike.api.endpoint;
+
+import io.spike.api.DecryptAnswer;
+import io.spike.api.DecryptRequest;
+import io.spike.api.EncryptAnswer;
+import io.spike.api.EncryptRequest;
+import io.spike.api.ImportCipherKeyAnswer;
+import io.spike.api.ImportCipherKeyRequest;
+import io.spike.api.Routes;
+
+/** Endpoints for encryption as a service. Those under {@code /v1/cipher} are compatible with SPIKE. */
+public final class CipherEndpoints {
+
+  /** Encrypt data with the cipher key of the caller's tenant. */
+  public static final Endpoint<EncryptRequest, EncryptAnswer> ENCRYPT = Endpoint
+      .read(Routes.CIPHER_ENCRYPT, EncryptRequest.class, EncryptAnswer.class, "cipher encrypt")
+      .withErrorsAs(EncryptAnswer.class);
+
+  /**
+   * Encrypt a binary body. Applies if Content-Type is exactly {@code application/octet-stream}. The response is the
+   * version byte 1, a 12-byte nonce, the ciphertext and a 16-byte tag. Errors are JSON. Send
+   * {@code Expect: 100-continue} to get an error before uploading a large body.
+   */
+  public static final Endpoint<byte[], byte[]> ENCRYPT_BYTES = Endpoint
+      .read(Routes.CIPHER_ENCRYPT, byte[].class, byte[].class, "cipher encrypt").withErrorsAs(EncryptAnswer.class);
+
+  /** Decrypt data with a cipher key of the caller's tenant. Accepts versions 1 and 49. */
+  public static final Endpoint<DecryptRequest, DecryptAnswer> DECRYPT = Endpoint
+      .read(Routes.CIPHER_DECRYPT, DecryptRequest.class, DecryptAnswer.class, "cipher decrypt")
+      .withErrorsAs(DecryptAnswer.class);
+
+  /**
+   * Decrypt a binary body. Applies if Content-Type is exactly {@code application/octet-stream}. The body is a response
+   * of binary encryption. An invalid body is reported in one line of plain text.
+   */
+  public static final Endpoint<byte[], byte[]> DECRYPT_BYTES = Endpoint
+      .read(Routes.CIPHER_DECRYPT, byte[].class, byte[].class, "cipher decrypt").withErrorsAs(DecryptAnswer.class);
+
+  /**
+   * Add a decryption key to a tenant's cipher. The key is never used to encrypt. Importing the same key again changes
+   * nothing.
+   */
+  public static final Endpoint<ImportCipherKeyRequest, ImportCipherKeyAnswer> IMPORT_CIPHER_KEY = Endpoint
+      .write(Routes.CIPHER_KEY_IMPORT, ImportCipherKeyRequest.class, ImportCipherKeyAnswer.class, "cipher key import")
+      .withErrorsAs(ImportCipherKeyAnswer.class);
+
+  private CipherEndpoints() {}
+}

@@ -1,0 +1,119 @@
+package io.spike.api.endpoint;
+
+import io.spike.api.ClusterAnswer;
+import io.spike.api.EmptyAnswer;
+import io.spike.api.EmptyRequest;
+import io.spike.api.HealthAnswer;
+import io.spike.api.MemberRequest;
+import io.spike.api.MembersAnswer;
+import io.spike.api.RecoverAnswer;
+import io.spike.api.RestoreAnswer;
+import io.spike.api.RestoreRequest;
+import io.spike.api.RotateAnswer;
+import io.spike.api.RotateRequest;
+import io.spike.api.Routes;
+import io.spike.api.VerifyAnswer;
+import io.spike.api.VerifyRequest;
+
+/** Endpoints for operating the cluster: health, membership, the root key and backups. */
+public final class OperatorEndpoints {
+
+  /**
+   * Get the health of this node. Returns 200 on the leader, 429 on a follower that is serving, 501 before bootstrap,
+   * and 503 if the node is sealed or knows no leader, all with the same body. The plain HTTP health port also serves
+   * it, without an SVID.
+   */
+  public static final Endpoint<EmptyRequest, HealthAnswer> HEALTH = Endpoint
+      .get(Routes.HEALTH, EmptyRequest.class, HealthAnswer.class, "health read");
+
+  /** Get the status of all nodes and Keepers, as this node sees it. */
+  public static final Endpoint<EmptyRequest, ClusterAnswer> CLUSTER = Endpoint
+      .get(Routes.CLUSTER, EmptyRequest.class, ClusterAnswer.class, "cluster read");
+
+  /** List the voting members, then the nodes that are waiting to join. */
+  public static final Endpoint<EmptyRequest, MembersAnswer> MEMBERS = Endpoint
+      .get(Routes.CLUSTER_MEMBERS, EmptyRequest.class, MembersAnswer.class, "cluster read");
+
+  /**
+   * Add a node that is waiting to join. Returns 409, with the reason in {@code X-Spike-Message}, if no such node is
+   * waiting, the quorum would be at risk, or another change is in progress.
+   */
+  public static final Endpoint<MemberRequest, MembersAnswer> ADD_MEMBER = Endpoint
+      .write(Routes.CLUSTER_MEMBERS, MemberRequest.class, MembersAnswer.class, "members change")
+      .withAction(Routes.ACTION_ADD).withErrorsAs(MembersAnswer.class);
+
+  /** Remove a node from the cluster. Returns 409 if the quorum would be at risk or another change is in progress. */
+  public static final Endpoint<MemberRequest, MembersAnswer> REMOVE_MEMBER = Endpoint
+      .write(Routes.CLUSTER_MEMBERS, MemberRequest.class, MembersAnswer.class, "members change")
+      .withAction(Routes.ACTION_REMOVE).withErrorsAs(MembersAnswer.class);
+
+  /**
+   * Transfer leadership to another node. Without {@code node}, any other node can become the leader. Requests do not
+   * fail during the transfer.
+   */
+  public static final Endpoint<MemberRequest, MembersAnswer> OPERATOR_TRANSFER = Endpoint
+      .write(Routes.OPERATOR_TRANSFER, MemberRequest.class, MembersAnswer.class, "operator transfer")
+      .withErrorsAs(MembersAnswer.class);
+
+  /** Initialize the cluster, or verify that it has the root key. Compatible with SPIKE. */
+  public static final Endpoint<VerifyRequest, VerifyAnswer> VERIFY = Endpoint
+      .write(Routes.BOOTSTRAP_VERIFY, VerifyRequest.class, VerifyAnswer.class, "bootstrap verify")
+      .withErrorsAs(VerifyAnswer.class);
+
+  /**
+   * Seal the cluster. Each node wipes its keys when it applies the entry, and does not fetch the root key again, even
+   * after a restart, until the cluster is unsealed or restored. Idempotent.
+   */
+  public static final Endpoint<EmptyRequest, EmptyAnswer> OPERATOR_SEAL = Endpoint
+      .write(Routes.OPERATOR_SEAL, EmptyRequest.class, EmptyAnswer.class, "operator seal");
+
+  /**
+   * Let nodes fetch the root key from the Keepers again. Sealed nodes also serve it. Returns 503 {@code sealed} while
+   * the Keepers cannot supply the root key. Idempotent.
+   */
+  public static final Endpoint<EmptyRequest, EmptyAnswer> OPERATOR_UNSEAL = Endpoint
+      .write(Routes.OPERATOR_UNSEAL, EmptyRequest.class, EmptyAnswer.class, "operator unseal");
+
+  /**
+   * Rotate the root key, a tenant key or a cipher key. Returns once the new key is current. In the background, a
+   * tenant's existing data is re-encrypted; for the root key, the Keepers receive new shards and keys are rewrapped.
+   * The old root key and its recovery shards remain valid until recovery shards of the new key have been issued. Old
+   * cipher keys are kept for decryption.
+   */
+  public static final Endpoint<RotateRequest, RotateAnswer> OPERATOR_ROTATE = Endpoint
+      .write(Routes.OPERATOR_ROTATE, RotateRequest.class, RotateAnswer.class, "operator rotate")
+      .withErrorsAs(RotateAnswer.class);
+
+  /**
+   * Get all recovery shards. The request is recorded in the log before the shards are returned. Compatible with SPIKE.
+   */
+  public static final Endpoint<EmptyRequest, RecoverAnswer> OPERATOR_RECOVER = Endpoint
+      .write(Routes.OPERATOR_RECOVER, EmptyRequest.class, RecoverAnswer.class, "operator recover")
+      .withErrorsAs(RecoverAnswer.class);
+
+  /**
+   * Submit one recovery shard. Any node accepts it, even if sealed, and the leader collects the shards. Returns 400 if
+   * the shard is not from the current share set or the cluster already has its root key. Compatible with SPIKE, with
+   * the additional field {@code note}.
+   */
+  public static final Endpoint<RestoreRequest, RestoreAnswer> OPERATOR_RESTORE = Endpoint
+      .write(Routes.OPERATOR_RESTORE, RestoreRequest.class, RestoreAnswer.class, "operator restore")
+      .withErrorsAs(RestoreAnswer.class);
+
+  /**
+   * Download a backup of the whole cluster. The request body is ignored. The response starts once the node has written
+   * the backup to its own disk.
+   */
+  public static final Endpoint<byte[], byte[]> SAVE_BACKUP = Endpoint
+      .read(Routes.BACKUP_SAVE, byte[].class, byte[].class, "backup save");
+
+  /**
+   * Upload the next chunk of a backup to an empty cluster, before bootstrap. The body is one chunk of the backup file
+   * without its length prefix. Send the chunks in order; repeating one changes nothing. Returns 409 for a chunk of
+   * another backup, or if the cluster is not empty.
+   */
+  public static final Endpoint<byte[], EmptyAnswer> RESTORE_BACKUP = Endpoint
+      .write(Routes.BACKUP_RESTORE, byte[].class, EmptyAnswer.class, "backup restore");
+
+  private OperatorEndpoints() {}
+}

@@ -1,0 +1,68 @@
+package io.spike.api.endpoint;
+
+import io.spike.api.EmptyAnswer;
+import io.spike.api.ExplainAnswer;
+import io.spike.api.ExplainRequest;
+import io.spike.api.LintAnswer;
+import io.spike.api.LintRequest;
+import io.spike.api.ListPoliciesAnswer;
+import io.spike.api.ListPoliciesRequest;
+import io.spike.api.PolicyAnswer;
+import io.spike.api.PolicyHistoryAnswer;
+import io.spike.api.PolicyHistoryRequest;
+import io.spike.api.PolicyIdRequest;
+import io.spike.api.PutPolicyRequest;
+import io.spike.api.Routes;
+import io.spike.api.SimulateAnswer;
+import io.spike.api.SimulateRequest;
+
+/** Endpoints for policies. Those at {@code /v1/acl/policy} are compatible with SPIKE. */
+public final class PolicyEndpoints {
+
+  /** Create or replace a policy. */
+  public static final Endpoint<PutPolicyRequest, EmptyAnswer> PUT_POLICY = Endpoint
+      .write(Routes.POLICIES, PutPolicyRequest.class, EmptyAnswer.class, "policy put");
+
+  /**
+   * Read a policy. Set {@code version}, which SPIKE does not have, to read a specific version even if it is no longer
+   * in effect.
+   */
+  public static final Endpoint<PolicyIdRequest, PolicyAnswer> GET_POLICY = Endpoint
+      .read(Routes.POLICIES, PolicyIdRequest.class, PolicyAnswer.class, "policy get").withAction(Routes.ACTION_GET)
+      .fromNearestNode().withErrorsAs(PolicyAnswer.class);
+
+  /** Delete a policy. */
+  public static final Endpoint<PolicyIdRequest, EmptyAnswer> DELETE_POLICY = Endpoint
+      .write(Routes.POLICIES, PolicyIdRequest.class, EmptyAnswer.class, "policy delete")
+      .withAction(Routes.ACTION_DELETE);
+
+  /** List policies. A filter must equal the stored pattern. If both are set, only {@code spiffeidPattern} applies. */
+  public static final Endpoint<ListPoliciesRequest, ListPoliciesAnswer> LIST_POLICIES = Endpoint
+      .read(Routes.POLICIES, ListPoliciesRequest.class, ListPoliciesAnswer.class, "policy list")
+      .withAction(Routes.ACTION_LIST).fromNearestNode().withErrorsAs(ListPoliciesAnswer.class);
+
+  /** List who wrote or deleted each version of a policy, and when. A page has up to 100 changes, newest first. */
+  public static final Endpoint<PolicyHistoryRequest, PolicyHistoryAnswer> POLICY_HISTORY = Endpoint
+      .read(Routes.POLICY_HISTORY, PolicyHistoryRequest.class, PolicyHistoryAnswer.class, "policy history");
+
+  /** Check whether an identity is allowed an action, and by which policy. */
+  public static final Endpoint<ExplainRequest, ExplainAnswer> EXPLAIN = Endpoint
+      .read(Routes.POLICY_EXPLAIN, ExplainRequest.class, ExplainAnswer.class, "policy explain");
+
+  /**
+   * Find likely mistakes in policies. Checks the policies in effect if the request contains none. A scoped pilot can
+   * check only its own tenant's policies.
+   */
+  public static final Endpoint<LintRequest, LintAnswer> LINT = Endpoint
+      .read(Routes.POLICY_LINT, LintRequest.class, LintAnswer.class, "policy lint");
+
+  /**
+   * Show who would gain or lose access after a policy change, based on access records. Superusers and auditors simulate
+   * the system tenant's policies; a tenant's pilot and auditor simulate their own. A page covers up to 50000 records.
+   * The same effect can appear on several pages; add up its counts.
+   */
+  public static final Endpoint<SimulateRequest, SimulateAnswer> SIMULATE_POLICIES = Endpoint
+      .read(Routes.POLICY_SIMULATE, SimulateRequest.class, SimulateAnswer.class, "audit query");
+
+  private PolicyEndpoints() {}
+}

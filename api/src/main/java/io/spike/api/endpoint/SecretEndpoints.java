@@ -1,0 +1,112 @@
+package io.spike.api.endpoint;
+
+import io.spike.api.EmptyAnswer;
+import io.spike.api.EmptyRequest;
+import io.spike.api.GetSecretAnswer;
+import io.spike.api.GetSecretRequest;
+import io.spike.api.ImportSecretAnswer;
+import io.spike.api.ImportSecretRequest;
+import io.spike.api.ListNamesAnswer;
+import io.spike.api.ListNamesRequest;
+import io.spike.api.ListSecretsAnswer;
+import io.spike.api.PutSecretRequest;
+import io.spike.api.RemoveVersionsAnswer;
+import io.spike.api.RemoveVersionsRequest;
+import io.spike.api.Routes;
+import io.spike.api.SecretDetails;
+import io.spike.api.SecretMetadataAnswer;
+import io.spike.api.SecretVersionsRequest;
+import io.spike.api.WatchLine;
+import io.spike.api.WatchRequest;
+import io.spike.api.WriteSecretAnswer;
+import io.spike.api.WriteSecretRequest;
+
+/** Endpoints for secrets. Those under {@code /v1/store} are compatible with SPIKE. */
+public final class SecretEndpoints {
+
+  /** Write a new version of a secret. */
+  public static final Endpoint<PutSecretRequest, EmptyAnswer> PUT_SECRET = Endpoint
+      .write(Routes.SECRETS, PutSecretRequest.class, EmptyAnswer.class, "secret put");
+
+  /** Read the values of one version of a secret. */
+  public static final Endpoint<GetSecretRequest, GetSecretAnswer> GET_SECRET = Endpoint
+      .read(Routes.SECRETS, GetSecretRequest.class, GetSecretAnswer.class, "secret get").withAction(Routes.ACTION_GET)
+      .fromNearestNode().withErrorsAs(GetSecretAnswer.class);
+
+  /** List the paths of all secrets. */
+  public static final Endpoint<EmptyRequest, ListSecretsAnswer> LIST_SECRETS = Endpoint
+      .read(Routes.SECRETS, EmptyRequest.class, ListSecretsAnswer.class, "secret list").withAction(Routes.ACTION_LIST)
+      .fromNearestNode().withErrorsAs(ListSecretsAnswer.class);
+
+  /** Soft-delete versions of a secret. */
+  public static final Endpoint<SecretVersionsRequest, EmptyAnswer> DELETE_SECRET = Endpoint
+      .write(Routes.SECRETS, SecretVersionsRequest.class, EmptyAnswer.class, "secret delete")
+      .withAction(Routes.ACTION_DELETE);
+
+  /** Restore soft-deleted versions of a secret. */
+  public static final Endpoint<SecretVersionsRequest, EmptyAnswer> UNDELETE_SECRET = Endpoint
+      .write(Routes.SECRETS, SecretVersionsRequest.class, EmptyAnswer.class, "secret undelete")
+      .withAction(Routes.ACTION_UNDELETE);
+
+  /** Permanently remove the values of versions. SPIKE does not have this action. */
+  public static final Endpoint<SecretVersionsRequest, EmptyAnswer> DESTROY_SECRET = Endpoint
+      .write(Routes.SECRETS, SecretVersionsRequest.class, EmptyAnswer.class, "secret destroy")
+      .withAction(Routes.ACTION_DESTROY);
+
+  /** Read the metadata of a secret in SPIKE's format. */
+  public static final Endpoint<GetSecretRequest, SecretMetadataAnswer> METADATA = Endpoint
+      .read(Routes.SECRETS_METADATA, GetSecretRequest.class, SecretMetadataAnswer.class, "secret metadata")
+      .withAction(Routes.ACTION_GET).fromNearestNode().withErrorsAs(SecretMetadataAnswer.class);
+
+  /** Write or patch a secret, with optional check-and-set. */
+  public static final Endpoint<WriteSecretRequest, WriteSecretAnswer> WRITE_SECRET = Endpoint
+      .write(Routes.SECRETS_WRITE, WriteSecretRequest.class, WriteSecretAnswer.class, "secret put")
+      .withErrorsAs(WriteSecretAnswer.class);
+
+  /** Soft-delete versions and return the new current version. */
+  public static final Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> DELETE_VERSIONS = Endpoint
+      .write(Routes.SECRETS_DELETE, RemoveVersionsRequest.class, RemoveVersionsAnswer.class, "secret delete")
+      .withErrorsAs(RemoveVersionsAnswer.class);
+
+  /** Restore soft-deleted versions and return the new current version. */
+  public static final Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> UNDELETE_VERSIONS = Endpoint
+      .write(Routes.SECRETS_UNDELETE, RemoveVersionsRequest.class, RemoveVersionsAnswer.class, "secret undelete")
+      .withErrorsAs(RemoveVersionsAnswer.class);
+
+  /** Permanently remove the values of versions and return the new current version. */
+  public static final Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> DESTROY_VERSIONS = Endpoint
+      .write(Routes.SECRETS_DESTROY, RemoveVersionsRequest.class, RemoveVersionsAnswer.class, "secret destroy")
+      .withErrorsAs(RemoveVersionsAnswer.class);
+
+  /** List the paths that the caller may see, one page at a time. A page can be empty even if more pages follow. */
+  public static final Endpoint<ListNamesRequest, ListNamesAnswer> SECRET_NAMES = Endpoint
+      .read(Routes.SECRETS_NAMES, ListNamesRequest.class, ListNamesAnswer.class, "secret names").fromNearestNode()
+      .withErrorsAs(ListNamesAnswer.class);
+
+  /** Read the metadata of a secret and of its newest 100 versions. Works even if no version is live. */
+  public static final Endpoint<GetSecretRequest, SecretDetails> SECRET_DETAILS = Endpoint
+      .read(Routes.SECRETS_DETAILS, GetSecretRequest.class, SecretDetails.class, "secret metadata")
+      .withErrorsAs(SecretDetails.class);
+
+  /**
+   * Import one version of a secret from another deployment. The version keeps its number and timestamp. Numbers must
+   * increase and can have gaps. Importing the same version with the same values again changes nothing. Returns 409 if
+   * another version has that number or a higher one, or if the newest version was written on this cluster.
+   */
+  public static final Endpoint<ImportSecretRequest, ImportSecretAnswer> IMPORT_SECRET = Endpoint
+      .write(Routes.OPERATOR_IMPORT, ImportSecretRequest.class, ImportSecretAnswer.class, "secret import")
+      .withErrorsAs(ImportSecretAnswer.class);
+
+  /**
+   * Stream changes to secrets and policies. Each change is authorized separately: the caller needs permission to read
+   * the secret's metadata or the policy. The response has one JSON object per line, oldest first. The first line, and
+   * one after every 10 seconds without changes, is a heartbeat without a {@code kind}: nothing else happened up to its
+   * {@code position}. The response ends after 5 minutes, or when the node stops or is sealed; reconnect to any node
+   * from the last position. A line with {@code err} ends the watch permanently, because the caller can no longer read
+   * anything that it watches. Returns 503 {@code overloaded} above 1000 watches per node or 500 per identity.
+   */
+  public static final Endpoint<WatchRequest, WatchLine> WATCH = Endpoint
+      .get(Routes.WATCH, WatchRequest.class, WatchLine.class, "watch");
+
+  private SecretEndpoints() {}
+}

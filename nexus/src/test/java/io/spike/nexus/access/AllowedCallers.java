@@ -1,0 +1,29 @@
+package io.spike.nexus.access;
+
+import io.spike.store.policy.Permission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Describes for the API reference who may perform an operation. */
+public final class AllowedCallers {
+
+  private AllowedCallers() {}
+
+  public static String of(Operation operation) {
+    List<String> callers = new ArrayList<>();
+    Permission permission = operation.needs().permission();
+    if (permission != null)
+      callers.addAll(List.of("`" + permission.word() + "` policy", "superuser"));
+    operation.needs().roles().forEach(role -> callers.add(role.name().toLowerCase(Locale.ROOT)));
+    if (callers.isEmpty())
+      return "any SVID";
+    switch (operation.scoped()) {
+      case PILOT -> callers.add("scoped pilot");
+      case PILOT_AND_AUDITOR -> callers.add("scoped pilot or auditor");
+      case NOBODY, AS_OTHERS -> {
+      }
+    }
+    return String.join(", ", callers);
+  }
+}
