@@ -2,9 +2,7 @@ package io.spike.nexus;
 
 import io.spike.api.BuildVersion;
 import io.spike.api.Limits;
-import io.spike.api.wire.AuditCodecs;
 import io.spike.api.wire.AuditStream;
-import io.spike.api.wire.ValuesJson;
 import io.spike.identity.SvidSource;
 import io.spike.identity.http.ListenAddress;
 import io.spike.identity.http.MtlsServer;
@@ -12,8 +10,9 @@ import io.spike.identity.http.PlainServer;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.access.Authorizer;
-import io.spike.nexus.api.Services;
 import io.spike.nexus.api.probe.ProbeHandler;
+import io.spike.nexus.api.spike.BackupRoutes;
+import io.spike.nexus.api.spike.ClusterRoutes;
 import io.spike.nexus.api.spike.SpikeApi;
 import io.spike.nexus.api.vault.VaultKvApi;
 import io.spike.nexus.audit.Audit;
@@ -22,8 +21,6 @@ import io.spike.nexus.audit.Denials;
 import io.spike.nexus.backup.BackupRequests;
 import io.spike.nexus.backup.BackupSpool;
 import io.spike.nexus.backup.BackupTask;
-import io.spike.nexus.cipher.CipherKeyImport;
-import io.spike.nexus.cipher.TenantCipher;
 import io.spike.nexus.cluster.ClusterReport;
 import io.spike.nexus.cluster.DiskTask;
 import io.spike.nexus.cluster.FeatureLevelTask;
@@ -40,16 +37,15 @@ import io.spike.nexus.erasure.ErasureTask;
 import io.spike.nexus.erasure.IndexCompactionTask;
 import io.spike.nexus.erasure.PruningTask;
 import io.spike.nexus.erasure.RetentionTask;
+import io.spike.nexus.feature.AuditFeature;
+import io.spike.nexus.feature.CipherFeature;
+import io.spike.nexus.feature.KeyFeature;
+import io.spike.nexus.feature.NodeContext;
+import io.spike.nexus.feature.PolicyFeature;
+import io.spike.nexus.feature.SecretFeature;
+import io.spike.nexus.feature.TenantFeature;
 import io.spike.nexus.http.Router;
-import io.spike.nexus.inspect.AuditTrail;
-import io.spike.nexus.inspect.Differences;
-import io.spike.nexus.inspect.Entries;
 import io.spike.nexus.inspect.Grants;
-import io.spike.nexus.inspect.Reasons;
-import io.spike.nexus.inspect.Reports;
-import io.spike.nexus.inspect.SecretUses;
-import io.spike.nexus.inspect.Simulation;
-import io.spike.nexus.inspect.Unused;
 import io.spike.nexus.journal.AccessJournal;
 import io.spike.nexus.journal.Journal;
 import io.spike.nexus.journal.JournalTask;
@@ -57,36 +53,19 @@ import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
 import io.spike.nexus.metrics.Metrics;
-import io.spike.nexus.move.TenantExport;
-import io.spike.nexus.move.TenantImport;
-import io.spike.nexus.move.TenantRestore;
-import io.spike.nexus.policy.Policies;
-import io.spike.nexus.policy.PolicyChecks;
-import io.spike.nexus.proof.LogProofs;
 import io.spike.nexus.seal.HoldersShards;
-import io.spike.nexus.seal.KeyRotations;
 import io.spike.nexus.seal.LeaderTask;
-import io.spike.nexus.seal.RecoveryShards;
 import io.spike.nexus.seal.Restoration;
 import io.spike.nexus.seal.RootRotations;
-import io.spike.nexus.seal.Sealing;
-import io.spike.nexus.seal.TenantKeyHolding;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
 import io.spike.nexus.seal.Verification;
-import io.spike.nexus.secret.MetadataReader;
-import io.spike.nexus.secret.SecretImport;
-import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.tenant.OperatorGrants;
 import io.spike.nexus.tenant.PartCounting;
-import io.spike.nexus.tenant.PartLimits;
-import io.spike.nexus.tenant.RecordRetention;
 import io.spike.nexus.tenant.TenantErasing;
-import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.nexus.token.JwtAuthenticator;
 import io.spike.nexus.token.Tokens;
-import io.spike.nexus.watch.Watches;
 import io.spike.raft.RaftNode;
 import io.spike.raft.Recovery;
 import io.spike.raft.model.Halt;
@@ -242,47 +221,27 @@ public final class NexusNode implements AutoCloseable {
     // What it serves.
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
     Authorizer authorizer = new Authorizer(config.roles(), policies(config), grants);
-    Tenants tenants = new Tenants(store, reader, writer, config.autoCreateTenants());
-    MetadataReader metadata = new MetadataReader(store, clock);
-    Watches watches = new Watches(store, reader, metadata);
-    AuditTrail trail = new AuditTrail(store, index, reader, () -> raft().members());
-    SecretImport secretImport = new SecretImport(store, tenants, reader, writer, metadata, config.maxSecretVersions());
-    Policies policies = new Policies(store, tenants, reader, writer);
-    TenantLifecycle tenantLife = new TenantLifecycle(store, tenants, reader, writer);
-    Services services = new Services(state,
-        new SecretService(store, tenants, reader, writer, metadata, clock, config.maxSecretVersions(), trail::lastRead),
-        secretImport,
-        new Tokens(store, reader, writer, clock, config.logins().tokenLife()),
-        new JwtAuthenticator(identity, config.logins().jwtAudience(), config.logins().jwtTenant()),
-        policies,
-        new PolicyChecks(store, tenants, reader, authorizer),
-        new TenantCipher(store, tenants, reader, config.maxCipherBytes(), config.dataDirectory().resolve("spool")),
-        new CipherKeyImport(store, tenants, reader, writer),
-        new Entries(store, reader),
-        trail, new SecretUses(store, trail, authorizer, ValuesJson::forEachScalar), new Unused(store, trail),
-        new LogProofs(store, reader),
-        watches, new Reports(new Differences(store, reader), new Reasons(store, trail, authorizer),
-            new Simulation(store, trail, authorizer)),
-        new ClusterReport(state, raft, config.keepers(), comparisons::suspicion, backupTask::status, store.log()),
-        new Membership(store, raft, candidates, reader, writer, state),
-        new Sealing(store, reader, writer, collector),
-        new RecoveryShards(store, reader, writer, restoration, config.maxShardIndex()),
-        new KeyRotations(store, reader, rotations, tenantRotations),
-        new Verification(store, raft, reader, collector, unsealing, config.threshold(), config.shares(), id),
-        tenantLife, new RecordRetention(store, tenants, reader, writer),
-        new BackupRequests(store, raft, reader, backups), grants,
-        new PartLimits(store, tenants, reader, writer, partCounting),
-        new TenantRestore(store, reader, writer, metadata, clock),
-        new TenantExport(store, reader, AuditCodecs.HISTORY::encode),
-        new TenantImport(store, reader, writer, secretImport, policies, tenantLife, ValuesJson::areValues),
-        new TenantKeyHolding(store, reader, writer, restoration, tenantRotations));
-    spike = SpikeApi.of(services, config.lite());
+    NodeContext node = new NodeContext(config, id, store, raft, reader, writer, clock,
+        new Tenants(store, reader, writer, config.autoCreateTenants()));
+    AuditFeature auditing = new AuditFeature(node, index);
+    SecretFeature secrets = new SecretFeature(node, auditing);
+    PolicyFeature policies = new PolicyFeature(node, authorizer);
+    TenantFeature tenants = new TenantFeature(node);
+    spike = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), CipherFeature.routes(node),
+        auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, partCounting),
+        KeyFeature.routes(node, collector, unsealing, restoration, rotations, tenantRotations, tenants),
+        ClusterRoutes.of(state,
+            new ClusterReport(state, raft, config.keepers(), comparisons::suspicion, backupTask::status, store.log()),
+            new Membership(store, raft, candidates, reader, writer, state)),
+        BackupRoutes.of(new BackupRequests(store, raft, reader, backups))).flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
     metrics.zones(zones::warning);
     if (!config.backups().target().isEmpty()) {
       metrics.backups(backupTask::proven);
     }
-    VaultKvApi vault = new VaultKvApi(services, spike.roots());
+    VaultKvApi vault = new VaultKvApi(state, secrets.service(),
+        new Tokens(store, reader, writer, clock, config.logins().tokenLife()),
+        new JwtAuthenticator(identity, config.logins().jwtAudience(), config.logins().jwtTenant()), spike.roots());
     Audit audit = new Audit(denials, new AccessJournal(store, journal, recording, modes));
     Router router = new Router(config.lite() ? List.of(spike) : List.of(vault, spike), authorizer, audit, line -> {
       told.tell(line);
@@ -299,7 +258,7 @@ public final class NexusNode implements AutoCloseable {
             .of("nexus-vault", config.logins().vaultBind(), identity, _ -> true, Limits.MAX_BODY_BYTES)
             .withStrangers(), router.beside(List.of(vault)))));
     // Ends before the port does, which waits for all answers.
-    parts.add(watches);
+    parts.add(secrets.watches());
     parts.add(probes.attach(state, metrics));
   }
 

@@ -16,11 +16,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Ours: entries of the log, its signed head, and proofs; sealed nodes answer too. */
-final class AuditRoutes {
+public final class AuditRoutes {
 
   private AuditRoutes() {}
 
-  static List<SpikeRoute<?>> of(Entries entries, LogProofs proofs) {
+  public static List<SpikeRoute<?>> of(Entries entries, LogProofs proofs) {
     return List.of(
         route(AuditEndpoints.AUDIT_LOG, (call, request) -> log(entries, call, request)).checked(AuditRoutes::fault)
             .inEveryState(),

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Ours: who did what. */
-final class AuditTrailRoutes {
+public final class AuditTrailRoutes {
 
   private static final SortedMap<String, Permission> ACTIONS = new TreeMap<>(
       Map.of("read", Permission.READ, "write", Permission.WRITE, "list", Permission.LIST));
@@ -51,7 +51,7 @@ final class AuditTrailRoutes {
     this.retention = retention;
   }
 
-  static List<SpikeRoute<?>> of(AuditTrail trail, SecretUses uses, Unused unused, TenantLifecycle tenants,
+  public static List<SpikeRoute<?>> of(AuditTrail trail, SecretUses uses, Unused unused, TenantLifecycle tenants,
       RecordRetention retention) {
     AuditTrailRoutes routes = new AuditTrailRoutes(tenants, retention);
     return List.of(

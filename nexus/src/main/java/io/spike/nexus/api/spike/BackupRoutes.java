@@ -10,11 +10,11 @@ import io.spike.nexus.http.HttpResponse;
 import java.util.List;
 
 /** Our routes of backups: bytes out, and bytes in. */
-final class BackupRoutes {
+public final class BackupRoutes {
 
   private BackupRoutes() {}
 
-  static List<SpikeRoute<?>> of(BackupRequests backups) {
+  public static List<SpikeRoute<?>> of(BackupRequests backups) {
     return List.of(
         SpikeRoute.streamed(OperatorEndpoints.SAVE_BACKUP, Routes.BACKUP_SAVE, (call, _) -> {
           Result<BackupRequests.Saved> saved = backups.save(call);

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A JSON body is held whole, so that no setting takes it above {@link Limits#MAX_CIPHER_JSON_BYTES}.
  */
-final class CipherRoutes {
+public final class CipherRoutes {
 
   static final String DOES_NOT_OPEN = "the ciphertext opens under no key of the caller's tenant";
   private static final byte[] NOTHING = {};
@@ -48,7 +48,7 @@ final class CipherRoutes {
     this.maxJson = Math.min(cipher.maxBytes(), Limits.MAX_CIPHER_JSON_BYTES);
   }
 
-  static List<SpikeRoute<?>> of(TenantCipher cipher, CipherKeyImport keyImport) {
+  public static List<SpikeRoute<?>> of(TenantCipher cipher, CipherKeyImport keyImport) {
     CipherRoutes routes = new CipherRoutes(cipher, keyImport);
     CipherStreams streams = new CipherStreams(cipher);
     return List.of(

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Ours: the state of this node, and of all. */
-final class ClusterRoutes {
+public final class ClusterRoutes {
 
   private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1,63}");
 
@@ -45,7 +45,7 @@ final class ClusterRoutes {
         : "node must be the name of a node, 1 to 63 small letters, digits and hyphens";
   }
 
-  static List<SpikeRoute<?>> of(NodeState node, ClusterReport cluster, Membership members) {
+  public static List<SpikeRoute<?>> of(NodeState node, ClusterReport cluster, Membership members) {
     return List.of(
         route(OperatorEndpoints.CLUSTER, (_, _) -> new Result<>(cluster.ask(), node.state().position())).inEveryState(),
         route(OperatorEndpoints.MEMBERS,

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** SPIKE's routes of operators and of Bootstrap, and ours: seal, unseal and rotate. */
-final class OperatorRoutes {
+public final class OperatorRoutes {
 
   /** SPIKE's default for {@code SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE}. */
   private static final int MAX_CIPHERTEXT = 65_536;
@@ -45,7 +45,7 @@ final class OperatorRoutes {
     this.verification = verification;
   }
 
-  static List<SpikeRoute<?>> of(Sealing sealing, RecoveryShards recovery, KeyRotations keys,
+  public static List<SpikeRoute<?>> of(Sealing sealing, RecoveryShards recovery, KeyRotations keys,
       Verification verification) {
     OperatorRoutes routes = new OperatorRoutes(recovery, keys, verification);
     return List.of(

@@ -27,7 +27,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Ours: asks what policies decide, and what about them is probably not meant. */
-final class PolicyCheckRoutes {
+public final class PolicyCheckRoutes {
 
   private final PolicyChecks checks;
 
@@ -35,7 +35,7 @@ final class PolicyCheckRoutes {
     this.checks = checks;
   }
 
-  static List<SpikeRoute<?>> of(PolicyChecks checks) {
+  public static List<SpikeRoute<?>> of(PolicyChecks checks) {
     PolicyCheckRoutes routes = new PolicyCheckRoutes(checks);
     return List.of(
         route(PolicyEndpoints.EXPLAIN, routes::explain).on(ReservedPaths.ACL).about(ExplainRequest::path)

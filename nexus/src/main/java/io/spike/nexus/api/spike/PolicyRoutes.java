@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** SPIKE's routes of policies, and of ours what one version said, and who wrote and deleted them. */
-final class PolicyRoutes {
+public final class PolicyRoutes {
 
   private final Policies policies;
 
@@ -36,7 +36,7 @@ final class PolicyRoutes {
     this.policies = policies;
   }
 
-  static List<SpikeRoute<?>> of(Policies policies) {
+  public static List<SpikeRoute<?>> of(Policies policies) {
     PolicyRoutes routes = new PolicyRoutes(policies);
     return List.of(
         rawRoute(PolicyEndpoints.PUT_POLICY, routes::put).on(ReservedPaths.ACL).about(PutPolicyRequest::name)

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Ours: reports on the log. */
-final class ReportRoutes {
+public final class ReportRoutes {
 
   private final Reports reports;
 
@@ -26,7 +26,7 @@ final class ReportRoutes {
     this.reports = reports;
   }
 
-  static List<SpikeRoute<?>> of(Reports reports) {
+  public static List<SpikeRoute<?>> of(Reports reports) {
     ReportRoutes routes = new ReportRoutes(reports);
     return List.of(
         route(AuditEndpoints.AUDIT_DIFF, routes::diff).checked(ReportRoutes::fault),

@@ -1,6 +1,5 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.Limits;
@@ -14,12 +13,10 @@ import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
-import io.spike.api.wire.SecretWriteCodecs;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretState;
@@ -38,7 +35,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Our own routes that change secrets: patches, check-and-set, and answers that say what changed. */
-final class SecretEditRoutes {
+public final class SecretEditRoutes {
 
   private final SecretService secrets;
 
@@ -46,10 +43,10 @@ final class SecretEditRoutes {
     this.secrets = secrets;
   }
 
-  static List<SpikeRoute<?>> of(SecretService secrets) {
+  public static List<SpikeRoute<?>> of(SecretService secrets) {
     SecretEditRoutes routes = new SecretEditRoutes(secrets);
     return List.of(
-        rawRoute(SecretEndpoints.WRITE_SECRET, routes::write).on(WriteSecretRequest::path)
+        route(SecretEndpoints.WRITE_SECRET, routes::write).on(WriteSecretRequest::path)
             .checked(SecretEditRoutes::fault),
         routes.versions(SecretEndpoints.DELETE_VERSIONS, Action.DELETE),
         routes.versions(SecretEndpoints.UNDELETE_VERSIONS, Action.UNDELETE),
@@ -76,7 +73,7 @@ final class SecretEditRoutes {
     return Validation.keyNames(request.values());
   }
 
-  private HttpResponse write(Call call, WriteSecretRequest request) throws Exception {
+  private Result<WriteSecretAnswer> write(Call call, WriteSecretRequest request) throws Exception {
     TenantPath place = TenantPath.parse(request.path());
     Result<SecretService.Found> written = request.patch()
         ? secrets.patch(call, place, VersionSelection.CURRENT, json -> patched(json, request), request.cas())
@@ -88,8 +85,7 @@ final class SecretEditRoutes {
       List<String> lost = request.patch() ? List.of() : without(before, now == null ? Set.of() : now.names());
       List<String> missing = replaced == null ? List.of() : without(request.removedKeys(), before);
       List<String> neighbours = version.number() == 1 ? secrets.names().neighbours(call, place) : List.of();
-      return Responses.json(SecretWriteCodecs.WRITE_ANSWER.encode(
-          new WriteSecretAnswer(version.number(), lost, missing, neighbours, null)), written.position());
+      return new Result<>(new WriteSecretAnswer(version.number(), lost, missing, neighbours, null), written.position());
     }
   }
 

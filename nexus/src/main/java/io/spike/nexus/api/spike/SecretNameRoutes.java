@@ -1,6 +1,6 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.GetSecretRequest;
 import io.spike.api.GoDuration;
@@ -12,11 +12,9 @@ import io.spike.api.SecretDetails.State;
 import io.spike.api.SecretValues;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.BadMessageException;
-import io.spike.api.wire.SecretNameCodecs;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.secret.SecretDescription;
 import io.spike.nexus.secret.SecretNames;
@@ -34,7 +32,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Our own routes that tell of secrets and not of their values. */
-final class SecretNameRoutes {
+public final class SecretNameRoutes {
 
   private final SecretService secrets;
 
@@ -42,12 +40,12 @@ final class SecretNameRoutes {
     this.secrets = secrets;
   }
 
-  static List<SpikeRoute<?>> of(SecretService secrets) {
+  public static List<SpikeRoute<?>> of(SecretService secrets) {
     SecretNameRoutes routes = new SecretNameRoutes(secrets);
     return List.of(
-        rawRoute(SecretEndpoints.SECRET_NAMES, routes::names).on(ReservedPaths.SECRETS).about(ListNamesRequest::prefix)
+        route(SecretEndpoints.SECRET_NAMES, routes::names).on(ReservedPaths.SECRETS).about(ListNamesRequest::prefix)
             .checked(SecretNameRoutes::fault),
-        rawRoute(SecretEndpoints.SECRET_DETAILS, routes::details).on(GetSecretRequest::path)
+        route(SecretEndpoints.SECRET_DETAILS, routes::details).on(GetSecretRequest::path)
             .checked(request -> SecretPaths.fault(request.path())));
   }
 
@@ -57,17 +55,17 @@ final class SecretNameRoutes {
         : null;
   }
 
-  private HttpResponse names(Call call, ListNamesRequest request) throws Exception {
+  private Result<ListNamesAnswer> names(Call call, ListNamesRequest request) throws Exception {
     int limit = request.limit() == 0 ? Limits.MAX_NAMES : (int) request.limit();
     Result<SecretNames.Page> found = secrets.names().find(call, new SecretNames.Wanted(request.prefix(), request.deep(),
         request.contains(), request.withDeleted(), request.after(), limit));
     List<ListNamesAnswer.Name> page = found.value().names().stream()
         .map(name -> new ListNamesAnswer.Name(name.path(), name.folder(), name.deleted())).toList();
-    return Responses.json(SecretNameCodecs.NAMES_ANSWER.encode(new ListNamesAnswer(page, found.value().next(), null)),
+    return new Result<>(new ListNamesAnswer(page, found.value().next(), null),
         found.position());
   }
 
-  private HttpResponse details(Call call, GetSecretRequest request) throws Exception {
+  private Result<SecretDetails> details(Call call, GetSecretRequest request) throws Exception {
     TenantPath place = TenantPath.parse(request.path());
     Result<SecretDescription> found = secrets.describe(call, place, VersionSelection.CURRENT,
         Limits.MAX_VERSIONS_DESCRIBED);
@@ -77,11 +75,11 @@ final class SecretNameRoutes {
       for (SecretDescription.Version version : described.versions()) {
         versions.add(version(version));
       }
-      return Responses.json(SecretNameCodecs.DETAILS.encode(new SecretDetails(place.full(), secret.current(),
+      return new Result<>(new SecretDetails(place.full(), secret.current(),
           described.maxVersions(), Clocks.instant(secret.created()), Clocks.instant(secret.updated()),
           described.lastRead(), secret.casRequired(),
           secret.lifetime() == 0 ? "" : GoDuration.format(Duration.ofNanos(secret.lifetime())),
-          secret.metadata().customMetadata(), versions, null)), found.position());
+          secret.metadata().customMetadata(), versions, null), found.position());
     }
   }
 

@@ -2,6 +2,7 @@ package io.spike.nexus.api.spike;
 
 import static io.spike.nexus.api.spike.SpikeRoute.parsedRoute;
 import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
+import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.GetSecretRequest;
 import io.spike.api.ImportSecretAnswer;
@@ -57,8 +58,8 @@ public final class SecretRoutes {
         routes.versions(SecretEndpoints.UNDELETE_SECRET, Action.UNDELETE),
         routes.versions(SecretEndpoints.DESTROY_SECRET, Action.DESTROY),
         rawRoute(SecretEndpoints.GET_SECRET, routes::get).on(GetSecretRequest::path).checked(SecretRoutes::fault),
-        rawRoute(SecretEndpoints.LIST_SECRETS, (call, _) -> routes.list(call)).on(ReservedPaths.SECRETS),
-        rawRoute(SecretEndpoints.METADATA, routes::metadata).on(GetSecretRequest::path).checked(SecretRoutes::fault),
+        route(SecretEndpoints.LIST_SECRETS, (call, _) -> routes.list(call)).on(ReservedPaths.SECRETS),
+        route(SecretEndpoints.METADATA, routes::metadata).on(GetSecretRequest::path).checked(SecretRoutes::fault),
         parsedRoute(SecretEndpoints.IMPORT_SECRET, ImportRequest::parse, routes::take).on(ImportRequest::path)
             .checked(ImportRequest::fault));
   }
@@ -96,14 +97,14 @@ public final class SecretRoutes {
     }
   }
 
-  private HttpResponse list(Call call) throws Exception {
+  private Result<ListSecretsAnswer> list(Call call) throws Exception {
     Result<List<String>> paths = secrets.names().all(call);
-    return Responses.json(SecretCodecs.LIST_ANSWER.encode(new ListSecretsAnswer(paths.value(), null)),
+    return new Result<>(new ListSecretsAnswer(paths.value(), null),
         paths.position());
   }
 
   /** SPIKE's rule: the version asked for must be live, then all of them are shown. */
-  private HttpResponse metadata(Call call, GetSecretRequest request) throws Exception {
+  private Result<SecretMetadataAnswer> metadata(Call call, GetSecretRequest request) throws Exception {
     Result<SecretDescription> found = secrets.describe(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
         0);
     SecretState secret = found.value().secret();
@@ -119,7 +120,7 @@ public final class SecretRoutes {
     }
     SecretMetadata metadata = new SecretMetadata(secret.current(), secret.oldest(), Clocks.instant(secret.created()),
         Clocks.instant(secret.updated()), found.value().maxVersions());
-    return Responses.json(SecretCodecs.METADATA_ANSWER.encode(new SecretMetadataAnswer(versions, metadata, null)),
+    return new Result<>(new SecretMetadataAnswer(versions, metadata, null),
         found.position());
   }
 

@@ -1,12 +1,10 @@
 package io.spike.nexus.api.spike;
 
-import static io.spike.nexus.api.spike.SpikeRoute.route;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.Headers;
 import io.spike.api.Reason;
 import io.spike.api.Routes;
-import io.spike.nexus.api.Services;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.Api;
 import io.spike.nexus.http.HttpRequest;
@@ -51,34 +49,6 @@ public final class SpikeApi implements Api {
       there.add(route);
     }
     this.table = new PathTable<>(byPath);
-  }
-
-  /** Offers all of {@code services}; in lite mode, as in SPIKE, no secrets and no policies. */
-  public static SpikeApi of(Services services, boolean lite) {
-    List<SpikeRoute<?>> routes = new ArrayList<>();
-    if (!lite) {
-      routes.addAll(SecretRoutes.of(services.secrets(), services.secretImport()));
-      routes.addAll(SecretEditRoutes.of(services.secrets()));
-      routes.addAll(SecretNameRoutes.of(services.secrets()));
-      routes.addAll(PolicyRoutes.of(services.policies()));
-      routes.addAll(PolicyCheckRoutes.of(services.policyChecks()));
-    }
-    routes.addAll(CipherRoutes.of(services.cipher(), services.cipherKeyImport()));
-    routes.addAll(AuditRoutes.of(services.entries(), services.proofs()));
-    routes.addAll(AuditTrailRoutes.of(services.trail(), services.uses(), services.unused(), services.tenantLife(),
-        services.retention()));
-    routes.addAll(ReportRoutes.of(services.reports()));
-    routes.addAll(WatchRoutes.of(services.watches()));
-    routes.addAll(ClusterRoutes.of(services.node(), services.cluster(), services.membership()));
-    routes.addAll(OperatorRoutes.of(services.sealing(), services.recoveryShards(), services.keyRotations(),
-        services.verification()));
-    routes.addAll(BackupRoutes.of(services.backups()));
-    routes.addAll(TenantRoutes.of(services.tenantLife(), services.policies()));
-    routes.addAll(TenantGrantRoutes.of(services.grants()));
-    routes.addAll(TenantPartRoutes.of(services.partLimits()));
-    routes.addAll(TenantMoveRoutes.of(services.tenantRestore(), services.tenantExport(), services.tenantImport()));
-    routes.addAll(TenantKeyRoutes.of(services.tenantKeys(), services.tenantLife()));
-    return new SpikeApi(routes);
   }
 
   /** All of them, in no order. */

@@ -17,11 +17,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Our routes of how superusers get into tenants that are closed to them. */
-final class TenantGrantRoutes {
+public final class TenantGrantRoutes {
 
   private TenantGrantRoutes() {}
 
-  static List<SpikeRoute<?>> of(OperatorGrants grants) {
+  public static List<SpikeRoute<?>> of(OperatorGrants grants) {
     return List.of(
         route(TenantEndpoints.BREAK_GLASS,
             (call, request) -> answer(

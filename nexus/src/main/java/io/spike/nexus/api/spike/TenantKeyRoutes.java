@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Our routes of the keys that holders of tenants have. */
-final class TenantKeyRoutes {
+public final class TenantKeyRoutes {
 
   private static final int MAX_SHARDS = 255;
 
@@ -30,7 +30,7 @@ final class TenantKeyRoutes {
     this.life = life;
   }
 
-  static List<SpikeRoute<?>> of(TenantKeyHolding keys, TenantLifecycle life) {
+  public static List<SpikeRoute<?>> of(TenantKeyHolding keys, TenantLifecycle life) {
     TenantKeyRoutes routes = new TenantKeyRoutes(keys, life);
     return List.of(
         route(TenantEndpoints.HOLD_TENANT_KEY, routes::hold).on(Routes.TENANTS).about(TenantKeyRequest::name)

@@ -30,7 +30,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Our routes by which tenants go back to an earlier moment, or to another cluster. */
-final class TenantMoveRoutes {
+public final class TenantMoveRoutes {
 
   private final TenantRestore restore;
   private final TenantExport exports;
@@ -42,7 +42,7 @@ final class TenantMoveRoutes {
     this.imports = imports;
   }
 
-  static List<SpikeRoute<?>> of(TenantRestore restore, TenantExport exports, TenantImport imports) {
+  public static List<SpikeRoute<?>> of(TenantRestore restore, TenantExport exports, TenantImport imports) {
     TenantMoveRoutes routes = new TenantMoveRoutes(restore, exports, imports);
     return List.of(
         route(TenantEndpoints.TENANT_RESTORE, routes::restore).on(request -> TenantRestore.example(request.path()))

@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Our routes of limits that parts of tenants have. */
-final class TenantPartRoutes {
+public final class TenantPartRoutes {
 
   private static final List<TenantLimit> LIMITS = Arrays.stream(TenantLimit.values())
       .filter(limit -> ScopeEvent.LIMITS.contains(TenantRoutes.setting(limit))).toList();
 
   private TenantPartRoutes() {}
 
-  static List<SpikeRoute<?>> of(PartLimits parts) {
+  public static List<SpikeRoute<?>> of(PartLimits parts) {
     return List.of(
         route(TenantEndpoints.UPDATE_SCOPE,
             (call, request) -> parts

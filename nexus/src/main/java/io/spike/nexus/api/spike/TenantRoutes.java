@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Our routes of tenants. */
-final class TenantRoutes {
+public final class TenantRoutes {
 
   private static final int MAX_LABELS = 100;
   private static final int LONGEST_TEXT = 250;
@@ -52,7 +52,7 @@ final class TenantRoutes {
     Result<TenantView> on(Call call, TenantRequest request) throws Exception;
   }
 
-  static List<SpikeRoute<?>> of(TenantLifecycle life, Policies policies) {
+  public static List<SpikeRoute<?>> of(TenantLifecycle life, Policies policies) {
     TenantRoutes routes = new TenantRoutes(life, policies);
     return List.of(
         one(TenantEndpoints.CREATE_TENANT, routes::create),

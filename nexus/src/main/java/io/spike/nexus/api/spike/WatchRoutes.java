@@ -4,6 +4,7 @@ import io.spike.api.Limits;
 import io.spike.api.Position;
 import io.spike.api.Routes;
 import io.spike.api.WatchLine;
+import io.spike.api.WatchRequest;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.WatchCodecs;
 import io.spike.nexus.call.Call;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Ours: what changes, as it comes, in one long answer of JSON lines. */
-final class WatchRoutes {
+public final class WatchRoutes {
 
   private static final String FROM = "from";
   private static final String PATH = "path";
@@ -34,22 +35,19 @@ final class WatchRoutes {
     this.watches = watches;
   }
 
-  /** As sent; empty where nothing is. */
-  private record Query(String path, String from, String include, String since) {}
-
-  static List<SpikeRoute<?>> of(Watches watches) {
+  public static List<SpikeRoute<?>> of(Watches watches) {
     return List.of(SpikeRoute.query(SecretEndpoints.WATCH,
-        (request, _) -> new Query(request.query(PATH).orElse(""), request.query(FROM).orElse(""),
+        (request, _) -> new WatchRequest(request.query(PATH).orElse(""), request.query(FROM).orElse(""),
             request.query("include").orElse(""), request.query("since").orElse("")),
         new WatchRoutes(watches)::watch).on(WatchRoutes::subject).checked(WatchRoutes::fault));
   }
 
-  private static String subject(Query asked) {
-    return asked.path.isEmpty() ? Routes.WATCH : asked.path;
+  private static String subject(WatchRequest asked) {
+    return asked.path().isEmpty() ? Routes.WATCH : asked.path();
   }
 
-  private static @Nullable String fault(Query asked) {
-    if (asked.path.length() > Limits.MAX_PATH_BYTES) {
+  private static @Nullable String fault(WatchRequest asked) {
+    if (asked.path().length() > Limits.MAX_PATH_BYTES) {
       return "path must be at most " + Limits.MAX_PATH_BYTES + " characters long";
     }
     try {
@@ -65,27 +63,27 @@ final class WatchRoutes {
     try {
       // Throws for a time that nanoseconds since 1970 cannot hold.
       boolean hasSince = since(asked).map(time -> Duration.between(Instant.EPOCH, time).toNanos()).isPresent();
-      return hasSince && asked.from.isEmpty() ? "since requires from" : null;
+      return hasSince && asked.from().isEmpty() ? "since requires from" : null;
     } catch (DateTimeParseException | ArithmeticException _) {
       return "since must be a time such as 2026-01-02T03:04:05Z";
     }
   }
 
-  private static Set<Watches.Include> include(Query query) {
-    return Arrays.stream(query.include.split(",")).filter(word -> !word.isEmpty())
+  private static Set<Watches.Include> include(WatchRequest query) {
+    return Arrays.stream(query.include().split(",")).filter(word -> !word.isEmpty())
         .map(word -> Watches.Include.valueOf(word.toUpperCase(Locale.ROOT))).collect(Collectors.toSet());
   }
 
-  private static Optional<Instant> since(Query query) {
-    return query.since.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(query.since));
+  private static Optional<Instant> since(WatchRequest query) {
+    return query.since().isEmpty() ? Optional.empty() : Optional.of(Instant.parse(query.since()));
   }
 
-  private static Optional<Position> from(Query asked) {
-    return asked.from.isEmpty() ? Optional.empty() : Optional.of(Position.parse(asked.from));
+  private static Optional<Position> from(WatchRequest asked) {
+    return asked.from().isEmpty() ? Optional.empty() : Optional.of(Position.parse(asked.from()));
   }
 
-  private HttpResponse watch(Call call, Query asked) throws Exception {
-    Result<Watch> watch = watches.watch(call, asked.path, from(asked), include(asked), since(asked));
+  private HttpResponse watch(Call call, WatchRequest asked) throws Exception {
+    Result<Watch> watch = watches.watch(call, asked.path(), from(asked), include(asked), since(asked));
     return Responses.lines(new Lines<>(watch.value(), WatchCodecs.LINE) {
       @Override
       List<WatchLine> next() throws Exception {

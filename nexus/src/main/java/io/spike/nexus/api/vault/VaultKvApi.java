@@ -6,7 +6,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
-import io.spike.nexus.api.Services;
+import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.http.Api;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
@@ -15,6 +15,9 @@ import io.spike.nexus.http.Origin;
 import io.spike.nexus.http.PathTable;
 import io.spike.nexus.http.RejectedCredentialException;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.token.JwtAuthenticator;
+import io.spike.nexus.token.Tokens;
 import io.spike.store.tenant.TenantPath;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -48,23 +51,24 @@ public final class VaultKvApi implements Api {
   private final Set<String> others;
 
   /**
-   * Offers what {@code services} have for secrets.
+   * Serves {@code secrets} through the KV version 2 API.
    *
    * @param others first segments below {@code /v1/} that another face has
    */
-  public VaultKvApi(Services services, Set<String> others) {
-    Index index = new Index(services.node(), services.tokens());
+  public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtAuthenticator jwts,
+      Set<String> others) {
+    Index index = new Index(node, tokens);
     Map<String, Map<String, Route<?>>> all = new HashMap<>();
-    SecretRoutes.of(services.secrets(), index).forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
-    MetadataRoutes.of(services.secrets(), index)
+    SecretRoutes.of(secrets, index).forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
+    MetadataRoutes.of(secrets, index)
         .forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
     all.putAll(MountRoutes.of());
-    all.putAll(StatusRoutes.of(services.node()));
-    all.putAll(TokenRoutes.of(services.node()));
-    this.credentials = new Credentials(services.tokens(), services.jwtDoor(), new VerifiedJwts(InstantSource.system()));
+    all.putAll(StatusRoutes.of(node));
+    all.putAll(TokenRoutes.of(node));
+    this.credentials = new Credentials(tokens, jwts, new VerifiedJwts(InstantSource.system()));
     all.putAll(LoginRoutes.of(credentials));
     this.routes = new PathTable<>(all);
-    this.webhook = new Webhook(services.secrets(), index);
+    this.webhook = new Webhook(secrets, index);
     this.others = Set.copyOf(others);
   }
 

@@ -1,0 +1,21 @@
+package io.spike.nexus.feature;
+
+import io.spike.nexus.api.spike.CipherRoutes;
+import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.nexus.cipher.CipherKeyImport;
+import io.spike.nexus.cipher.TenantCipher;
+import java.io.IOException;
+import java.util.List;
+
+/** Encryption as a service. */
+public final class CipherFeature {
+
+  private CipherFeature() {}
+
+  public static List<SpikeRoute<?>> routes(NodeContext node) throws IOException {
+    return CipherRoutes.of(
+        new TenantCipher(node.store(), node.tenants(), node.reader(), node.config().maxCipherBytes(),
+            node.config().dataDirectory().resolve("spool")),
+        new CipherKeyImport(node.store(), node.tenants(), node.reader(), node.writer()));
+  }
+}

@@ -1,0 +1,17 @@
+package io.spike.nexus.feature;
+
+import io.spike.nexus.config.NexusConfig;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.Writer;
+import io.spike.nexus.tenant.Tenants;
+import io.spike.raft.RaftNode;
+import io.spike.store.EventStore;
+import java.time.InstantSource;
+
+/**
+ * The infrastructure that all features are built on.
+ *
+ * @param id the node's SPIFFE ID, which is the actor of the entries that it writes itself
+ */
+public record NodeContext(NexusConfig config, String id, EventStore store, RaftNode raft, Reader reader, Writer writer,
+    InstantSource clock, Tenants tenants) {}

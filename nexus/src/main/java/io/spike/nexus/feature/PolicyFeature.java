@@ -1,0 +1,32 @@
+package io.spike.nexus.feature;
+
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.api.spike.PolicyCheckRoutes;
+import io.spike.nexus.api.spike.PolicyRoutes;
+import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.nexus.policy.Policies;
+import io.spike.nexus.policy.PolicyChecks;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Policies, and explaining and linting them. */
+public final class PolicyFeature {
+
+  final Policies policies;
+  private final PolicyChecks checks;
+  private final boolean lite;
+
+  public PolicyFeature(NodeContext node, Authorizer authorizer) {
+    policies = new Policies(node.store(), node.tenants(), node.reader(), node.writer());
+    checks = new PolicyChecks(node.store(), node.tenants(), node.reader(), authorizer);
+    lite = node.config().lite();
+  }
+
+  /** In lite mode, as in SPIKE, there are none. */
+  public List<SpikeRoute<?>> routes() {
+    return lite
+        ? List.of()
+        : Stream.concat(PolicyRoutes.of(policies).stream(), PolicyCheckRoutes.of(checks).stream())
+            .toList();
+  }
+}

@@ -1,0 +1,53 @@
+package io.spike.nexus.feature;
+
+import io.spike.nexus.api.spike.SecretEditRoutes;
+import io.spike.nexus.api.spike.SecretNameRoutes;
+import io.spike.nexus.api.spike.SecretRoutes;
+import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.nexus.api.spike.WatchRoutes;
+import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.SecretImport;
+import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.watch.Watches;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Secrets, their import from another deployment, and watches. */
+public final class SecretFeature {
+
+  final MetadataReader metadata;
+  final SecretImport imports;
+  private final SecretService secrets;
+  private final Watches watches;
+  private final boolean lite;
+
+  public SecretFeature(NodeContext node, AuditFeature audit) {
+    int maxVersions = node.config().maxSecretVersions();
+    metadata = new MetadataReader(node.store(), node.clock());
+    imports = new SecretImport(node.store(), node.tenants(), node.reader(), node.writer(), metadata, maxVersions);
+    secrets = new SecretService(node.store(), node.tenants(), node.reader(), node.writer(), metadata, node.clock(),
+        maxVersions, audit.trail::lastRead);
+    watches = new Watches(node.store(), node.reader(), metadata);
+    lite = node.config().lite();
+  }
+
+  /** In lite mode, as in SPIKE, there are no secret routes. */
+  public List<SpikeRoute<?>> routes() {
+    List<SpikeRoute<?>> routes = new ArrayList<>(WatchRoutes.of(watches));
+    if (!lite) {
+      routes.addAll(SecretRoutes.of(secrets, imports));
+      routes.addAll(SecretEditRoutes.of(secrets));
+      routes.addAll(SecretNameRoutes.of(secrets));
+    }
+    return routes;
+  }
+
+  public SecretService service() {
+    return secrets;
+  }
+
+  /** The caller closes it. */
+  public Watches watches() {
+    return watches;
+  }
+}

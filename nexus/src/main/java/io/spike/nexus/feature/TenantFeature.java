@@ -1,0 +1,48 @@
+package io.spike.nexus.feature;
+
+import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.ValuesJson;
+import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.nexus.api.spike.TenantGrantRoutes;
+import io.spike.nexus.api.spike.TenantMoveRoutes;
+import io.spike.nexus.api.spike.TenantPartRoutes;
+import io.spike.nexus.api.spike.TenantRoutes;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.Writer;
+import io.spike.nexus.move.TenantExport;
+import io.spike.nexus.move.TenantImport;
+import io.spike.nexus.move.TenantRestore;
+import io.spike.nexus.tenant.OperatorGrants;
+import io.spike.nexus.tenant.PartCounting;
+import io.spike.nexus.tenant.PartLimits;
+import io.spike.nexus.tenant.TenantLifecycle;
+import io.spike.store.EventStore;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The tenant lifecycle, grants, scope limits, and restoring, exporting and importing tenants. */
+public final class TenantFeature {
+
+  final TenantLifecycle lifecycle;
+  private final NodeContext node;
+
+  public TenantFeature(NodeContext node) {
+    this.node = node;
+    lifecycle = new TenantLifecycle(node.store(), node.tenants(), node.reader(), node.writer());
+  }
+
+  public List<SpikeRoute<?>> routes(SecretFeature secrets, PolicyFeature policy, OperatorGrants grants,
+      PartCounting counting) {
+    EventStore store = node.store();
+    Reader reader = node.reader();
+    Writer writer = node.writer();
+    List<SpikeRoute<?>> routes = new ArrayList<>();
+    routes.addAll(TenantRoutes.of(lifecycle, policy.policies));
+    routes.addAll(TenantGrantRoutes.of(grants));
+    routes.addAll(TenantPartRoutes.of(new PartLimits(store, node.tenants(), reader, writer, counting)));
+    routes.addAll(TenantMoveRoutes.of(new TenantRestore(store, reader, writer, secrets.metadata, node.clock()),
+        new TenantExport(store, reader, AuditCodecs.HISTORY::encode),
+        new TenantImport(store, reader, writer, secrets.imports, policy.policies, lifecycle, ValuesJson::areValues)));
+    return routes;
+  }
+}
