@@ -13,6 +13,8 @@
     <test.forks>2</test.forks>
   </properties>
   <dependencies>
+    <!-- Only for Backoff, as ArchitectureTest checks. -->
+    <dependency><groupId>io.spike</groupId><artifactId>spike-api</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><classifier>linux64</classifier></dependency>

@@ -3,6 +3,7 @@ package io.spike.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.AsOf;
+import io.spike.api.Backoff;
 import io.spike.api.Consistency;
 import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
@@ -30,7 +31,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLException;
@@ -47,8 +47,7 @@ final class Attempts implements AutoCloseable {
   private static final int OK = 200;
   /** Statuses that several codes have, or that SPIKE does not know. */
   private static final Set<Integer> TOLD_BY_BODY = Set.of(410, 423, 429, 507);
-  private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(10).toNanos();
-  private static final long LONGEST_PAUSE_NANOS = Duration.ofMillis(200).toNanos();
+  private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(10), Duration.ofMillis(200)).withJitter(0.5, 1);
 
   private final ClientSettings settings;
   private final Endpoints endpoints;
@@ -123,7 +122,7 @@ final class Attempts implements AutoCloseable {
     /** The last failure of each address, oldest first. */
     private final SequencedMap<URI, Failure> failures = new LinkedHashMap<>();
     private boolean outcomeUnknown;
-    private long pause = FIRST_PAUSE_NANOS;
+    private long retries;
     /** Whether all addresses of this round had this verdict; null before the first. */
     private @Nullable Verdict unanimous;
     private boolean mixed;
@@ -243,8 +242,7 @@ final class Attempts implements AutoCloseable {
     }
 
     private void pauseBetweenRounds(Failure last) {
-      long nanos = pause / 2 + ThreadLocalRandom.current().nextLong(pause / 2 + 1);
-      pause = Math.min(pause * 2, LONGEST_PAUSE_NANOS);
+      long nanos = BACKOFF.delay(retries++).toNanos();
       if (remaining() <= nanos)
         throw failed(last);
       try {

@@ -2,6 +2,7 @@ package io.spike.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.Backoff;
 import io.spike.api.Change;
 import io.spike.api.ErrorCode;
 import io.spike.api.Position;
@@ -42,8 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class Watch implements AutoCloseable {
 
   private static final int AHEAD = 1000;
-  private static final Duration SHORTEST_PAUSE = Duration.ofMillis(100);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+  private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(100), Duration.ofSeconds(5));
   private static final long LOOK_MILLIS = 200;
   private static final String ENDED = "nothing of what is watched may be read any more, since position ";
   /** Ends the queue. */
@@ -129,7 +129,7 @@ public final class Watch implements AutoCloseable {
   private void listen() {
     try {
       boolean begun = false;
-      Duration pause = SHORTEST_PAUSE;
+      long retries = 0;
       while (!closed && !attempts.isClosed()) {
         Lines lines = new Lines();
         String id = options.requestId() == null ? attempts.freshId() : options.requestId();
@@ -152,18 +152,13 @@ public final class Watch implements AutoCloseable {
           return;
         }
         begun |= lines.any;
-        pause = lines.any ? SHORTEST_PAUSE : longer(pause);
-        Thread.sleep(pause);
+        retries = lines.any ? 0 : retries + 1;
+        Thread.sleep(BACKOFF.delay(retries));
       }
       put(END);
     } catch (InterruptedException | InterruptedIOException _) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private static Duration longer(Duration pause) {
-    Duration twice = pause.multipliedBy(2);
-    return twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
   }
 
   private static boolean isFinal(SpikeException e) {

@@ -1,5 +1,6 @@
 package io.spike.identity;
 
+import io.spike.api.Backoff;
 import io.spike.identity.h2.GrpcCall;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class WorkloadSvidSource implements SvidSource {
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkloadSvidSource.class);
-  private static final long MIN_BACKOFF_MILLIS = 200;
-  private static final long MAX_BACKOFF_MILLIS = 5_000;
+  private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(200), Duration.ofSeconds(5)).withJitter(1, 1.25);
   /** Answers in a row, with the pauses between them. */
   private static final int REFUSALS_OF_WITHDRAWAL = 5;
   private static final long CONNECT_NANOS = 5_000_000_000L;
@@ -117,7 +116,7 @@ public final class WorkloadSvidSource implements SvidSource {
   }
 
   private void watch() {
-    long backoff = MIN_BACKOFF_MILLIS;
+    long retries = 0;
     int refusals = 0;
     while (!closed) {
       long updates = 0;
@@ -141,9 +140,8 @@ public final class WorkloadSvidSource implements SvidSource {
       } finally {
         watching(null);
       }
-      backoff = updates > 0 ? MIN_BACKOFF_MILLIS : backoff;
-      pause(backoff);
-      backoff = Math.min(backoff * 2, MAX_BACKOFF_MILLIS);
+      retries = updates > 0 ? 0 : retries;
+      pause(BACKOFF.delay(retries++));
     }
   }
 
@@ -213,11 +211,11 @@ public final class WorkloadSvidSource implements SvidSource {
     }
   }
 
-  private void pause(long millis) {
+  private void pause(Duration delay) {
     synchronized (this) {
-      long until = System.nanoTime() + (millis + ThreadLocalRandom.current().nextLong(millis / 4 + 1)) * 1_000_000;
+      long until = System.nanoTime() + delay.toNanos();
       try {
-        for (long left = millis; !closed && left > 0; left = (until - System.nanoTime()) / 1_000_000) {
+        for (long left = delay.toMillis(); !closed && left > 0; left = (until - System.nanoTime()) / 1_000_000) {
           wait(left);
         }
       } catch (InterruptedException _) {

@@ -2,10 +2,13 @@ package io.spike.identity;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.spike.api.Backoff;
 
 /** Which package may know which library: commands that start fast load none of these. */
 @AnalyzeClasses(packages = "io.spike.identity", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -33,8 +36,13 @@ class ArchitectureTest {
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.identity", "org.slf4j..");
 
   @ArchTest
+  static final ArchRule USES_ONLY_BACKOFF_FROM_THE_API = noClasses().should().dependOnClassesThat(
+      JavaClass.Predicates.resideInAPackage("io.spike.api..")
+          .and(DescribedPredicate.not(JavaClass.Predicates.type(Backoff.class))));
+
+  @ArchTest
   static final ArchRule OTHER_MODULES_STAY_OUT = noClasses()
       .should().dependOnClassesThat()
-      .resideInAnyPackage("io.spike.api..", "io.spike.store..", "io.spike.raft..", "io.spike.nexus..",
+      .resideInAnyPackage("io.spike.store..", "io.spike.raft..", "io.spike.nexus..",
           "io.spike.client..");
 }

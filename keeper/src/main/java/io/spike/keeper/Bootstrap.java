@@ -1,5 +1,6 @@
 package io.spike.keeper;
 
+import io.spike.api.Backoff;
 import io.spike.identity.Roles;
 import io.spike.identity.SvidSource;
 import io.spike.keeper.BootstrapException.Kind;
@@ -79,8 +80,7 @@ public final class Bootstrap {
     static final Pace USUAL = new Pace(Duration.ofSeconds(30), Duration.ofMillis(500), Duration.ofSeconds(10));
 
     Duration pause(int attempt) {
-      var pause = firstPause.multipliedBy(1L << Math.min(attempt, 16));
-      return pause.compareTo(longestPause) < 0 ? pause : longestPause;
+      return Backoff.of(firstPause, longestPause).delay(attempt);
     }
   }
 

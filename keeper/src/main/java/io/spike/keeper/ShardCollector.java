@@ -1,5 +1,6 @@
 package io.spike.keeper;
 
+import io.spike.api.Backoff;
 import io.spike.api.KeeperState;
 import io.spike.keeper.Readings.Reading;
 import io.spike.store.crypto.ShareCommitments;
@@ -33,8 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class ShardCollector implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ShardCollector.class);
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+  private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(500), Duration.ofSeconds(10));
   private static final int MAX_CANDIDATES = 1000;
 
   private final KeeperClient keepers;
@@ -81,18 +81,18 @@ public final class ShardCollector implements AutoCloseable {
    * @return the accepted key, for the caller to close
    */
   public SecretBytes collect(Predicate<SecretBytes> check) throws InterruptedException {
-    var pause = FIRST_PAUSE;
+    long retries = 0;
     while (true) {
       var key = attempt(check);
       if (key.isPresent()) {
         return key.get();
       }
+      var pause = BACKOFF.delay(retries);
       next = Instant.now().plus(pause);
       boolean cutShort = hurried.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
       next = null;
       hurried.drainPermits();
-      var longer = pause.multipliedBy(2);
-      pause = cutShort ? FIRST_PAUSE : longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
+      retries = cutShort ? 0 : retries + 1;
     }
   }
 

@@ -4,10 +4,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.spike.api.Backoff;
 import io.spike.store.checkpoint.LogCommand;
 import io.spike.store.entry.Event;
 import io.spike.store.proposal.Command;
@@ -23,7 +25,12 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule THE_STORE_KNOWS_NO_NETWORK = noClasses().should().dependOnClassesThat().resideInAnyPackage(
       "org.apache.ratis..", "org.eclipse.jetty..", "java.net.http..", "io.spiffe..", "io.grpc..", "io.spike.identity..",
-      "io.spike.api..", "io.spike.raft..", "io.spike.nexus..");
+      "io.spike.raft..", "io.spike.nexus..");
+
+  @ArchTest
+  static final ArchRule USES_ONLY_BACKOFF_FROM_THE_API = noClasses().should().dependOnClassesThat(
+      JavaClass.Predicates.resideInAPackage("io.spike.api..")
+          .and(DescribedPredicate.not(JavaClass.Predicates.type(Backoff.class))));
 
   @ArchTest
   static final ArchRule DECIDERS_AND_HEADS_KNOW_NO_CLOCK_AND_NO_CHANCE = noClasses().that().resideInAnyPackage(
@@ -31,6 +38,7 @@ class ArchitectureTest {
       "io.spike.store.entry", "io.spike.store.merkle", "io.spike.store.checkpoint", "io.spike.store.node",
       "io.spike.store.policy", "io.spike.store.audit").should().dependOnClassesThat()
       .resideInAPackage("java.time..")
+      .orShould().dependOnClassesThat().belongToAnyOf(Backoff.class)
       .orShould().dependOnClassesThat().haveFullyQualifiedName("java.util.Random")
       .orShould().dependOnClassesThat().haveFullyQualifiedName("java.security.SecureRandom")
       .orShould().callMethod(System.class, "currentTimeMillis").orShould().callMethod(System.class, "nanoTime");

@@ -1,5 +1,6 @@
 package io.spike.cli.dev;
 
+import io.spike.api.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,8 +14,7 @@ import java.util.function.LongSupplier;
  */
 final class Restarts {
 
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+  private static final Backoff BACKOFF = Backoff.of(Duration.ofSeconds(1), Duration.ofMinutes(1));
   /** Whoever ran for longer had started well. */
   private static final Duration SOON = Duration.ofMinutes(2);
 
@@ -24,8 +24,8 @@ final class Restarts {
     void startAgain(Child child) throws DevException;
   }
 
-  /** Of one process: the next pause, and when it was started last. */
-  private record Past(Duration pause, long started) {}
+  /** The consecutive restarts of one process, and when it was last started. */
+  private record Past(long restarts, long started) {}
 
   private final Starter starter;
   private final BiConsumer<Runnable, Duration> later;
@@ -48,7 +48,7 @@ final class Restarts {
   /** A process runs. */
   synchronized void started(Child child) {
     Past past = pasts.get(child);
-    pasts.put(child, new Past(past == null ? FIRST_PAUSE : past.pause, nanos.getAsLong()));
+    pasts.put(child, new Past(past == null ? 0 : past.restarts, nanos.getAsLong()));
   }
 
   /** A process ended, and nobody had asked for it. */
@@ -72,10 +72,9 @@ final class Restarts {
 
   private synchronized Duration pause(Child child) {
     long now = nanos.getAsLong();
-    Past past = pasts.getOrDefault(child, new Past(FIRST_PAUSE, now));
-    Duration pause = now - past.started > SOON.toNanos() ? FIRST_PAUSE : past.pause;
-    Duration next = pause.multipliedBy(2);
-    pasts.put(child, new Past(next.compareTo(LONGEST_PAUSE) < 0 ? next : LONGEST_PAUSE, past.started));
-    return pause;
+    Past past = pasts.getOrDefault(child, new Past(0, now));
+    long restarts = now - past.started > SOON.toNanos() ? 0 : past.restarts;
+    pasts.put(child, new Past(restarts + 1, past.started));
+    return BACKOFF.delay(restarts);
   }
 }

@@ -1,5 +1,6 @@
 package io.spike.cli.export;
 
+import io.spike.api.Backoff;
 import io.spike.api.LogEntry;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +19,7 @@ record RetryingSink(Sink sink, long attempts, Duration firstBackoff, Consumer<St
 
   @Override
   public void take(List<LogEntry> entries) throws IOException, InterruptedException {
-    Duration backoff = firstBackoff;
+    Backoff backoff = Backoff.of(firstBackoff, MAX_BACKOFF);
     String reported = "";
     for (long attempt = 1;; attempt++) {
       try {
@@ -35,8 +36,7 @@ record RetryingSink(Sink sink, long attempts, Duration firstBackoff, Consumer<St
           notices.accept(failure);
         reported = failure;
       }
-      Thread.sleep(backoff);
-      backoff = backoff.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? backoff.multipliedBy(2) : MAX_BACKOFF;
+      Thread.sleep(backoff.delay(attempt - 1));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.spike.cli.importing;
 
+import io.spike.api.Backoff;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -12,7 +13,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -33,7 +33,7 @@ final class VaultTransport {
   private final HttpClient client;
   private final String prefix;
   private final Map<String, String> headers;
-  private final Duration firstBackoff;
+  private final Backoff backoff;
   private final AtomicLong completed = new AtomicLong();
 
   /**
@@ -47,7 +47,7 @@ final class VaultTransport {
     this.prefix = base.getScheme() + "://" + base.getRawAuthority() + base.getRawPath().replaceAll("(/v1)?/*$", "")
         + "/v1/";
     this.headers = Map.copyOf(headers);
-    this.firstBackoff = firstBackoff;
+    this.backoff = Backoff.of(firstBackoff, Duration.ofMinutes(1)).withJitter(1, 2);
   }
 
   /** Whether a token may be sent there: over TLS, or to this machine. */
@@ -118,9 +118,7 @@ final class VaultTransport {
               + (e instanceof SSLHandshakeException ? "; check VAULT_CACERT and VAULT_CLIENT_CERT" : ""), e);
         }
       }
-      long backoff = firstBackoff.toNanos() << (attempt - 1);
-      Thread.sleep(Duration.ofSeconds(Math.min(retryAfter, MAX_RETRY_AFTER_SECONDS))
-          .plusNanos(backoff + ThreadLocalRandom.current().nextLong(backoff + 1)));
+      Thread.sleep(backoff.delay(attempt - 1L).plusSeconds(Math.min(retryAfter, MAX_RETRY_AFTER_SECONDS)));
     }
   }
 

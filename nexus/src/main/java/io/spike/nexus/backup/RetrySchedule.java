@@ -1,5 +1,6 @@
 package io.spike.nexus.backup;
 
+import io.spike.api.Backoff;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.store.SealedException;
 import java.time.Duration;
@@ -9,10 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** Work that costs much, and so is tried again after twice the pause each time that it fails in a row. For one thread. */
 final class RetrySchedule {
 
-  private final Duration first;
-  private final Duration longest;
+  private final Backoff backoff;
   private final LongSupplier nanos;
-  private Duration pause;
+  private long retries;
   private long next;
   private @Nullable Exception failure;
 
@@ -23,10 +23,8 @@ final class RetrySchedule {
    * @param nanos counts as {@link System#nanoTime} does
    */
   RetrySchedule(Duration first, Duration longest, LongSupplier nanos) {
-    this.first = first;
-    this.longest = longest;
+    this.backoff = Backoff.of(first, longest);
     this.nanos = nanos;
-    this.pause = first;
   }
 
   /** Does the work; during the pause after a failure it does nothing, and throws that again. */
@@ -37,13 +35,12 @@ final class RetrySchedule {
     try {
       work.run();
       failure = null;
-      pause = first;
+      retries = 0;
     } catch (InterruptedException | SealedException e) {
       throw e;
     } catch (Exception e) {
       failure = e;
-      next = nanos.getAsLong() + pause.toNanos();
-      pause = pause.multipliedBy(2).compareTo(longest) < 0 ? pause.multipliedBy(2) : longest;
+      next = nanos.getAsLong() + backoff.delay(retries++).toNanos();
       throw e;
     }
   }

@@ -1,5 +1,6 @@
 package io.spike.nexus.erasure;
 
+import io.spike.api.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,9 +18,10 @@ final class LogPaddingSchedule {
   /** A node that has not recorded its erasure by then may have missed what filled the log: it began later. */
   static final Duration FIRST_PAUSE = Duration.ofSeconds(20);
   static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+  private static final Backoff BACKOFF = Backoff.of(FIRST_PAUSE, LONGEST_PAUSE);
 
   /** @param at as {@link System#nanoTime} counts, as every {@code now} here */
-  private record Next(long at, Duration pause) {}
+  private record Next(long at, long retries) {}
 
   private final String self;
   private final Map<String, Next> next = new HashMap<>();
@@ -47,7 +49,7 @@ final class LogPaddingSchedule {
       target = upTo;
     }
     for (String node : late) {
-      next.putIfAbsent(node, new Next(node.equals(self) ? now : now + SETTLING.toNanos(), FIRST_PAUSE));
+      next.putIfAbsent(node, new Next(node.equals(self) ? now : now + SETTLING.toNanos(), 0));
     }
     return late.stream().anyMatch(node -> now - Objects.requireNonNull(next.get(node)).at >= 0);
   }
@@ -55,12 +57,8 @@ final class LogPaddingSchedule {
   /** The log was filled while these nodes, of which {@link #isDue} heard, were late and could be reached. */
   void filled(Set<String> late, long now) {
     for (String node : late) {
-      next.computeIfPresent(node, (_, before) -> new Next(now + before.pause.toNanos(), longer(before.pause)));
+      next.computeIfPresent(node,
+          (_, before) -> new Next(now + BACKOFF.delay(before.retries).toNanos(), before.retries + 1));
     }
-  }
-
-  private static Duration longer(Duration pause) {
-    Duration twice = pause.multipliedBy(2);
-    return twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
   }
 }

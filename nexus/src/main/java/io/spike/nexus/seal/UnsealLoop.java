@@ -1,5 +1,6 @@
 package io.spike.nexus.seal;
 
+import io.spike.api.Backoff;
 import io.spike.api.KeeperState;
 import io.spike.keeper.KeeperReport;
 import io.spike.keeper.ShardCollector;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -31,8 +31,7 @@ public final class UnsealLoop implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(UnsealLoop.class);
   private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+  private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(200), Duration.ofSeconds(5)).withJitter(0.5, 1);
   private static final Duration CONFIRM_WITHIN = Duration.ofSeconds(2);
 
   private final EventStore store;
@@ -41,8 +40,7 @@ public final class UnsealLoop implements AutoCloseable {
   private final RunningTask running;
   private volatile String obstacle = "";
   private volatile boolean hurried;
-  /** The next one while it does not work. */
-  private Duration pause = FIRST_PAUSE;
+  private long retries;
 
   /** Starts at once; {@code collector} stays with the caller. */
   public UnsealLoop(EventStore store, Reader reader, ShardCollector collector) {
@@ -66,27 +64,19 @@ public final class UnsealLoop implements AutoCloseable {
   private Duration look() throws InterruptedException {
     if (hurried) {
       hurried = false;
-      pause = FIRST_PAUSE;
+      retries = 0;
     }
     if (!wanted() || attempt()) {
-      pause = FIRST_PAUSE;
+      retries = 0;
       return LOOK_AGAIN;
     }
-    Duration now = withJitter(pause);
-    Duration longer = pause.multipliedBy(2);
-    pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
-    return now;
+    return BACKOFF.delay(retries++);
   }
 
   /** An operator's seal holds until another operator's word is in the log. */
   private boolean wanted() {
     Cluster cluster = store.state().cluster();
     return cluster != null && !cluster.sealed() && !store.isUnsealed();
-  }
-
-  private static Duration withJitter(Duration pause) {
-    long millis = pause.toMillis();
-    return Duration.ofMillis(millis / 2 + ThreadLocalRandom.current().nextLong(millis / 2 + 1));
   }
 
   private boolean attempt() throws InterruptedException {

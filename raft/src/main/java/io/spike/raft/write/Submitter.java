@@ -1,5 +1,6 @@
 package io.spike.raft.write;
 
+import io.spike.api.Backoff;
 import io.spike.raft.model.UnavailableException;
 import io.spike.raft.model.UnavailableException.Reason;
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Submitter {
 
-  private static final long FIRST_PAUSE_MILLIS = 5;
-  private static final long LONGEST_PAUSE_MILLIS = 50;
+  private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(5), Duration.ofMillis(50)).withJitter(0.5, 1);
 
   private final Executor executor;
   private final ScheduledExecutorService timer;
@@ -82,7 +81,7 @@ public final class Submitter {
     private volatile boolean attempting;
     private volatile boolean unknownSeen;
     private volatile @Nullable UnavailableException last;
-    private long pauseMillis = FIRST_PAUSE_MILLIS;
+    private long retries;
 
     Run(Deadline deadline, Function<Duration, CompletableFuture<T>> attempt,
         Function<UnavailableException, Boolean> again) {
@@ -120,9 +119,7 @@ public final class Submitter {
         fail(failure);
         return;
       }
-      long pause = ThreadLocalRandom.current().nextLong(pauseMillis / 2, pauseMillis + 1);
-      pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
-      timer.schedule(() -> executor.execute(this::next), pause, TimeUnit.MILLISECONDS);
+      timer.schedule(() -> executor.execute(this::next), BACKOFF.delay(retries++).toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void late() {

@@ -1,5 +1,6 @@
 package io.spike.store.projection;
 
+import io.spike.api.Backoff;
 import io.spike.store.SealedException;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.entry.Entry;
@@ -25,8 +26,7 @@ final class ProjectionFeed implements AutoCloseable {
   /** Entries at once: enough for one write to disk to pay, few enough to be in memory. */
   private static final int MAX = 1000;
   private static final Duration SEALED_PAUSE = Duration.ofSeconds(1);
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+  private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(100), Duration.ofSeconds(30));
   /** Longer nobody waits at the end for a projection that does not heed an interrupt. */
   private static final Duration LONGEST_END = Duration.ofSeconds(10);
 
@@ -42,7 +42,7 @@ final class ProjectionFeed implements AutoCloseable {
 
   /** How often it did; the thread's alone, as what follows. */
   private long rebuilds;
-  private Duration pause = FIRST_PAUSE;
+  private long retries;
   /** The entry at which the projection stands; null at the beginning, and while the log does not have it yet. */
   private @Nullable Entry last;
 
@@ -120,8 +120,7 @@ final class ProjectionFeed implements AutoCloseable {
     } catch (RuntimeException | Error e) {
       // An error too: the thread would end, and nobody would know.
       failed(e);
-      pause(pause);
-      pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+      pause(BACKOFF.delay(retries++));
     }
   }
 
@@ -147,7 +146,7 @@ final class ProjectionFeed implements AutoCloseable {
     if (before.state == State.FAILED) {
       LOG.info("projection {} goes on, at entry {}", name(), position);
     }
-    pause = FIRST_PAUSE;
+    retries = 0;
     progress = new Progress(position < before.whole ? State.BUILDING : State.FOLLOWING, position, before.whole, "");
   }
 
