@@ -25,6 +25,7 @@
     <module>raft</module>
     <module>nexus</module>
     <module>cli</module>
+    <module>dev</module>
     <module>bench</module>
     <module>chaos-tests</module>
   </modules>
@@ -87,6 +88,7 @@
       <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-dev</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-bench</artifactId><version>${project.version}</version></dependency>
       <dependency>
         <groupId>io.spiffe</groupId>

@@ -14,7 +14,7 @@
     <!-- Bare Ratis, to measure against; runtime libraries come with the distribution. -->
     <dependency><groupId>io.spike</groupId><artifactId>spike-raft</artifactId></dependency>
     <!-- How the development cluster of a directory is found. -->
-    <dependency><groupId>io.spike</groupId><artifactId>spike-cli</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-dev</artifactId></dependency>
     <!-- What a route has judged, as one step among others. -->
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

@@ -14,7 +14,7 @@
     <!-- For the order of the build alone: the tests run the distribution, none of its classes. -->
     <dependency>
       <groupId>io.spike</groupId>
-      <artifactId>spike-cli</artifactId>
+      <artifactId>spike-dev</artifactId>
       <scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>

@@ -12,86 +12,13 @@
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId></dependency>
-    <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
-    <!-- The development Workload API server needs what identity only offers. -->
-    <dependency><groupId>io.spiffe</groupId><artifactId>java-spiffe-core</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>io.spiffe</groupId><artifactId>grpc-netty-linux</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>runtime</scope></dependency>
+    <!-- Tests run the development Workload API server, which needs the optional dependencies of identity. -->
+    <dependency><groupId>io.spiffe</groupId><artifactId>java-spiffe-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.spiffe</groupId><artifactId>grpc-netty-linux</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId></dependency>
   </dependencies>
-
-  <!-- The distribution, target/dist: flags, all jars, the lean class path and its AOT cache. The launcher runs it. -->
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>forget-old-jars</id>
-            <phase>prepare-package</phase>
-            <goals><goal>clean</goal></goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets><fileset><directory>${project.build.directory}/dist</directory></fileset></filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration><outputDirectory>${project.build.directory}/dist/lib</outputDirectory></configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-resources-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>flags</id>
-            <phase>package</phase>
-            <goals><goal>copy-resources</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/dist</outputDirectory>
-              <resources><resource><directory>src/main/dist</directory></resource></resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>jars</id>
-            <phase>package</phase>
-            <goals><goal>copy-dependencies</goal></goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>finish</id>
-            <phase>package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>java</executable>
-              <arguments>
-                <argument>-cp</argument>
-                <argument>${project.build.directory}/dist/lib/*</argument>
-                <argument>io.spike.cli.dev.FinishDistribution</argument>
-                <argument>${project.build.directory}/dist</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
-
 </project>

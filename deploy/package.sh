@@ -36,7 +36,7 @@ make_image() {
   rm -f "$image/runtime/lib/security/cacerts"
   cp -r --preserve=timestamps "$dist/lib" "$dist"/*.flags "$root/LICENSE" "$image"
   cp "$root/spike" "$image/bin"
-  "$image/runtime/bin/java" "@$image/server.flags" -cp "$image/lib/*" io.spike.cli.dev.FinishDistribution "$image" \
+  "$image/runtime/bin/java" "@$image/server.flags" -cp "$image/lib/*" io.spike.dev.FinishDistribution "$image" \
     ${caches:+"$caches"}
   echo runtime/bin/java > "$image/java"
   open_to_all "$image"

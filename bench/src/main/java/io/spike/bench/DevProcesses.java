@@ -1,8 +1,8 @@
 package io.spike.bench;
 
-import io.spike.cli.dev.ControlClient;
-import io.spike.cli.dev.DevException;
-import io.spike.cli.dev.DevFile;
+import io.spike.dev.ControlClient;
+import io.spike.dev.DevException;
+import io.spike.cli.DevFile;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.spike.bench;
 
 import io.spike.api.PutPolicyRequest;
-import io.spike.cli.dev.ControlClient;
-import io.spike.cli.dev.DevException;
-import io.spike.cli.dev.DevFile;
+import io.spike.dev.ControlClient;
+import io.spike.dev.DevException;
+import io.spike.cli.DevFile;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.client.Upload;

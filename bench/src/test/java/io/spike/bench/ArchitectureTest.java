@@ -20,7 +20,7 @@ class ArchitectureTest {
           "..etcd..", "..http..")
       .should().onlyDependOnClassesThat(resideInAnyPackage(
           "java..", "javax.net.ssl..", "org.jspecify..", "org.HdrHistogram..", "tools.jackson.core..",
-          "io.spike.bench..", "io.spike.client..", "io.spike.api..", "io.spike.identity..", "io.spike.cli.dev..",
+          "io.spike.bench..", "io.spike.client..", "io.spike.api..", "io.spike.identity..", "io.spike.dev..",
           "io.spike.cli.line..")
           .or(belongToAnyOf(CommandException.class)));
 }

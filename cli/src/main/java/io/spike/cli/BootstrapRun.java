@@ -3,7 +3,6 @@ package io.spike.cli;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.ForeignAgents;
 import io.spike.api.config.ForeignVariables;
-import io.spike.cli.dev.DevMain;
 import io.spike.client.ClientSettings;
 import io.spike.identity.IdentityUnavailableException;
 import io.spike.identity.Role;
@@ -32,7 +31,7 @@ final class BootstrapRun {
       throw CommandException.usage(e.getMessage() + ".");
     }
     // Libraries speak only when something is wrong: what happens is told line by line below.
-    System.setProperty("logback.configurationFile", DevMain.LOGGING);
+    System.setProperty("logback.configurationFile", Spike.LOGGING);
     Consumer<String> said = line -> console.err().println("spike bootstrap: " + line);
     ForeignVariables.warnings(console.environment()).forEach(said);
     ConnectionConfig around = ConnectionConfig.of(console, addresses);

@@ -215,9 +215,7 @@ public final class CommandTree {
       if (verb != null)
         add(root, path, verb);
     }
-    for (String name : Programs.names()) {
-      root.with(Programs.describe(name));
-    }
+    Programs.commands().forEach(root::with);
     return root;
   }
 

@@ -1,6 +1,5 @@
 package io.spike.cli;
 
-import io.spike.cli.dev.DevFile;
 import io.spike.client.ClientSettings;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;

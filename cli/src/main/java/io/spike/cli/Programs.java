@@ -4,7 +4,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.spike.cli.dev.DevMain;
 import io.spike.cli.line.Command;
 
 /**
@@ -16,21 +15,27 @@ final class Programs {
   private record Program(String name, String mainClass, String summary) {}
 
   private static final List<Program> ALL = List.of(
-      new Program("dev", "io.spike.cli.dev.DevMain", ""),
+      new Program("dev", "io.spike.dev.DevMain", "Run a development cluster on this machine."),
       new Program("bench", "io.spike.bench.Bench", "Measures writes and reads of a cluster."),
       new Program("nexus", "io.spike.nexus.NexusMain", "Runs a Nexus node; configured by the environment."),
       new Program("keeper", "io.spike.keeper.KeeperMain", "Runs a Keeper; configured by the environment."));
 
   private Programs() {}
 
-  static List<String> names() {
-    return ALL.stream().map(Program::name).toList();
+  /** Describes each program for help and completion. */
+  static List<Command> commands() {
+    return ALL.stream().map(Programs::describe).toList();
   }
 
-  static Command describe(String name) {
-    if (name.equals("dev"))
-      return DevMain.command();
-    return Command.named(name, "", find(name) instanceof Program program ? program.summary : "");
+  /** A main class on the class path can declare its flags and subcommands in a static {@code command()} method. */
+  private static Command describe(Program program) {
+    try {
+      return (Command) Class.forName(program.mainClass, false, Programs.class.getClassLoader()).getMethod("command").invoke(null);
+    } catch (ClassNotFoundException | NoSuchMethodException _) {
+      return Command.named(program.name, "", program.summary);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot describe 'spike " + program.name + "'", e);
+    }
   }
 
   private static @Nullable Program find(String name) {

@@ -1,7 +1,6 @@
 package io.spike.cli;
 
 import io.spike.api.config.DnsCache;
-import io.spike.cli.dev.DevMain;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import io.spike.cli.line.Parser;
@@ -11,6 +10,9 @@ import java.util.List;
 /** The {@code spike} command. */
 public final class Spike {
 
+  /** Logback configuration for commands: only warnings from libraries, on standard error. */
+  public static final String LOGGING = "io/spike/cli/logback.xml";
+
   private Spike() {}
 
   /** Runs one command and ends the process with its {@link ExitCode}. */
@@ -18,7 +20,7 @@ public final class Spike {
     DnsCache.limit();
     // Some commands run with Logback on the class path, which would print debug lines to standard output.
     if (!Programs.named(arguments))
-      System.setProperty("logback.configurationFile", DevMain.LOGGING);
+      System.setProperty("logback.configurationFile", LOGGING);
     Console console = Console.ofProcess();
     int exitCode = runLegible(arguments, console);
     console.out().flush();

@@ -3,6 +3,7 @@ package io.spike.cli;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -11,16 +12,23 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.spike.cli.backup.RaftRecover;
+import io.spike.nexus.backup.SurvivorBackup;
 import io.spike.store.crypto.SecretBytes;
 
 @AnalyzeClasses(packages = "io.spike.cli", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
+  /** The exception is quorum recovery, which reads a stopped node's files and runs on the full class path. */
   @ArchTest
-  static final ArchRule SERVERS_ARE_STARTED_AND_NEVER_LINKED = noClasses().should().dependOnClassesThat()
-      .resideInAnyPackage("io.spike.nexus..", "io.spike.raft..", "io.spike.bench..");
+  static final ArchRule SERVERS_ARE_STARTED_AND_NEVER_LINKED = noClasses().should().dependOnClassesThat(
+      resideInAnyPackage("io.spike.nexus..", "io.spike.raft..").and(not(belongToAnyOf(SurvivorBackup.class))));
 
-  /** Shards come from the Keepers as locked bytes; the development cluster alone handles them. */
+  @ArchTest
+  static final ArchRule ONLY_QUORUM_RECOVERY_READS_A_NODES_FILES = noClasses().that(not(belongToAnyOf(RaftRecover.class)))
+      .should().dependOnClassesThat(belongToAnyOf(SurvivorBackup.class));
+
+  /** Shards come from the Keepers as locked bytes. */
   @ArchTest
   static final ArchRule THE_STORE_IS_NOT_OURS_BUT_FOR_LOCKED_BYTES_AND_BACKUPS = noClasses()
       .that(resideOutsideOfPackage("io.spike.cli.backup..")).should()
@@ -29,7 +37,7 @@ class ArchitectureTest {
   /** What the quick commands load must be on the short class path of the launcher, which names the others, and fit into its AOT cache. */
   @ArchTest
   static final ArchRule QUICK_COMMANDS_NEED_THE_SHORT_CLASS_PATH_ALONE = noClasses()
-      .that(resideInAPackage("io.spike.cli..").and(not(resideInAPackage("io.spike.cli.dev..")))
+      .that(resideInAPackage("io.spike.cli..")
           .and(not(belongToAnyOf(BootstrapRun.class)))
           .and(not(simpleName("CipherKeyText"))).and(not(simpleName("TenantHoldKey"))))
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.keeper..", "io.spike.identity.http..",

@@ -8,11 +8,11 @@ import io.spike.cli.Verb;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.nexus.backup.SurvivorBackup;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.SurvivingLog;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.time.Instant;
 
@@ -61,18 +61,11 @@ public final class RaftRecover implements Verb {
     return ExitCode.OK;
   }
 
-  /** Servers are never linked into commands. */
   private static SurvivingLog write(Path data, OutputStream file) throws IOException, CommandException {
     try {
-      return (SurvivingLog) Class.forName("io.spike.nexus.backup.SurvivorBackup")
-          .getMethod("write", Path.class, OutputStream.class).invoke(null, data, file);
-    } catch (ClassNotFoundException | NoSuchMethodException | IllegalAccessException _) {
-      throw new CommandException(ExitCode.UNAVAILABLE,
-          "this is not part of this class path; start it by the launcher.");
-    } catch (InvocationTargetException e) {
-      if (e.getCause() instanceof IOException failure)
-        throw failure;
-      throw new CommandException(ExitCode.UNAVAILABLE, "the node's files cannot be read: " + e.getCause() + ".");
+      return SurvivorBackup.write(data, file);
+    } catch (RuntimeException | LinkageError e) {
+      throw new CommandException(ExitCode.UNAVAILABLE, "the node's files cannot be read: " + e + ".");
     }
   }
 }

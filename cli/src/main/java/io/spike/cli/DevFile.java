@@ -1,0 +1,167 @@
+package io.spike.cli;
+
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+
+/**
+ * {@code dev.json}: how to reach the development cluster that runs on a directory. It is there from {@code ready} until
+ * {@code spike dev} ends; after a kill -9 it stays, which {@link #isLive} tells. Holds nothing secret.
+ *
+ * @param pid of {@code spike dev} itself
+ * @param socket the Workload API's endpoint as {@code SPIFFE_ENDPOINT_SOCKET} wants it: {@code unix:///absolute/path}
+ * @param addresses base URLs of all Nexus nodes, {@code https://127.0.0.1:8553} and so on, in the order of their names
+ * @param trustRoot the trust domain of every identity
+ * @param bundle file with the CA certificates, PEM
+ * @param control the control socket of {@code spike dev}
+ * @param vault base URL for clients of Vault, which show no certificate; empty where there is none
+ */
+public record DevFile(long pid, String socket, List<String> addresses, String trustRoot, Path bundle, Path control,
+    String vault) {
+
+  /** The file's name in the data directory. */
+  public static final String NAME = "dev.json";
+  /** The data directory where none is named. */
+  public static final String DEFAULT_DIRECTORY = ".spike";
+
+  private static final int ROOT = 0;
+  private static final JsonFactory JSON = new JsonFactory();
+
+  /** Copies the list. */
+  public DevFile {
+    addresses = List.copyOf(addresses);
+  }
+
+  /** The running cluster of {@code .spike} in {@code directory} or the nearest parent that has one; as {@link #running}. */
+  public static Optional<DevFile> find(Path directory) throws IOException {
+    for (Path place = directory.toAbsolutePath(); place != null; place = place.getParent()) {
+      Optional<DevFile> found = running(place.resolve(DEFAULT_DIRECTORY));
+      if (found.isPresent())
+        return found;
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * The cluster that runs on a data directory; none is empty.
+   *
+   * @throws IOException with one sentence where somebody else made it, who would get all that is meant for one's own cluster
+   */
+  public static Optional<DevFile> running(Path data) throws IOException {
+    return running(data, user(Path.of("/proc/self")));
+  }
+
+  /** The same for the user of this number. */
+  public static Optional<DevFile> running(Path data, int caller) throws IOException {
+    Path file = data.resolve(NAME);
+    if (!Files.isRegularFile(file))
+      return Optional.empty();
+    DevFile found = read(file);
+    if (!found.isLive())
+      return Optional.empty();
+    // Whoever has the directory can replace the file at any time.
+    requireOwn(data, caller);
+    requireOwn(file, caller);
+    return Optional.of(found);
+  }
+
+  private static void requireOwn(Path file, int caller) throws IOException {
+    int owner = user(file, LinkOption.NOFOLLOW_LINKS);
+    if (owner != caller && owner != ROOT)
+      throw new IOException(file + " belongs to " + Files.getOwner(file, LinkOption.NOFOLLOW_LINKS)
+          + ", and a development cluster is for its owner alone: work elsewhere, or set SPIFFE_ENDPOINT_SOCKET");
+  }
+
+  private static int user(Path file, LinkOption... options) throws IOException {
+    return (int) Files.getAttribute(file, "unix:uid", options);
+  }
+
+  /** Reads a file; throws {@link IOException} with one sentence where it is not one of ours. */
+  public static DevFile read(Path file) throws IOException {
+    try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), Files.readString(file))) {
+      return read(in);
+    } catch (JacksonException | IllegalStateException e) {
+      throw new IOException(file + " is not a development cluster's " + NAME + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Whether the {@code spike dev} that wrote this still runs: its socket stays after a kill -9, and nobody listens there. */
+  public boolean isLive() {
+    try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(control))) {
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** Replaces the file in one step, so that nobody reads half of it. */
+  public void write(Path file) throws IOException {
+    Path fresh = file.resolveSibling(file.getFileName() + ".new");
+    try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), Files.newOutputStream(fresh))) {
+      out.writeStartObject();
+      out.writeNumberProperty("pid", pid);
+      out.writeStringProperty("socket", socket);
+      out.writeArrayPropertyStart("addresses");
+      addresses.forEach(out::writeString);
+      out.writeEndArray();
+      out.writeStringProperty("trustRoot", trustRoot);
+      out.writeStringProperty("bundle", bundle.toString());
+      out.writeStringProperty("control", control.toString());
+      out.writeStringProperty("vault", vault);
+      out.writeEndObject();
+    }
+    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static DevFile read(JsonParser in) {
+    long pid = 0;
+    List<String> addresses = new ArrayList<>();
+    String socket = null;
+    String trustRoot = null;
+    String bundle = null;
+    String control = null;
+    String vault = "";
+    if (in.nextToken() != JsonToken.START_OBJECT)
+      throw new IllegalStateException("it is not an object");
+    for (String field; (field = in.nextName()) != null;) {
+      in.nextToken();
+      switch (field) {
+        case "pid" -> pid = in.getLongValue();
+        case "socket" -> socket = in.getString();
+        case "addresses" -> {
+          while (in.nextToken() != JsonToken.END_ARRAY) {
+            addresses.add(in.getString());
+          }
+        }
+        case "trustRoot" -> trustRoot = in.getString();
+        case "bundle" -> bundle = in.getString();
+        case "control" -> control = in.getString();
+        case "vault" -> vault = in.getString();
+        default -> in.skipChildren();
+      }
+    }
+    return new DevFile(pid, required("socket", socket), addresses, required("trustRoot", trustRoot),
+        Path.of(required("bundle", bundle)), Path.of(required("control", control)), vault);
+  }
+
+  private static String required(String field, @Nullable String value) {
+    if (value == null)
+      throw new IllegalStateException("it has no field '" + field + "'");
+    return value;
+  }
+}

@@ -1,0 +1,53 @@
+package io.spike.dev;
+
+import io.spike.cli.CallersEnvironment;
+import io.spike.cli.CommandException;
+import io.spike.cli.DevFile;
+import io.spike.cli.PassedSignals;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+
+/** {@code spike dev as}: runs a command under another identity, which is how one tries a policy. */
+final class DevAs implements DevVerb {
+
+  private static final int NOT_STARTED = 127;
+
+  @Override
+  public Command command() {
+    return Command.named("as", "SPIFFE-ID -- CMD...",
+        "Runs a command with a Workload API socket that hands out SPIFFE-ID; exits as the command does.").with(DATA);
+  }
+
+  @Override
+  public int run(Parsed given, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
+    List<String> words = given.arguments(2, Integer.MAX_VALUE);
+    DevFile cluster = DevVerb.running(given);
+    try (ControlClient line = ControlClient.connect(cluster)) {
+      String socket = line.request("as", words.getFirst()).getFirst().getFirst();
+      return run(words.subList(1, words.size()), cluster, socket, err);
+    }
+  }
+
+  private static int run(List<String> command, DevFile cluster, String socket, PrintWriter err) {
+    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+    CallersEnvironment.giveBack(builder.environment());
+    builder.environment().putAll(DevEnv.variables(cluster));
+    builder.environment().put("SPIFFE_ENDPOINT_SOCKET", socket);
+    // What 'spike dev env' set is the superuser's; a token for another Vault is none of ours.
+    if (!cluster.vault().isEmpty() && cluster.vault().equals(builder.environment().get("VAULT_ADDR"))
+        && builder.environment().remove("VAULT_TOKEN") != null) {
+      builder.environment().putAll(VaultLogin.variables(cluster, socket, err));
+    }
+    try {
+      return PassedSignals.run(builder);
+    } catch (IOException e) {
+      err.println("Error: '" + command.getFirst() + "' cannot be run: " + e.getMessage() + ".");
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return NOT_STARTED;
+  }
+}

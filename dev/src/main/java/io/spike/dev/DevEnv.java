@@ -1,0 +1,40 @@
+package io.spike.dev;
+
+import io.spike.cli.DevFile;
+import io.spike.cli.ExitCode;
+import io.spike.cli.ShellWord;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Map;
+
+/** {@code spike dev env}: how any other client reaches the cluster. */
+final class DevEnv implements DevVerb {
+
+  @Override
+  public Command command() {
+    return Command.named("env", "", "Prints export lines for any other client: eval \"$(spike dev env)\"").with(DATA);
+  }
+
+  @Override
+  public int run(Parsed given, PrintWriter out, PrintWriter err) throws DevException, IOException {
+    DevFile cluster = DevVerb.running(given);
+    Map<String, String> variables = variables(cluster);
+    if (!cluster.vault().isEmpty()) {
+      variables.putAll(VaultLogin.variables(cluster, cluster.socket(), err));
+    }
+    variables.forEach((name, value) -> out.println("export " + name + "=" + ShellWord.quoted(value)));
+    return ExitCode.OK;
+  }
+
+  /** What a client of {@code cluster} finds in its environment. */
+  static Map<String, String> variables(DevFile cluster) {
+    Map<String, String> variables = Environment.trustRoots(cluster.trustRoot());
+    variables.put("SPIFFE_ENDPOINT_SOCKET", cluster.socket());
+    variables.put("SPIKE_NEXUS_API_URL", cluster.addresses().getFirst());
+    variables.put("SPIKE_ADDR", String.join(",", cluster.addresses()));
+    variables.put("SPIKE_DEV_CA_BUNDLE", cluster.bundle().toString());
+    return variables;
+  }
+}

@@ -1,0 +1,81 @@
+package io.spike.dev;
+
+import io.spike.api.Printable;
+import io.spike.cli.CommandException;
+import io.spike.cli.ExitCode;
+import io.spike.cli.Spike;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import io.spike.cli.line.Parser;
+import io.spike.cli.line.Usage;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.util.List;
+
+/** {@code spike dev}, a program of its own within the {@code spike} command. */
+public final class DevMain {
+
+  private static final String HELP = "--help";
+  private static final List<DevVerb> BELOW = List.of(new DevPs(),
+      new DevProcess("stop", "Stops one process (SIGTERM)."),
+      new DevProcess("start", "Starts a process that was stopped or killed, and waits until it listens."),
+      new DevProcess("kill", "Kills one process (kill -9)."), new DevAdd(), new DevEnv(), new DevAs());
+
+  private DevMain() {}
+
+  /**
+   * Runs {@code spike dev} or one of its verbs, and ends the process unless all went well.
+   *
+   * @param arguments those behind {@code dev}
+   */
+  public static void main(String[] arguments) {
+    // Before the first logger: Logback reads its configuration once.
+    System.setProperty("logback.configurationFile", Spike.LOGGING);
+    int exitCode = run(arguments, new PrintWriter(System.out, true, StandardCharsets.UTF_8),
+        new PrintWriter(System.err, true, StandardCharsets.UTF_8));
+    if (exitCode != ExitCode.OK)
+      System.exit(exitCode);
+  }
+
+  /** Returns the command tree for help and completion. The cli module calls this by name. */
+  public static Command command() {
+    return tree(new DevCommand("dev"));
+  }
+
+  private static Command tree(DevVerb top) {
+    Command dev = withHelp(top.command());
+    BELOW.forEach(verb -> dev.with(withHelp(verb.command())));
+    return dev;
+  }
+
+  private static Command withHelp(Command command) {
+    return command.with(Flag.toggle("show this help", "-h", HELP));
+  }
+
+  /** Runs one command; gives its exit code. */
+  static int run(String[] arguments, PrintWriter out, PrintWriter err) {
+    DevVerb start = new DevCommand("spike dev");
+    try {
+      Parsed given = Parser.parse(tree(start), arguments);
+      if (given.has(HELP)) {
+        out.print(Usage.of(given.command()));
+        out.flush();
+        return ExitCode.OK;
+      }
+      String name = given.command().name();
+      return BELOW.stream().filter(verb -> verb.command().name().equals(name)).findFirst().orElse(start)
+          .run(given, out, err);
+    } catch (CommandException e) {
+      err.println("Error: " + e.getMessage());
+      return e.exitCode();
+    } catch (DevException e) {
+      err.println(Printable.lines("Error: " + e.getMessage() + "."));
+    } catch (IOException e) {
+      err.println(Printable.line("Error: " + (e instanceof FileSystemException ? e : e.getMessage()) + "."));
+    }
+    return ExitCode.UNAVAILABLE;
+  }
+}

@@ -1,0 +1,195 @@
+package io.spike.dev;
+
+import io.spike.identity.Roles;
+import io.spike.identity.SvidSource;
+import io.spike.keeper.KeeperClient;
+import io.spike.keeper.KeeperException;
+import io.spike.keeper.Shard;
+import io.spike.keeper.ShardText;
+import io.spike.store.crypto.SecretBytes;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Remembers the Keepers' shards while they are stopped, in a file that exists in development only. Elsewhere shards are
+ * in the memory of Keepers and in human hands alone; here one command stops all Keepers, and the next is to bring
+ * everything back. Thread-safe.
+ */
+final class DevRecovery implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DevRecovery.class);
+
+  /** A Keeper that has only just begun to listen is slow on a busy machine. */
+  private static final Duration GIVE_BACK_LIMIT = Duration.ofSeconds(60);
+
+  private final Path file;
+  private final Layout layout;
+  private final DevIdentities identities;
+  private final Roles roles;
+  private final SvidSource nexus;
+  private final KeeperClient keepers;
+  /** What each Keeper held when it was last asked, one line of the file each, by its index. */
+  private final SortedMap<Integer, byte[]> lines = new TreeMap<>();
+  private byte @Nullable [] stored;
+
+  /** {@code file} holds one shard a line, in the form of SPIKE's recovery files. */
+  DevRecovery(Path file, Layout layout, DevIdentities identities) {
+    this.file = file;
+    this.layout = layout;
+    this.identities = identities;
+    this.roles = Roles.from(Environment.trustRoots(identities.trustRoot()));
+    this.nexus = identities.source("/spike/nexus");
+    this.keepers = client(nexus, KeeperClient.DEFAULT_TIMEOUT);
+  }
+
+  /** Whether an earlier run left shards. */
+  boolean exists() {
+    return Files.isRegularFile(file);
+  }
+
+  /** Gives each Keeper its shard back, as Bootstrap does. The Keepers listen and are empty. */
+  synchronized void giveBack() throws IOException, DevException {
+    byte[] text = Files.readAllBytes(file);
+    List<Shard> shards = parse(text);
+    try (SvidSource bootstrap = identities.source("/spike/bootstrap");
+        KeeperClient patient = client(bootstrap, GIVE_BACK_LIMIT)) {
+      for (Shard shard : shards) {
+        patient.contribute(shard.index(), shard.value(), false);
+        lines.put(shard.index(), line(shard));
+      }
+      stored = text;
+    } catch (KeeperException e) {
+      throw new DevException("the shards cannot be given back: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new DevException("interrupted while the Keepers got their shards", e);
+    } finally {
+      shards.forEach(Shard::close);
+    }
+  }
+
+  /**
+   * Writes the file anew when the Keepers hold other shards than it does, as after a rotation of the root key. For a Keeper that is
+   * down or empty the file keeps what it held last, as long as those that answer are enough to open the cluster.
+   *
+   * @return whether all Keepers gave their shard
+   */
+  synchronized boolean refresh() throws IOException {
+    int answers = ask();
+    if (answers < layout.threshold() || lines.size() < layout.keepers().size())
+      return false;
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    lines.values().forEach(text::writeBytes);
+    byte[] now = text.toByteArray();
+    if (!Arrays.equals(now, stored)) {
+      write(now);
+      stored = now;
+    }
+    return answers == layout.keepers().size();
+  }
+
+  /**
+   * The same before a Keeper or the whole cluster ends, where there is a file: another root key may have become the only one since it
+   * was written.
+   */
+  synchronized void refreshBeforeAnEnd() throws DevException {
+    try {
+      if (exists())
+        refresh();
+    } catch (IOException e) {
+      throw new DevException("the Keepers' shards cannot be written to " + file + ": " + e.getMessage(), e);
+    }
+  }
+
+  private void write(byte[] text) throws IOException {
+    Path fresh = file.resolveSibling(file.getFileName() + ".new");
+    Files.deleteIfExists(fresh);
+    Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    Files.write(fresh, text);
+    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** How many Keepers gave their shard. */
+  private int ask() {
+    int answers = 0;
+    try {
+      for (int index = 1; index <= keepers.size(); index++) {
+        if (ask(index))
+          answers++;
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return answers;
+  }
+
+  private boolean ask(int index) throws InterruptedException {
+    try {
+      Optional<SecretBytes> value = keepers.shard(index);
+      if (value.isEmpty())
+        return false;
+      try (Shard shard = new Shard(index, value.get())) {
+        lines.put(index, line(shard));
+      }
+      return true;
+    } catch (KeeperException e) {
+      LOG.debug("its shard stays as it was stored: {}", e.getMessage());
+      return false;
+    }
+  }
+
+  private static byte[] line(Shard shard) {
+    byte[] text = ShardText.print(shard);
+    byte[] line = Arrays.copyOf(text, text.length + 1);
+    line[text.length] = '\n';
+    Arrays.fill(text, (byte) 0);
+    return line;
+  }
+
+  /** Ends the connections to the Keepers; the file stays. */
+  @Override
+  public void close() {
+    keepers.close();
+    nexus.close();
+  }
+
+  private KeeperClient client(SvidSource identity, Duration timeout) {
+    List<URI> addresses = layout.keepers().stream().map(keeper -> URI.create(keeper.address())).toList();
+    return new KeeperClient(identity, roles, addresses, timeout);
+  }
+
+  private List<Shard> parse(byte[] text) throws DevException {
+    List<Shard> shards = new ArrayList<>();
+    int start = 0;
+    for (int i = 0; i < text.length; i++) {
+      if (text[i] != '\n')
+        continue;
+      byte[] line = Arrays.copyOfRange(text, start, i);
+      start = i + 1;
+      try {
+        shards.add(ShardText.parse(line));
+      } catch (IllegalArgumentException e) {
+        shards.forEach(Shard::close);
+        throw new DevException(file + " is damaged: " + e.getMessage(), e);
+      } finally {
+        Arrays.fill(line, (byte) 0);
+      }
+    }
+    return shards;
+  }
+}

@@ -1,0 +1,33 @@
+package io.spike.dev;
+
+import io.spike.cli.CommandException;
+import io.spike.cli.DevFile;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+
+/** {@code spike dev} or one of the commands below it. */
+interface DevVerb {
+
+  /** Which cluster is meant, whether it stands before the command's name or behind it. */
+  Flag DATA = Flag.value("DIR", "the cluster's data directory", "--data").withDefault(DevFile.DEFAULT_DIRECTORY);
+
+  /** Its name, flags and help. */
+  Command command();
+
+  /** Does it; gives the exit code. */
+  int run(Parsed given, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException;
+
+  /** The data directory that is meant. */
+  static Path data(Parsed given) {
+    return Path.of(given.value("--data", ""));
+  }
+
+  /** The running cluster that is meant. */
+  static DevFile running(Parsed given) throws IOException, DevException {
+    return ControlClient.running(data(given));
+  }
+}

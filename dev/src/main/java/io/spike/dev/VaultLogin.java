@@ -1,0 +1,66 @@
+package io.spike.dev;
+
+import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.RawJson;
+import io.spike.cli.DevFile;
+import io.spike.identity.Roles;
+import io.spike.identity.SvidSource;
+import io.spike.identity.Tls;
+import io.spike.identity.WorkloadSvidSource;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** What clients of Vault read from their environment, a fresh token included, for a day. */
+final class VaultLogin {
+
+  /** A busy machine takes its time, and without a token no client can do anything. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  private VaultLogin() {}
+
+  /**
+   * Says on {@code err} why there is no token, where none can be had.
+   *
+   * @param socket hands out the identity that the token is for
+   */
+  static Map<String, String> variables(DevFile cluster, String socket, PrintWriter err) {
+    Map<String, String> variables = new TreeMap<>(
+        Map.of("VAULT_ADDR", cluster.vault(), "VAULT_CACERT", cluster.bundle().toString()));
+    try {
+      variables.put("VAULT_TOKEN", token(cluster, socket));
+    } catch (IOException | BadMessageException e) {
+      err.println("there is no VAULT_TOKEN: " + e.getMessage());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return variables;
+  }
+
+  private static String token(DevFile cluster, String socket)
+      throws IOException, BadMessageException, InterruptedException {
+    Roles roles = Roles.from(Environment.trustRoots(cluster.trustRoot()));
+    try (SvidSource identity = WorkloadSvidSource.open(socket, TIMEOUT, _ -> true);
+        HttpClient client = HttpClient.newBuilder().sslContext(Tls.client(identity, roles::isNexus))
+            .sslParameters(Tls.parameters()).connectTimeout(TIMEOUT).build()) {
+      HttpResponse<byte[]> answer = client.send(
+          HttpRequest.newBuilder(URI.create(cluster.addresses().getFirst() + "/v1/auth/cert/login")).timeout(TIMEOUT)
+              .POST(BodyPublishers.noBody()).build(),
+          BodyHandlers.ofByteArray());
+      if (answer.statusCode() != 200) {
+        throw new IOException("the login was answered " + answer.statusCode());
+      }
+      RawJson auth = Objects.requireNonNull(RawJson.parse(answer.body()).members().get("auth"));
+      return Objects.requireNonNull(auth.members().get("client_token")).text();
+    }
+  }
+}

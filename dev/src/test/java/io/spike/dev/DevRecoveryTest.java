@@ -1,0 +1,117 @@
+package io.spike.dev;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.wire.AuditStream;
+import io.spike.identity.Roles;
+import io.spike.identity.SvidSource;
+import io.spike.identity.TrustRoot;
+import io.spike.keeper.KeeperClient;
+import io.spike.keeper.KeeperServer;
+import io.spike.store.crypto.SecretBytes;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class DevRecoveryTest {
+
+  private static final int OLD = 1;
+  private static final int NEW = 2;
+
+  @TempDir
+  private Path parent;
+  private DevDirectory directory;
+  private DevIdentities identities;
+  private Roles roles;
+  private final List<KeeperServer> keepers = new ArrayList<>();
+  private Layout layout;
+  private DevRecovery recovery;
+
+  @BeforeEach
+  void startThreeKeepers() throws Exception {
+    directory = DevDirectory.open(parent.resolve("cluster"), false);
+    identities = DevIdentities.start(directory, new TrustRoot("spike.ist", ""), Duration.ofMinutes(10));
+    roles = Roles.from(Environment.trustRoots(identities.trustRoot()));
+    for (int i = 0; i < 3; i++) {
+      keepers.add(KeeperServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null,
+          identities.source("/spike/keeper"), roles, new AuditStream(_ -> {}, true)));
+    }
+    layout = new Layout(new UUID(0, 1), List.of(),
+        keepers.stream().map(keeper -> new Layout.Keeper("keeper", keeper.port())).toList());
+    recovery = new DevRecovery(directory.recovery(), layout, identities);
+  }
+
+  @AfterEach
+  void end() throws Exception {
+    recovery.close();
+    keepers.forEach(KeeperServer::close);
+    identities.close();
+    directory.close();
+  }
+
+  @Test
+  void theFileFollowsARotationAndRemembersAKeeperThatIsDown() throws Exception {
+    shareSet(OLD, 1, 2, 3);
+    assertThat(recovery.refresh()).isTrue();
+    assertThat(lines()).containsExactly(line(1, OLD), line(2, OLD), line(3, OLD));
+    shareSet(NEW, 1, 2, 3);
+    keepers.get(2).close();
+    assertThat(recovery.refresh()).isFalse();
+    assertThat(lines()).containsExactly(line(1, NEW), line(2, NEW), line(3, OLD));
+  }
+
+  @Test
+  void tooFewKeepersToOpenTheClusterChangeNothing() throws Exception {
+    shareSet(OLD, 1, 2, 3);
+    recovery.refresh();
+    shareSet(NEW, 1);
+    keepers.get(1).close();
+    keepers.get(2).close();
+    assertThat(recovery.refresh()).isFalse();
+    assertThat(lines()).containsExactly(line(1, OLD), line(2, OLD), line(3, OLD));
+  }
+
+  @Test
+  void beforeAnEndAFileIsRefreshedAndNoneIsMadeOfABootstrapThatMayHaveFailed() throws Exception {
+    shareSet(OLD, 1, 2, 3);
+    recovery.refreshBeforeAnEnd();
+    assertThat(recovery.exists()).isFalse();
+    recovery.refresh();
+    shareSet(NEW, 1, 2, 3);
+    recovery.refreshBeforeAnEnd();
+    assertThat(lines()).containsExactly(line(1, NEW), line(2, NEW), line(3, NEW));
+  }
+
+  /** Gives some Keepers a shard of a root epoch, all bytes of which are its number. */
+  private void shareSet(int epoch, int... indexes) throws Exception {
+    List<URI> addresses = layout.keepers().stream().map(keeper -> URI.create(keeper.address())).toList();
+    byte[] bytes = new byte[32];
+    Arrays.fill(bytes, (byte) epoch);
+    try (SvidSource nexus = identities.source("/spike/nexus");
+        KeeperClient client = new KeeperClient(nexus, roles, addresses);
+        SecretBytes shard = SecretBytes.take(bytes)) {
+      for (int index : indexes) {
+        client.contribute(index, shard, epoch, 0);
+      }
+    }
+  }
+
+  private List<String> lines() throws Exception {
+    return Files.readAllLines(directory.recovery());
+  }
+
+  private static String line(int index, int epoch) {
+    return "spike:" + index + ":" + "0%d".formatted(epoch).repeat(32);
+  }
+}

@@ -1,0 +1,118 @@
+package io.spike.dev;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With real processes, and a clock and timers of the test. */
+final class RestartsTest {
+
+  private static final int ENDED_ITSELF = 75;
+
+  @TempDir
+  private Path directory;
+
+  private final AtomicLong nanos = new AtomicLong();
+  private final BlockingQueue<Runnable> due = new LinkedBlockingQueue<>();
+  private final List<Duration> pauses = new ArrayList<>();
+  private final List<String> told = new ArrayList<>();
+  private final Restarts restarts = new Restarts(Child::startAgain, (task, pause) -> {
+    pauses.add(pause);
+    due.add(task);
+  }, nanos::get, told::add);
+
+  /** Ends at once for as long as the file that it is told of is there, and else waits to be ended. */
+  static final class Program {
+    private Program() {}
+
+    public static void main(String[] arguments) throws InterruptedException {
+      if (Files.exists(Path.of(System.getenv("SPIKE_TEST_BROKEN")))) {
+        System.err.println("the last word");
+        Runtime.getRuntime().halt(ENDED_ITSELF);
+      }
+      Thread.sleep(Long.MAX_VALUE);
+    }
+  }
+
+  @BeforeEach
+  void breakIt() throws Exception {
+    Files.createFile(directory.resolve("broken"));
+  }
+
+  private Child child() {
+    Path log = directory.resolve("log");
+    Child.Plan plan = new Child.Plan("nexus-2", Program.class.getName(),
+        Map.of("SPIKE_TEST_BROKEN", directory.resolve("broken").toString()), 64, "https://127.0.0.1:1", null, log,
+        directory.resolve("audit"), () -> true);
+    return new Child(plan, new Child.Listener() {
+      @Override
+      public void started(Child child, long pid) {
+        restarts.started(child);
+      }
+
+      @Override
+      public void ended(Child child, long pid, int status, boolean asked) {
+        if (!asked) {
+          restarts.ended(child, status);
+        }
+      }
+    });
+  }
+
+  private Runnable next() throws InterruptedException {
+    Runnable task = due.poll(60, TimeUnit.SECONDS);
+    assertThat(task).as("a start that is to come").isNotNull();
+    return task;
+  }
+
+  @Test
+  void whatEndsByItselfIsStartedAgainAfterPausesThatGrowUntilItRunsWell() throws Exception {
+    Child child = child();
+    child.start();
+    next().run();
+    next().run();
+    Runnable third = next();
+    assertThat(pauses).containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(4));
+    assertThat(told).hasSize(3).first().isEqualTo("nexus-2 ended by itself with status 75 and is started again in 1 s; "
+        + directory.resolve("log") + " ends: the last word");
+
+    third.run();
+    next();
+    nanos.addAndGet(Duration.ofMinutes(3).toNanos());
+    restarts.ended(child, ENDED_ITSELF);
+    assertThat(pauses).as("it had run for long").last().isEqualTo(Duration.ofSeconds(1));
+
+    Files.delete(directory.resolve("broken"));
+    next().run();
+    assertThat(child.isRunning()).isTrue();
+    child.kill();
+  }
+
+  @Test
+  void whoeverIsStoppedOrKilledMeanwhileStaysSo() throws Exception {
+    Child child = child();
+    child.start();
+    Runnable again = next();
+    child.requestStop();
+    again.run();
+    assertThat(child.isRunning()).isFalse();
+
+    Files.delete(directory.resolve("broken"));
+    child.start();
+    child.kill();
+    assertThat(due).isEmpty();
+    assertThat(told).hasSize(1);
+  }
+}

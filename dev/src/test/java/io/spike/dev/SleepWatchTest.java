@@ -1,0 +1,36 @@
+package io.spike.dev;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+final class SleepWatchTest {
+
+  private final AtomicLong clock = new AtomicLong(1_800_000_000_000L);
+  private final AtomicLong nanos = new AtomicLong(-7);
+  private final SleepWatch watch = new SleepWatch(() -> Instant.ofEpochMilli(clock.get()), nanos::get);
+
+  private void pass(Duration onTheClock, Duration forTimers) {
+    clock.addAndGet(onTheClock.toMillis());
+    nanos.addAndGet(forTimers.toNanos());
+  }
+
+  @Test
+  void timeThatTimersDidNotCountWasSlept() {
+    pass(Duration.ofSeconds(5), Duration.ofSeconds(5));
+    assertThat(watch.hasSlept()).isFalse();
+    pass(Duration.ofHours(8), Duration.ofSeconds(3));
+    assertThat(watch.hasSlept()).isTrue();
+    pass(Duration.ofSeconds(5), Duration.ofSeconds(5));
+    assertThat(watch.hasSlept()).as("told once").isFalse();
+  }
+
+  @Test
+  void aProcessThatWasOnlyStoppedFindsItsTimersDue() {
+    pass(Duration.ofMinutes(3), Duration.ofMinutes(3));
+    assertThat(watch.hasSlept()).isFalse();
+  }
+}
