@@ -3,6 +3,8 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.Shell.Result;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Usage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -62,6 +64,20 @@ class CommandLineTest {
     assertThat(shell.run("secret get a -h").out()).isEqualTo(help);
     assertThat(shell.run("secret").out()).isEqualTo(shell.run("help secret").out());
     assertThat(shell.connections).hasValue(0);
+  }
+
+  /** A command is looked up by the name in its table, and listed by the name that it declares. */
+  @Test
+  void everyListedCommandCanBeInvokedByItsName() {
+    Command root = CommandTree.whole();
+    root.commands().stream().filter(command -> !Programs.named(new String[]{command.name()})).forEach(this::assertInvocable);
+  }
+
+  private void assertInvocable(Command command) {
+    String path = command.pathBelowTop();
+    assertThat(CommandTree.verb(path) != null).as(path).isEqualTo(command.commands().isEmpty());
+    assertThat(shell.run(path + " --help")).isEqualTo(new Result(ExitCode.OK, Usage.of(command), ""));
+    command.commands().forEach(this::assertInvocable);
   }
 
   /** The texts are part of the interface: a change of them shall be seen. */

@@ -3,10 +3,13 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -18,13 +21,43 @@ class QuickClassPathTest {
 
   @Test
   void all_commands_can_be_declared_without_the_servers_classes() throws Exception {
-    URL[] quick = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(entry -> !SERVERS.matcher(entry).matches()).map(QuickClassPathTest::url).toArray(URL[]::new);
-    try (URLClassLoader loader = new URLClassLoader(quick, ClassLoader.getPlatformClassLoader())) {
+    try (QuickLoader loader = new QuickLoader()) {
       Object whole = loader.loadClass("io.spike.cli.CommandTree").getMethod("whole").invoke(null);
 
       assertThat(whole).isNotNull();
       assertThat(loader.getResource("io/spike/store/EventStore.class")).isNull();
+    }
+  }
+
+  @Test
+  void a_command_loads_no_other_command_and_no_other_group() throws Exception {
+    try (QuickLoader loader = new QuickLoader()) {
+      Method forArguments = loader.loadClass("io.spike.cli.CommandTree").getDeclaredMethod("forArguments", String[].class);
+      forArguments.setAccessible(true);
+      forArguments.invoke(null, (Object) new String[]{"secret", "get", "db/creds"});
+
+      List<Class<?>> loaded = List.copyOf(loader.loaded);
+      assertThat(loaded).filteredOn(loader.loadClass("io.spike.cli.Verb")::isAssignableFrom).extracting(Class::getSimpleName)
+          .containsExactlyInAnyOrder("Verb", "ClusterVerb", "SecretGet");
+      assertThat(loaded).extracting(Class::getSimpleName).filteredOn(name -> name.endsWith("Commands")).containsExactly("SecretCommands");
+    }
+  }
+
+  /** Loads classes from the class path without the servers, and records them. */
+  private static final class QuickLoader extends URLClassLoader {
+
+    private final List<Class<?>> loaded = new ArrayList<>();
+
+    QuickLoader() {
+      super(Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+        .filter(entry -> !SERVERS.matcher(entry).matches()).map(QuickClassPathTest::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+      Class<?> found = super.findClass(name);
+      loaded.add(found);
+      return found;
     }
   }
 

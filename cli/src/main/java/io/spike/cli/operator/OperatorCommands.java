@@ -1,0 +1,58 @@
+package io.spike.cli.operator;
+
+import io.spike.cli.CommandTable;
+import io.spike.cli.backup.BackupInspect;
+import io.spike.cli.backup.BackupRestore;
+import io.spike.cli.backup.BackupSave;
+import io.spike.cli.backup.RaftRecover;
+import io.spike.cli.importing.OperatorImport;
+
+/** The {@code spike operator} commands. */
+public final class OperatorCommands {
+
+  private OperatorCommands() {}
+
+  /** Returns the commands in the order that help lists them. */
+  public static CommandTable table() {
+    return new CommandTable()
+        .add("log", () -> new OperatorLog())
+        .add("import", () -> new OperatorImport())
+        .add("import-cipher-key", () -> new OperatorImportCipherKey())
+        .group("rotate", () -> rotate())
+        .add("recover", () -> new OperatorRecover())
+        .add("restore", () -> new OperatorRestore())
+        .group("backup", () -> backup())
+        .group("raft", () -> raft())
+        .add("seal", () -> new OperatorSeal())
+        .add("unseal", () -> new OperatorUnseal())
+        .group("members", () -> members())
+        .add("transfer", () -> OperatorMembers.transfer());
+  }
+
+  private static CommandTable rotate() {
+    return new CommandTable()
+        .add("root", () -> new OperatorRotateRoot())
+        .add("tenant", () -> OperatorRotateTenant.key())
+        .add("cipher", () -> OperatorRotateTenant.cipher());
+  }
+
+  private static CommandTable backup() {
+    return new CommandTable()
+        .add("save", () -> new BackupSave())
+        .add("inspect", () -> new BackupInspect())
+        .add("restore", () -> new BackupRestore());
+  }
+
+  private static CommandTable raft() {
+    return new CommandTable()
+        .add("recover", () -> new RaftRecover());
+  }
+
+  private static CommandTable members() {
+    return new CommandTable()
+        .add("list", () -> OperatorMembers.list())
+        .add("add", () -> OperatorMembers.add())
+        .add("promote", () -> new OperatorPromote())
+        .add("remove", () -> OperatorMembers.remove());
+  }
+}

@@ -1,0 +1,23 @@
+package io.spike.cli.policy;
+
+import io.spike.cli.CommandTable;
+
+/** The {@code spike policy} commands. */
+public final class PolicyCommands {
+
+  private PolicyCommands() {}
+
+  /** Returns the commands in the order that help lists them. */
+  public static CommandTable table() {
+    return new CommandTable()
+        .add("create", () -> new PolicyCreate())
+        .add("apply", () -> new PolicyApply())
+        .add("get", () -> new PolicyGet())
+        .add("history", () -> new PolicyHistory())
+        .add("list", () -> new PolicyList())
+        .add("delete", () -> new PolicyDelete())
+        .add("explain", () -> new PolicyExplain())
+        .add("lint", () -> new PolicyLint())
+        .add("simulate", () -> new PolicySimulate());
+  }
+}

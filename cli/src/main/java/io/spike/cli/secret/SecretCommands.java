@@ -1,0 +1,28 @@
+package io.spike.cli.secret;
+
+import io.spike.cli.CommandTable;
+
+/** The {@code spike secret} commands. */
+public final class SecretCommands {
+
+  private SecretCommands() {}
+
+  /** Returns the commands in the order that help lists them. */
+  public static CommandTable table() {
+    return new CommandTable()
+        .add("put", () -> SecretWrite.put())
+        .add("patch", () -> SecretWrite.patch())
+        .add("get", () -> new SecretGet())
+        .add("list", () -> SecretList.all())
+        .add("find", () -> SecretList.find())
+        .add("delete", () -> SecretVersions.delete())
+        .add("undelete", () -> SecretVersions.undelete())
+        .add("destroy", () -> SecretVersions.destroy())
+        .group("metadata", () -> metadata());
+  }
+
+  private static CommandTable metadata() {
+    return new CommandTable()
+        .add("get", () -> new SecretMetadataGet());
+  }
+}

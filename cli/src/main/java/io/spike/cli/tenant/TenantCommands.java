@@ -1,0 +1,37 @@
+package io.spike.cli.tenant;
+
+import io.spike.cli.CommandTable;
+import io.spike.cli.importing.TenantImport;
+
+/** The {@code spike tenant} commands. */
+public final class TenantCommands {
+
+  private TenantCommands() {}
+
+  /** Returns the commands in the order that help lists them. */
+  public static CommandTable table() {
+    return new CommandTable()
+        .add("create", () -> TenantWrite.create())
+        .add("list", () -> TenantShow.list())
+        .add("show", () -> TenantShow.show())
+        .add("update", () -> TenantWrite.update())
+        .add("suspend", () -> TenantState.suspend())
+        .add("resume", () -> TenantState.resume())
+        .add("seal", () -> TenantState.seal())
+        .add("unseal", () -> new TenantUnseal())
+        .add("erase", () -> new TenantErase())
+        .add("usage", () -> TenantShow.usage())
+        .add("close", () -> TenantState.close())
+        .add("open", () -> TenantState.open())
+        .add("break-glass", () -> new TenantBreakGlass())
+        .add("grants", () -> new TenantGrants())
+        .add("restore", () -> new TenantRestore())
+        .add("import-key", () -> new TenantImportKey())
+        .add("export", () -> new TenantExport())
+        .add("import", () -> new TenantImport())
+        .add("hold-key", () -> new TenantHoldKey())
+        .add("return-key", () -> TenantState.returnKey())
+        .add("spire-entries", () -> new TenantSpireEntries())
+        .add("advise", () -> new TenantAdvise());
+  }
+}
