@@ -13,7 +13,9 @@ public enum Format {
   /** For scripts. */
   JSON,
   /** For scripts that prefer it. */
-  YAML;
+  YAML,
+  /** For spreadsheets; only commands that print rows offer it, as {@code --csv}. */
+  CSV;
 
   private static final String OPTION = "--format";
 

@@ -28,6 +28,12 @@ public final class Table {
 
   /** Writes all of it. */
   public void print(PrintStream out) {
+    out.print(this);
+  }
+
+  @Override
+  public String toString() {
+    StringBuilder text = new StringBuilder();
     int[] widths = new int[rows.getFirst().length];
     for (String[] row : rows) {
       for (int i = 0; i < widths.length; i++) {
@@ -39,7 +45,8 @@ public final class Table {
       for (int i = 0; i < widths.length; i++) {
         line.append(row[i]).repeat(' ', widths[i] - row[i].length() + GAP);
       }
-      out.print(line.toString().stripTrailing() + "\n");
+      text.append(line.toString().stripTrailing()).append('\n');
     }
+    return text.toString();
   }
 }

@@ -1,12 +1,17 @@
 package io.spike.cli;
 
 import io.spike.api.Printable;
+import io.spike.api.SecretValues;
+import io.spike.api.wire.RawJson;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** YAML as Go's {@code yaml.v3} writes strings: plain where that reads back as the same string, else quoted. */
-public final class YamlText {
+/** Writes the documents of {@link Renderer} as YAML. Strings are quoted as by Go's {@code yaml.v3}: only where needed. */
+final class YamlText {
 
   private static final Pattern PLAIN = Pattern
       .compile("[A-Za-z0-9_./$^()+<;][A-Za-z0-9_./$^()+ @=~;<>!%&*|?\\\\:-]*+");
@@ -15,58 +20,83 @@ public final class YamlText {
       + "|[-+]?[0-9][0-9_]*(\\.[0-9_]*)?(e[-+]?[0-9]+)?|[-+]?\\.[0-9_]+(e[-+]?[0-9]+)?|0b[01_]+|0o?[0-7_]+|0x[0-9a-f_]+"
       + "|[0-9]+(:[0-5]?[0-9])+(\\.[0-9]*)?|\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?");
 
-  private YamlText() {}
+  private static final int MIN_BLOCK_INDENT = 4;
 
-  /** One string, with the newline at its end. */
-  public static String document(String value) {
-    return scalar(value, 0) + "\n";
+  private final StringBuilder yaml = new StringBuilder();
+  private final int mapIndent;
+  private final int listIndent;
+
+  /** For one document. The indents are those of a map and of a list below a key. */
+  YamlText(int mapIndent, int listIndent) {
+    this.mapIndent = mapIndent;
+    this.listIndent = listIndent;
   }
 
-  /** A map in the order given. */
-  public static String document(Map<String, String> values) {
-    if (values.isEmpty())
-      return "{}\n";
-    StringBuilder text = new StringBuilder();
-    for (Map.Entry<String, String> pair : values.entrySet()) {
-      text.append(scalar(pair.getKey(), 0)).append(": ").append(scalar(pair.getValue(), 1)).append('\n');
+  String document(Object document) {
+    write(unwrap(document), 0, 0);
+    return yaml.toString();
+  }
+
+  /** Continues the current line. A map or list is aligned at {@code column}; a scalar belongs to the key or hyphen at {@code owner}. */
+  private void write(@Nullable Object value, int column, int owner) {
+    String indent = "";
+    if (value instanceof Map<?, ?> map && !map.isEmpty()) {
+      for (Map.Entry<?, ?> entry : map.entrySet()) {
+        Object field = unwrap(entry.getValue());
+        boolean list = field instanceof List<?> elements && !elements.isEmpty();
+        boolean nested = list || (field instanceof Map<?, ?> fields && !fields.isEmpty());
+        int below = column + (list ? listIndent : mapIndent);
+        yaml.append(indent).append(key(entry.getKey())).append(nested ? ":\n" + " ".repeat(below) : ": ");
+        write(field, below, column);
+        indent = " ".repeat(column);
+      }
+    } else if (value instanceof List<?> list && !list.isEmpty()) {
+      for (Object element : list) {
+        yaml.append(indent).append("- ");
+        write(unwrap(element), column + 2, column);
+        indent = " ".repeat(column);
+      }
+    } else {
+      yaml.append(scalar(value, Math.max(MIN_BLOCK_INDENT, owner + mapIndent))).append('\n');
     }
-    return text.toString();
   }
 
-  /** A map of maps in the order given. */
-  public static String nested(Map<String, Map<String, String>> maps) {
-    StringBuilder text = new StringBuilder();
-    maps.forEach((name, map) -> {
-      text.append(scalar(name, 0)).append(map.isEmpty() ? ": {}\n" : ":\n");
-      map.forEach((key, value) -> text.append("    ").append(scalar(key, 1)).append(": ").append(scalar(value, 2))
-          .append('\n'));
-    });
-    return text.toString();
+  /** Converts the top level of a value to a map, a list or a scalar. */
+  private static @Nullable Object unwrap(@Nullable Object value) {
+    return switch (value) {
+      case Fields fields -> fields.values();
+      case SecretValues values -> values.toMap();
+      case byte[] utf8 -> new String(utf8, StandardCharsets.UTF_8);
+      case RawJson json when json.isObject() -> json.members();
+      case RawJson json when json.isArray() -> json.elements();
+      case RawJson json when json.isString() -> json.text();
+      case null, default -> value;
+    };
   }
 
-  /** A list. */
-  public static String document(List<String> values) {
-    if (values.isEmpty())
-      return "[]\n";
-    StringBuilder text = new StringBuilder();
-    for (String value : values) {
-      text.append("- ").append(scalar(value, 1)).append('\n');
-    }
-    return text.toString();
+  /** A block scalar cannot be a key. */
+  private static String key(@Nullable Object key) {
+    return key instanceof String text && isBlock(text) ? doubleQuoted(text) : scalar(key, 0);
   }
 
-  /**
-   * One string inside other text, without a newline behind it.
-   *
-   * @param depth of the value below the document, for texts of several lines
-   */
-  static String scalar(String value, int depth) {
+  private static String scalar(@Nullable Object value, int blockIndent) {
+    return switch (value) {
+      case null -> "null";
+      case Map<?, ?> _ -> "{}";
+      case List<?> _ -> "[]";
+      case RawJson literal -> literal.text();
+      case Number _, Boolean _, Instant _ -> Renderer.text(value);
+      default -> string(value.toString(), blockIndent);
+    };
+  }
+
+  private static String string(String value, int blockIndent) {
     if (TYPED.matcher(value).matches())
       return doubleQuoted(value);
     if (PLAIN.matcher(value).matches() && !value.endsWith(" ") && !value.endsWith(":") && !value.contains(": "))
       return value;
     if (isBlock(value))
-      return block(value, depth);
+      return block(value, " ".repeat(blockIndent));
     boolean printable = value.codePoints().allMatch(c -> c < 0xd800 && !Printable.needsEscape(c));
     return printable && !value.isEmpty() ? "'" + value.replace("'", "''") + "'" : doubleQuoted(value);
   }
@@ -77,8 +107,7 @@ public final class YamlText {
         && value.chars().allMatch(c -> c == '\n' || c >= 0x20 && c < 0x7f) && !value.contains(" \n");
   }
 
-  private static String block(String value, int depth) {
-    String indent = "    ".repeat(Math.max(1, depth));
+  private static String block(String value, String indent) {
     String body = value;
     String chomping = "-";
     if (value.endsWith("\n\n")) {

@@ -58,7 +58,7 @@ class EscapedOutputTest {
     Random random = new Random(34);
     for (int i = 0; i < 2000; i++) {
       String text = new String(random.ints(3, 0, alphabet.length).map(at -> alphabet[at]).toArray(), 0, 3);
-      assertThat(parsed(Printable.lines(YamlText.document(text)))).isEqualTo(text);
+      assertThat(parsed(Printable.lines(Renderer.yaml(text)))).isEqualTo(text);
     }
   }
 

@@ -55,7 +55,7 @@ public final class JsonOutput {
   }
 
   /** A string given as valid UTF-8. */
-  JsonOutput utf8(byte[] value) {
+  public JsonOutput utf8(byte[] value) {
     separate();
     quoted(value);
     return this;

@@ -4,12 +4,14 @@ import io.spike.api.AsOf;
 import io.spike.api.DiffAnswer;
 import io.spike.api.DiffRequest;
 import io.spike.api.Difference;
+import io.spike.api.wire.RawJson;
 import io.spike.api.wire.ReportCodecs;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.Format;
 import io.spike.cli.ReadArguments;
+import io.spike.cli.Renderer;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -56,7 +58,8 @@ public final class AuditDiff extends ClusterVerb {
     return client -> {
       Gaps gaps = new Gaps();
       Collection<Difference> all = all(client, from.toString(), to, gaps);
-      all.forEach(difference -> print(console.out(), format, difference));
+      Renderer renderer = new Renderer(console.out(), format);
+      all.forEach(each -> renderer.record(RawJson.of(ReportCodecs.line(each)), () -> print(console.out(), each)));
       if (all.isEmpty() && gaps.isEmpty())
         console.hint("nothing changed");
       return gaps.end(console, format);
@@ -92,13 +95,7 @@ public final class AuditDiff extends ClusterVerb {
     return List.copyOf(all);
   }
 
-  private static void print(PrintStream out, Format format, Difference difference) {
-    if (format == Format.JSON) {
-      byte[] line = ReportCodecs.line(difference);
-      out.write(line, 0, line.length);
-      out.write('\n');
-      return;
-    }
+  private static void print(PrintStream out, Difference difference) {
     boolean hasState = difference.subject().equals("secret") || difference.subject().equals("policy");
     String sign = difference.kinds().contains("TenantCreated")
         ? "+"

@@ -7,6 +7,7 @@ import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.EntryPosition;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Format;
 import io.spike.cli.Span;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -77,7 +78,7 @@ public final class AuditSearch extends ClusterVerb {
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
-    Rows.Form form = Rows.form(parsed);
+    Format format = Rows.format(parsed);
     int limit = parsed.number(LIMIT);
     if (limit < 0)
       throw CommandException.usage(LIMIT + " must be 0 or more.");
@@ -108,8 +109,8 @@ public final class AuditSearch extends ClusterVerb {
       to.requireInLog(client);
       try {
         if (!file.isEmpty())
-          return prove(client, console, form, query, witness, file);
-        return group.isEmpty() ? list(client, console, form, query, limit) : count(client, console, form, query);
+          return prove(client, console, format, query, witness, file);
+        return group.isEmpty() ? list(client, console, format, query, limit) : count(client, console, format, query);
       } catch (SpikeException e) {
         // Nothing else can be missing.
         if (e.kind() == SpikeException.Kind.NOT_FOUND)
@@ -121,23 +122,23 @@ public final class AuditSearch extends ClusterVerb {
     };
   }
 
-  private static int prove(SpikeClient client, Console console, Rows.Form form, AuditQuery query, Cosigning witness,
+  private static int prove(SpikeClient client, Console console, Format format, AuditQuery query, Cosigning witness,
       String file) throws CommandException {
     Gaps gaps = new Gaps();
     List<AuditRecord> records = ProvenSearch.write(client, query, gaps, witness, file, console);
-    Rows rows = rows(console, form);
-    records.forEach(record -> print(rows, form, record));
+    Rows rows = rows(console, format);
+    records.forEach(record -> print(rows, format, record));
     return rows.end(console, NOTHING, gaps);
   }
 
-  private static Rows rows(Console console, Rows.Form form) {
-    return new Rows(console.out(), form, SHOWN, "time", "operation", "path", "version", "count", "outcome", "actor",
+  private static Rows rows(Console console, Format format) {
+    return new Rows(console.out(), format, SHOWN, "time", "operation", "path", "version", "count", "outcome", "actor",
         "policy", "position", "last", "tenant", "node", "request", "address", "presenter");
   }
 
-  private static int list(SpikeClient client, Console console, Rows.Form form, AuditQuery query, int limit)
+  private static int list(SpikeClient client, Console console, Format format, AuditQuery query, int limit)
       throws CommandException {
-    Rows rows = rows(console, form);
+    Rows rows = rows(console, format);
     int[] printed = {0};
     Gaps gaps = new Gaps();
     client.audit().onGap(gaps).query(query, record -> {
@@ -146,7 +147,7 @@ public final class AuditSearch extends ClusterVerb {
         return false;
       }
       printed[0]++;
-      print(rows, form, record);
+      print(rows, format, record);
       return printed[0] % RECORDS_BETWEEN_LOOKS != 0 || !console.out().checkError();
     });
     int exitCode = rows.end(console, NOTHING, gaps);
@@ -154,9 +155,9 @@ public final class AuditSearch extends ClusterVerb {
     return exitCode;
   }
 
-  private static void print(Rows rows, Rows.Form form, AuditRecord record) {
+  private static void print(Rows rows, Format format, AuditRecord record) {
     // The table has no column for the presenter.
-    String actor = form == Rows.Form.TABLE && !record.presenter().isEmpty()
+    String actor = format == Format.HUMAN && !record.presenter().isEmpty()
         ? record.actor() + " (presented by " + record.presenter() + ")"
         : record.actor();
     rows.row(record.time(), record.operation(), record.path(), noneIfZero(record.version()), record.count(),
@@ -168,18 +169,18 @@ public final class AuditSearch extends ClusterVerb {
     return number == 0 ? null : number;
   }
 
-  private static int count(SpikeClient client, Console console, Rows.Form form, AuditQuery query) {
+  private static int count(SpikeClient client, Console console, Format format, AuditQuery query) {
     Gaps gaps = new Gaps();
     Map<String, Long> counts = client.audit().onGap(gaps).count(query);
     if (query.groupBy().equals(AuditQuery.ALL)) {
       long total = counts.getOrDefault(AuditQuery.ALL, 0L);
-      if (form == Rows.Form.TABLE) {
+      if (format == Format.HUMAN) {
         console.out().println(total);
         return gaps.report(console);
       }
       counts = Map.of(AuditQuery.ALL, total);
     }
-    Rows rows = new Rows(console.out(), form, 2, "count",
+    Rows rows = new Rows(console.out(), format, 2, "count",
         query.groupBy().equals(AuditQuery.ALL) ? "of" : query.groupBy());
     counts.entrySet().stream().sorted((a, b) -> Long.compare(b.getValue(), a.getValue()))
         .forEach(each -> rows.row(each.getValue(), each.getKey()));

@@ -4,6 +4,7 @@ import io.spike.api.UnusedAnswer;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.Format;
 import io.spike.cli.Span;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
@@ -28,12 +29,12 @@ public final class AuditUnused extends ClusterVerb {
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
-    Rows.Form form = Rows.form(parsed);
+    Format format = Rows.format(parsed);
     Span span = Span.of(parsed);
     return client -> {
       Gaps gaps = new Gaps();
       UnusedAnswer unused = client.audit().onGap(gaps).unused(span.since());
-      Rows rows = new Rows(console.out(), form, SHOWN, "what", "name", "written", "used");
+      Rows rows = new Rows(console.out(), format, SHOWN, "what", "name", "written", "used");
       unused.secrets().forEach(each -> rows.row("secret", each.name(), each.written(), each.used()));
       unused.policies().forEach(each -> rows.row("policy", each.name(), each.written(), each.used()));
       return rows.end(console, "everything is used", gaps);

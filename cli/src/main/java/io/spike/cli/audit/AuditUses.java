@@ -7,6 +7,7 @@ import io.spike.api.SecretUsesRequest;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.Format;
 import io.spike.cli.Span;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -153,13 +154,13 @@ public final class AuditUses extends ClusterVerb {
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     List<String> given = parsed.arguments(arguments, arguments);
-    Rows.Form form = Rows.form(parsed);
+    Format format = Rows.format(parsed);
     Span span = Span.of(parsed);
     return client -> {
       Gaps gaps = new Gaps();
       List<SecretUse> uses = question
           .ask(new Asked(client.audit().onGap(gaps), gaps, console, given, span, parsed.values(IGNORE_KEY)));
-      Rows rows = new Rows(console.out(), form, SHOWN, "path", "version", "state", "how", "count", "last", "actor",
+      Rows rows = new Rows(console.out(), format, SHOWN, "path", "version", "state", "how", "count", "last", "actor",
           "policy", "grant", "first", "allowed", "note");
       if (uses.stream().anyMatch(use -> note(use) != null))
         rows.showLastColumn();

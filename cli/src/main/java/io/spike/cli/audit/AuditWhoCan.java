@@ -4,6 +4,7 @@ import io.spike.api.WhoCanAnswer;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.Format;
 import io.spike.cli.ReadArguments;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -38,12 +39,12 @@ public final class AuditWhoCan extends ClusterVerb {
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     String path = parsed.arguments(1, 1).getFirst();
-    Rows.Form form = Rows.form(parsed);
+    Format format = Rows.format(parsed);
     String action = parsed.value(ACTION, "read");
     return client -> {
       Gaps gaps = new Gaps();
       WhoCanAnswer answer = client.audit().onGap(gaps).whoCan(path, action);
-      Rows rows = new Rows(console.out(), form, SHOWN, "who", "identity", "policy", "grant", "seen");
+      Rows rows = new Rows(console.out(), format, SHOWN, "who", "identity", "policy", "grant", "seen");
       answer.identities().forEach(able -> rows.row("identity", able.actor(), able.policy(),
           able.grant().sequence() == 0 ? null : able.grant(), able.seen()));
       answer.patterns().forEach(pattern -> rows.row("pattern", pattern.pattern(),

@@ -34,12 +34,12 @@ public final class Gaps implements Consumer<AuditGap> {
 
   /** Ends output that is text or JSON lines; gives the exit code. */
   public int end(Console console, Format format) {
-    return end(console, format == Format.JSON ? Rows.Form.JSON : Rows.Form.TABLE, 1);
+    return end(console, format, 1);
   }
 
   /** @param columns of a line of CSV */
-  int end(Console console, Rows.Form form, int columns) {
-    all().forEach(gap -> Rows.printGap(console.out(), form, columns, gap));
+  int end(Console console, Format format, int columns) {
+    all().forEach(gap -> Rows.printGap(console.out(), format, columns, gap));
     return report(console);
   }
 

@@ -1,16 +1,14 @@
 package io.spike.cli.audit;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.spike.api.AuditGap;
-import io.spike.api.Printable;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.JsonText;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.Fields;
 import io.spike.cli.Format;
+import io.spike.cli.Renderer;
 import io.spike.cli.Table;
-import io.spike.cli.YamlText;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -18,6 +16,7 @@ import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -32,17 +31,13 @@ final class Rows {
   private static final String CSV = "--csv";
 
   private final PrintStream out;
-  private final Form form;
+  private final Format format;
+  private final Renderer renderer;
   private final List<String> columns;
   /** Indexes of the columns that a table shows. */
   private final List<Integer> shown;
   private @Nullable Table table;
   private boolean any;
-
-  /** How rows are printed. */
-  enum Form {
-    TABLE, JSON, YAML, CSV
-  }
 
   /**
    * Begins.
@@ -50,13 +45,14 @@ final class Rows {
    * @param shown how many columns a table shows, the first ones
    * @param columns named as JSON has them
    */
-  Rows(PrintStream out, Form form, int shown, String... columns) {
+  Rows(PrintStream out, Format format, int shown, String... columns) {
     this.out = out;
-    this.form = form;
+    this.format = format;
+    this.renderer = new Renderer(out, format);
     this.columns = List.of(columns);
     this.shown = new ArrayList<>(IntStream.range(0, shown).boxed().toList());
-    if (form == Form.CSV)
-      writeCsv(this.columns);
+    if (format == Format.CSV)
+      renderer.csv(this.columns);
   }
 
   /** Declares {@code -f} and {@code --csv}. */
@@ -64,15 +60,11 @@ final class Rows {
     return Format.addTo(command).with(Flag.toggle("print comma-separated values", CSV));
   }
 
-  static Form form(Parsed parsed) throws CommandException {
+  static Format format(Parsed parsed) throws CommandException {
     Format format = Format.of(parsed);
     if (parsed.has(CSV) && format != Format.HUMAN)
       throw CommandException.usage(CSV + " does not go with another format.");
-    return parsed.has(CSV) ? Form.CSV : switch (format) {
-      case HUMAN -> Form.TABLE;
-      case JSON -> Form.JSON;
-      case YAML -> Form.YAML;
-    };
+    return parsed.has(CSV) ? Format.CSV : format;
   }
 
   /** Has a table show the last column too; before the first row. */
@@ -89,32 +81,17 @@ final class Rows {
   /** One value for each column: text, number, truth, time, or null for none. */
   void row(@Nullable Object... values) {
     any = true;
-    switch (form) {
-      case TABLE -> table().row(shown.stream().map(i -> values[i] instanceof Instant time
-          ? text(time.truncatedTo(ChronoUnit.MILLIS))
-          : text(values[i])).toArray(String[]::new));
-      case JSON -> {
-        List<String> fields = new ArrayList<>();
-        for (int i = 0; i < values.length; i++) {
-          fields.add("\"" + columns.get(i) + "\":" + json(values[i]));
-        }
-        out.print("{" + String.join(",", fields) + "}\n");
-      }
-      case YAML -> {
-        for (int i = 0; i < values.length; i++) {
-          out.print((i == 0 ? "- " : "  ") + columns.get(i) + ": " + (values[i] instanceof String value
-              ? YamlText.document(value)
-              : json(values[i]) + "\n"));
-        }
-      }
-      case CSV -> {
-        List<String> cells = new ArrayList<>();
-        for (Object value : values) {
-          cells.add(csv(Printable.line(text(value))));
-        }
-        writeCsv(cells);
-      }
+    if (format == Format.CSV) {
+      renderer.csv(Arrays.stream(values).map(Renderer::text).toList());
+      return;
     }
+    Fields fields = new Fields();
+    for (int i = 0; i < values.length; i++) {
+      // The released YAML form quotes times.
+      fields.add(columns.get(i), values[i] instanceof Instant time ? Renderer.text(time) : values[i]);
+    }
+    renderer.record(fields, () -> table().row(shown.stream().map(i -> Renderer.text(values[i] instanceof Instant time
+        ? time.truncatedTo(ChronoUnit.MILLIS) : values[i])).toArray(String[]::new)));
   }
 
   /**
@@ -124,9 +101,9 @@ final class Rows {
    * @return the exit code
    */
   int end(Console console, String none, Gaps gaps) {
-    if (form == Form.TABLE)
+    if (format == Format.HUMAN)
       table().print(out);
-    int exitCode = gaps.end(console, form, columns.size());
+    int exitCode = gaps.end(console, format, columns.size());
     out.flush();
     if (!any && gaps.isEmpty())
       console.hint(none);
@@ -134,35 +111,12 @@ final class Rows {
   }
 
   /** Prints a gap behind the rows, so that parsers of the form still read the whole output. */
-  static void printGap(PrintStream out, Form form, int columns, AuditGap gap) {
-    switch (form) {
-      case TABLE -> out.println("INCOMPLETE: " + gap.reason() + (gap.tenant().isEmpty() ? "" : " " + gap.tenant()));
-      case CSV ->
-        out.writeBytes(
-            (csv(Printable.line("INCOMPLETE: " + gap.message())) + ",".repeat(columns - 1) + "\r\n").getBytes(UTF_8));
-      case JSON, YAML -> new Rows(out, form, 0, "incomplete", "tenant", "message").row(gap.reason(), gap.tenant(),
+  static void printGap(PrintStream out, Format format, int columns, AuditGap gap) {
+    switch (format) {
+      case HUMAN -> out.println("INCOMPLETE: " + gap.reason() + (gap.tenant().isEmpty() ? "" : " " + gap.tenant()));
+      case CSV -> new Renderer(out, format).csv(IntStream.range(0, columns).mapToObj(i -> i == 0 ? "INCOMPLETE: " + gap.message() : "").toList());
+      case JSON, YAML -> new Rows(out, format, 0, "incomplete", "tenant", "message").row(gap.reason(), gap.tenant(),
           gap.message());
     }
-  }
-
-  /** As bytes, because the console would escape the line ending. */
-  private void writeCsv(List<String> cells) {
-    out.writeBytes((String.join(",", cells) + "\r\n").getBytes(UTF_8));
-  }
-
-  private static String text(@Nullable Object value) {
-    return value == null ? "" : value instanceof Instant time ? GoTime.format(time) : value.toString();
-  }
-
-  private static String json(@Nullable Object value) {
-    return value == null || value instanceof Number || value instanceof Boolean
-        ? String.valueOf(value)
-        : new String(JsonText.string(text(value)), UTF_8);
-  }
-
-  /** RFC 4180; what a spreadsheet would run is text. */
-  private static String csv(String text) {
-    String safe = text.matches("(?s)[=+@\\t\\r-].*") ? "'" + text : text;
-    return safe.matches("(?s).*[\",\\r\\n].*") ? "\"" + safe.replace("\"", "\"\"") + "\"" : safe;
   }
 }

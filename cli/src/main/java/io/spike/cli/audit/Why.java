@@ -2,13 +2,14 @@ package io.spike.cli.audit;
 
 import io.spike.api.AuditQuery;
 import io.spike.api.WhyAnswer;
-import io.spike.api.wire.JsonText;
+import io.spike.api.wire.RawJson;
 import io.spike.api.wire.ReportCodecs;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
+import io.spike.cli.Renderer;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
@@ -18,8 +19,6 @@ import java.time.temporal.ChronoUnit;
 
 /** {@code spike why}. */
 public final class Why extends ClusterVerb {
-
-  private static final int INDENT = 2;
 
   /** Reads. */
   public Why() {
@@ -53,13 +52,7 @@ public final class Why extends ClusterVerb {
         return gaps.end(console, format);
       }
       answer.gaps().forEach(gaps);
-      if (format == Format.JSON) {
-        byte[] json = JsonText.indented(ReportCodecs.WHY_ANSWER.encode(answer), INDENT);
-        console.out().write(json, 0, json.length);
-        console.out().write('\n');
-      } else {
-        print(console.out(), answer);
-      }
+      new Renderer(console.out(), format).print(RawJson.of(ReportCodecs.WHY_ANSWER.encode(answer)), () -> print(console.out(), answer));
       // The JSON object has its gaps already.
       return format == Format.JSON ? gaps.report(console) : gaps.end(console, format);
     };

@@ -1,12 +1,12 @@
 package io.spike.cli.backup;
 
-import io.spike.api.wire.JsonOutput;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Fields;
 import io.spike.cli.Format;
 import io.spike.cli.Progress;
-import io.spike.cli.YamlText;
+import io.spike.cli.Renderer;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.cluster.Cluster;
@@ -14,21 +14,17 @@ import io.spike.store.files.DamagedException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Reads backups, and puts in words what they say. */
 final class BackupText {
 
   private static final int BUFFER = 256 * 1024;
-  /** A number or a truth value. No other field looks so: clusters, hashes and positions are longer, or have a point. */
-  private static final Pattern TYPED = Pattern.compile("[0-9]{1,10}|true|false");
 
   private BackupText() {}
 
@@ -62,22 +58,11 @@ final class BackupText {
   }
 
   static void print(Backup backup, Console console, Format format) {
-    switch (format) {
-      case HUMAN -> print(backup, console);
-      case YAML -> console.out().print(YamlText.document(fields(backup)));
-      case JSON -> {
-        JsonOutput json = new JsonOutput().beginObject();
-        fields(backup).forEach((name, value) -> {
-          json.name(name);
-          if (TYPED.matcher(value).matches()) {
-            json.raw(value.getBytes(StandardCharsets.UTF_8));
-          } else {
-            json.string(value);
-          }
-        });
-        console.out().println(new String(json.endObject().finish(), StandardCharsets.UTF_8));
-      }
-    }
+    Map<String, Object> json = fields(backup);
+    // The released YAML form has only strings.
+    Fields yaml = new Fields();
+    json.forEach((name, value) -> yaml.add(name, value.toString()));
+    new Renderer(console.out(), format, Renderer.Style.COMPACT).print(json, yaml, () -> print(backup, console));
   }
 
   private static Map<String, String> lines(Backup backup) {
@@ -92,16 +77,16 @@ final class BackupText {
     return lines;
   }
 
-  private static Map<String, String> fields(Backup backup) {
-    Map<String, String> fields = new LinkedHashMap<>();
+  private static Map<String, Object> fields(Backup backup) {
+    Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("cluster", HexFormat.of().formatHex(backup.cluster().clusterId()));
     fields.put("position", backup.position().toString());
     fields.put("time", time(backup));
-    fields.put("threshold", Integer.toString(backup.cluster().threshold()));
-    fields.put("shares", Integer.toString(backup.cluster().shares()));
-    fields.put("rootEpoch", Integer.toUnsignedString(backup.cluster().rootEpoch()));
+    fields.put("threshold", backup.cluster().threshold());
+    fields.put("shares", backup.cluster().shares());
+    fields.put("rootEpoch", Integer.toUnsignedLong(backup.cluster().rootEpoch()));
     fields.put("logKey", backup.key());
-    fields.put("signed", Boolean.toString(backup.signed()));
+    fields.put("signed", backup.signed());
     fields.put("sha256", HexFormat.of().formatHex(backup.hash()));
     return fields;
   }

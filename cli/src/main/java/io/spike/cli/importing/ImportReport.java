@@ -1,19 +1,15 @@
 package io.spike.cli.importing;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.spike.api.wire.JsonText;
+import io.spike.cli.Fields;
 import io.spike.cli.Format;
+import io.spike.cli.Renderer;
 import io.spike.cli.Table;
-import io.spike.cli.YamlText;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What an import did, or would do. One thread. */
 final class ImportReport {
-
-  private static final int INDENT = 2;
 
   /** Something that is not here afterwards as it is there. */
   private record Loss(String what, String why) {}
@@ -109,15 +105,13 @@ final class ImportReport {
   }
 
   void print(PrintStream out, Format format) {
-    switch (format) {
-      case HUMAN -> printText(out);
-      case JSON -> {
-        byte[] json = JsonText.indented(json().getBytes(UTF_8), INDENT);
-        out.write(json, 0, json.length);
-        out.write('\n');
-      }
-      case YAML -> printYaml(out);
-    }
+    Fields document = new Fields().add("dryRun", dryRun).add("complete", complete).add("versions", fields(versions)).add("policies", fields(policies))
+        .add("notCarried", losses.stream().map(loss -> new Fields().add("what", loss.what).add("why", loss.why)).toList()).add("endedBy", endedBy);
+    new Renderer(out, format).print(document, () -> printText(out));
+  }
+
+  private static Fields fields(Count count) {
+    return new Fields().add("carried", count.carried).add("alreadyThere", count.there).add("notCarried", count.lost);
   }
 
   private void printText(PrintStream out) {
@@ -138,43 +132,5 @@ final class ImportReport {
 
   private static void row(Table table, String name, Count count) {
     table.row(name, Long.toString(count.carried), Long.toString(count.there), Long.toString(count.lost));
-  }
-
-  private String json() {
-    StringBuilder text = new StringBuilder("{\"dryRun\":").append(dryRun).append(",\"complete\":").append(complete);
-    json(text, "versions", versions);
-    json(text, "policies", policies);
-    text.append(",\"notCarried\":[");
-    String between = "";
-    for (Loss loss : losses) {
-      text.append(between).append("{\"what\":").append(string(loss.what)).append(",\"why\":").append(string(loss.why))
-          .append('}');
-      between = ",";
-    }
-    return text.append("],\"endedBy\":").append(string(endedBy)).append('}').toString();
-  }
-
-  private static void json(StringBuilder text, String name, Count count) {
-    text.append(",\"").append(name).append("\":{\"carried\":").append(count.carried).append(",\"alreadyThere\":")
-        .append(count.there).append(",\"notCarried\":").append(count.lost).append('}');
-  }
-
-  private static String string(String value) {
-    return new String(JsonText.string(value), UTF_8);
-  }
-
-  private void printYaml(PrintStream out) {
-    out.print("dryRun: " + dryRun + "\ncomplete: " + complete + "\n");
-    printYaml(out, "versions", versions);
-    printYaml(out, "policies", policies);
-    out.print(losses.isEmpty() ? "notCarried: []\n" : "notCarried:\n");
-    losses.forEach(loss -> out.print("- what: " + YamlText.document(loss.what) + "  why: "
-        + YamlText.document(loss.why)));
-    out.print("endedBy: " + YamlText.document(endedBy));
-  }
-
-  private static void printYaml(PrintStream out, String name, Count count) {
-    out.print(name + ":\n  carried: " + count.carried + "\n  alreadyThere: " + count.there + "\n  notCarried: "
-        + count.lost + "\n");
   }
 }

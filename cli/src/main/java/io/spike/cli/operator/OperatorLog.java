@@ -3,12 +3,14 @@ package io.spike.cli.operator;
 import io.spike.api.LogAnswer;
 import io.spike.api.LogEntry;
 import io.spike.api.wire.LogCodecs;
+import io.spike.api.wire.RawJson;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.EntryPosition;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
+import io.spike.cli.Renderer;
 import io.spike.cli.export.Omissions;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -73,6 +75,7 @@ public final class OperatorLog extends ClusterVerb {
   private record Wanted(long from, long to, String kind, boolean follow) {}
 
   private static int list(SpikeClient client, Console console, Format format, Wanted wanted) throws CommandException {
+    Renderer renderer = new Renderer(console.out(), format);
     long next = wanted.from;
     boolean started = false;
     Omissions omissions = new Omissions(wanted.follow ? console::notice : _ -> {});
@@ -89,7 +92,7 @@ public final class OperatorLog extends ClusterVerb {
           return ExitCode.OK;
         continue;
       }
-      page.entries().forEach(entry -> print(console.out(), format, entry));
+      page.entries().forEach(entry -> renderer.record(RawJson.of(LogCodecs.line(entry)), () -> print(console.out(), entry)));
       page.entries().forEach(omissions::sent);
       console.flush();
       next = page.next();
@@ -121,13 +124,7 @@ public final class OperatorLog extends ClusterVerb {
     }
   }
 
-  private static void print(PrintStream out, Format format, LogEntry entry) {
-    if (format == Format.JSON) {
-      byte[] line = LogCodecs.line(entry);
-      out.write(line, 0, line.length);
-      out.write('\n');
-      return;
-    }
+  private static void print(PrintStream out, LogEntry entry) {
     out.println(entry.position().sequence() + "  " + entry.time().truncatedTo(ChronoUnit.MILLIS) + "  " + entry.kind()
         + "  " + subject(entry) + (entry.version() == 0 ? "" : "  v" + entry.version()) + "  " + entry.size() + " B  "
         + entry.leaf().substring(0, Math.min(LEAF_SHOWN, entry.leaf().length())) + "  " + actor(entry) + "  "

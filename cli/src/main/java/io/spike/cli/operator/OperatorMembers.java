@@ -2,15 +2,16 @@ package io.spike.cli.operator;
 
 import io.spike.api.MemberDetails;
 import io.spike.api.MembersAnswer;
-import io.spike.api.wire.JsonText;
 import io.spike.api.wire.MemberCodecs;
+import io.spike.api.wire.RawJson;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Fields;
 import io.spike.cli.Format;
+import io.spike.cli.Renderer;
 import io.spike.cli.Table;
-import io.spike.cli.YamlText;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import io.spike.client.Members;
@@ -19,8 +20,6 @@ import java.util.List;
 
 /** {@code spike operator members list}, {@code add} and {@code remove}, and {@code spike operator transfer}: all show the members then. */
 public final class OperatorMembers extends ClusterVerb {
-
-  private static final int INDENT = 2;
 
   private final Command command;
   private final int fewest;
@@ -85,27 +84,15 @@ public final class OperatorMembers extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, List<MemberDetails> members) {
-    switch (format) {
-      case HUMAN -> {
+    RawJson json = RawJson.of(MemberCodecs.ANSWER.encode(new MembersAnswer(members, null)));
+    List<Fields> yaml = members.stream().map(member -> new Fields().add("name", member.name()).add("state", member.state())
+        .add("leads", member.leads()).add("address", member.address()).add("raftAddress", member.raftAddress())
+        .add("zone", member.zone()).add("reason", member.reason())).toList();
+    new Renderer(out, format).print(json, new Fields().add("members", yaml), () -> {
         Table table = new Table("NODE", "STATE", "LEADS", "ZONE", "ADDRESS", "RAFT ADDRESS", "");
         members.forEach(member -> table.row(member.name(), member.state(), member.leads() ? "yes" : "",
             member.zone(), member.address(), member.raftAddress(), member.reason()));
         table.print(out);
-      }
-      case JSON -> {
-        byte[] json = JsonText.indented(MemberCodecs.ANSWER.encode(new MembersAnswer(members, null)), INDENT);
-        out.write(json, 0, json.length);
-        out.write('\n');
-      }
-      case YAML -> {
-        out.print("members:\n");
-        members.forEach(member -> out.print("- name: " + YamlText.document(member.name())
-            + "  state: " + member.state() + "\n  leads: " + member.leads()
-            + "\n  address: " + YamlText.document(member.address())
-            + "  raftAddress: " + YamlText.document(member.raftAddress())
-            + "  zone: " + YamlText.document(member.zone())
-            + "  reason: " + YamlText.document(member.reason())));
-      }
-    }
+      });
   }
 }

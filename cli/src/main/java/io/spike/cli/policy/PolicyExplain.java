@@ -2,15 +2,15 @@ package io.spike.cli.policy;
 
 import io.spike.api.ExplainAnswer;
 import io.spike.api.ExplainRequest;
-import io.spike.api.wire.JsonText;
 import io.spike.api.wire.PolicyCheckCodecs;
+import io.spike.api.wire.RawJson;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
 import io.spike.cli.ReadArguments;
-import io.spike.cli.YamlText;
+import io.spike.cli.Renderer;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -21,7 +21,6 @@ import java.util.List;
 /** {@code spike policy explain}: whether somebody may do something, by which policy, and what is missing otherwise. */
 public final class PolicyExplain extends ClusterVerb {
 
-  private static final int INDENT = 2;
   private static final String SPIFFE_ID = "--spiffeid";
   private static final String PATH = "--path";
   private static final String ACTION = "--action";
@@ -64,34 +63,12 @@ public final class PolicyExplain extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, ExplainAnswer answer) {
-    switch (format) {
-      case HUMAN -> {
+    new Renderer(out, format).print(RawJson.of(PolicyCheckCodecs.EXPLAIN_ANSWER.encode(answer)), () -> {
         ExplainAnswer.PolicyVersion policy = answer.policy();
         out.println((answer.allowed() ? "Allowed: " : "Denied: ") + answer.reason()
             + (policy == null ? "" : ", written at " + policy.position()));
         answer.near().forEach(near -> out.print("  policy " + near.policy().name() + " version "
             + near.policy().version() + ", written at " + near.policy().position() + ", " + near.missing() + "\n"));
-      }
-      case JSON -> {
-        byte[] json = JsonText.indented(PolicyCheckCodecs.EXPLAIN_ANSWER.encode(answer), INDENT);
-        out.write(json, 0, json.length);
-        out.write('\n');
-      }
-      case YAML -> printYaml(out, answer);
-    }
-  }
-
-  private static void printYaml(PrintStream out, ExplainAnswer answer) {
-    out.print("allowed: " + answer.allowed() + "\nreason: " + YamlText.document(answer.reason()));
-    ExplainAnswer.PolicyVersion policy = answer.policy();
-    out.print(policy == null ? "policy: null\n" : "policy:\n  " + fields(policy));
-    out.print(answer.near().isEmpty() ? "near: []\n" : "near:\n");
-    answer.near().forEach(near -> out.print("- " + fields(near.policy()) + "  missing: "
-        + YamlText.document(near.missing())));
-  }
-
-  private static String fields(ExplainAnswer.PolicyVersion policy) {
-    return "name: " + YamlText.document(policy.name()) + "  version: " + policy.version() + "\n  position: "
-        + YamlText.document(policy.position().toString());
+      });
   }
 }

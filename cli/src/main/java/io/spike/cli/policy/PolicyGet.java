@@ -3,16 +3,17 @@ package io.spike.cli.policy;
 import io.spike.api.PolicyAnswer;
 import io.spike.api.PolicyDetails;
 import io.spike.api.wire.GoTime;
-import io.spike.api.wire.JsonText;
 import io.spike.api.wire.PolicyCodecs;
+import io.spike.api.wire.RawJson;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Fields;
 import io.spike.cli.Format;
 import io.spike.cli.ReadArguments;
+import io.spike.cli.Renderer;
 import io.spike.cli.VersionArgument;
-import io.spike.cli.YamlText;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import io.spike.client.CallOptions;
@@ -22,8 +23,6 @@ import java.time.temporal.ChronoUnit;
 
 /** {@code spike policy get}. */
 public final class PolicyGet extends ClusterVerb {
-
-  private static final int INDENT = 2;
 
   /** Reads. */
   public PolicyGet() {
@@ -53,21 +52,14 @@ public final class PolicyGet extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, PolicyDetails policy) {
-    switch (format) {
-      case HUMAN -> {
+    RawJson json = RawJson.of(PolicyCodecs.ANSWER.encode(new PolicyAnswer(policy, null)));
+    new Renderer(out, format, Renderer.Style.GO).print(json, yaml(policy), () -> {
         out.print("POLICY DETAILS\n=============\n\nName: " + policy.name() + "\n");
         out.print("SPIFFE ID Pattern: " + policy.spiffeIdPattern() + "\nPath Pattern: " + policy.pathPattern() + "\n");
         out.print("Permissions: " + String.join(", ", policy.permissions()) + "\n");
         out.print(
             "Created At: " + seconds(policy.createdAt()) + "\nUpdated At: " + seconds(policy.updatedAt()) + "\n\n");
-      }
-      case JSON -> {
-        byte[] json = JsonText.indented(PolicyCodecs.ANSWER.encode(new PolicyAnswer(policy, null)), INDENT);
-        out.write(json, 0, json.length);
-        out.write('\n');
-      }
-      case YAML -> out.print(yaml(policy));
-    }
+      });
   }
 
   private static String seconds(Instant time) {
@@ -75,12 +67,9 @@ public final class PolicyGet extends ClusterVerb {
   }
 
   /** Go's YAML package lowers the fields' names, and shows two that are never filled. */
-  static String yaml(PolicyDetails policy) {
-    return "id: " + YamlText.document(policy.name()) + "name: " + YamlText.document(policy.name())
-        + "spiffeidpattern: " + YamlText.document(policy.spiffeIdPattern())
-        + "pathpattern: " + YamlText.document(policy.pathPattern())
-        + "permissions:\n" + YamlText.document(policy.permissions()).indent(4)
-        + "createdat: " + GoTime.format(policy.createdAt()) + "\nupdatedat: " + GoTime.format(policy.updatedAt())
-        + "\nidregex: null\npathregex: null\n";
+  static Fields yaml(PolicyDetails policy) {
+    return new Fields().add("id", policy.name()).add("name", policy.name()).add("spiffeidpattern", policy.spiffeIdPattern())
+        .add("pathpattern", policy.pathPattern()).add("permissions", policy.permissions()).add("createdat", policy.createdAt())
+        .add("updatedat", policy.updatedAt()).add("idregex", null).add("pathregex", null);
   }
 }

@@ -3,15 +3,16 @@ package io.spike.cli.policy;
 import io.spike.api.PolicyHistoryAnswer;
 import io.spike.api.PolicyHistoryAnswer.Change;
 import io.spike.api.wire.GoTime;
-import io.spike.api.wire.JsonText;
 import io.spike.api.wire.PolicyHistoryCodecs;
+import io.spike.api.wire.RawJson;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Fields;
 import io.spike.cli.Format;
+import io.spike.cli.Renderer;
 import io.spike.cli.Table;
-import io.spike.cli.YamlText;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
@@ -21,8 +22,6 @@ import java.util.List;
 
 /** {@code spike policy history}: who wrote and deleted the versions of a policy, and when. */
 public final class PolicyHistory extends ClusterVerb {
-
-  private static final int INDENT = 2;
 
   /** Reads. */
   public PolicyHistory() {
@@ -58,25 +57,14 @@ public final class PolicyHistory extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, List<Change> changes) {
-    switch (format) {
-      case HUMAN -> {
+    RawJson json = RawJson.of(PolicyHistoryCodecs.ANSWER.encode(new PolicyHistoryAnswer(changes, 0, null)));
+    List<Fields> yaml = changes.stream().map(change -> new Fields().add("version", change.version()).add("deleted", change.deleted())
+        .add("position", change.position()).add("time", change.time()).add("actor", change.actor())).toList();
+    new Renderer(out, format).print(json, new Fields().add("changes", yaml), () -> {
         Table table = new Table("VERSION", "WHAT", "POSITION", "TIME", "BY");
         changes.forEach(change -> table.row(Long.toString(change.version()), change.deleted() ? "deleted" : "written",
             change.position().toString(), GoTime.format(change.time()), change.actor()));
         table.print(out);
-      }
-      case JSON -> {
-        byte[] json = JsonText.indented(PolicyHistoryCodecs.ANSWER.encode(new PolicyHistoryAnswer(changes, 0, null)),
-            INDENT);
-        out.write(json, 0, json.length);
-        out.write('\n');
-      }
-      case YAML -> {
-        out.print("changes:\n");
-        changes.forEach(change -> out.print("- version: " + change.version() + "\n  deleted: " + change.deleted()
-            + "\n  position: " + YamlText.document(change.position().toString()) + "  time: "
-            + GoTime.format(change.time()) + "\n  actor: " + YamlText.document(change.actor())));
-      }
-    }
+      });
   }
 }

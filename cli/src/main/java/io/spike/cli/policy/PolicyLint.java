@@ -2,14 +2,14 @@ package io.spike.cli.policy;
 
 import io.spike.api.LintAnswer;
 import io.spike.api.PutPolicyRequest;
-import io.spike.api.wire.JsonText;
 import io.spike.api.wire.PolicyCheckCodecs;
+import io.spike.api.wire.RawJson;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
-import io.spike.cli.YamlText;
+import io.spike.cli.Renderer;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -19,7 +19,6 @@ import java.util.List;
 /** {@code spike policy lint}: what about policies is probably not meant. */
 public final class PolicyLint extends ClusterVerb {
 
-  private static final int INDENT = 2;
   private static final String TENANT = "--tenant";
 
   /** Reads. */
@@ -54,25 +53,12 @@ public final class PolicyLint extends ClusterVerb {
 
   private static void print(Console console, Format format, LintAnswer answer) {
     PrintStream out = console.out();
-    switch (format) {
-      case HUMAN -> {
+    new Renderer(out, format).print(RawJson.of(PolicyCheckCodecs.LINT_ANSWER.encode(answer)), () -> {
         answer.findings()
             .forEach(finding -> out.println(finding.policy() + ": " + finding.rule() + ": " + finding.text()));
         if (answer.unchecked() > 0)
           console.hint("whether they are used was not looked at for " + answer.unchecked()
               + " policies: there are too many policies and secrets");
-      }
-      case JSON -> {
-        byte[] json = JsonText.indented(PolicyCheckCodecs.LINT_ANSWER.encode(answer), INDENT);
-        out.write(json, 0, json.length);
-        out.write('\n');
-      }
-      case YAML -> {
-        out.print(answer.findings().isEmpty() ? "findings: []\n" : "findings:\n");
-        answer.findings().forEach(finding -> out.print("- policy: " + YamlText.document(finding.policy()) + "  rule: "
-            + YamlText.document(finding.rule()) + "  text: " + YamlText.document(finding.text())));
-        out.println("unchecked: " + answer.unchecked());
-      }
-    }
+      });
   }
 }

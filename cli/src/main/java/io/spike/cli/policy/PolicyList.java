@@ -1,14 +1,16 @@
 package io.spike.cli.policy;
 
 import io.spike.api.PolicyDetails;
-import io.spike.api.wire.JsonText;
 import io.spike.api.wire.PolicyCodecs;
+import io.spike.api.wire.RawJson;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Fields;
 import io.spike.cli.Format;
 import io.spike.cli.ReadArguments;
+import io.spike.cli.Renderer;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -18,8 +20,6 @@ import java.util.List;
 
 /** {@code spike policy list}. */
 public final class PolicyList extends ClusterVerb {
-
-  private static final int INDENT = 2;
 
   /** Reads. */
   public PolicyList() {
@@ -52,8 +52,8 @@ public final class PolicyList extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, List<PolicyDetails> policies) {
-    switch (format) {
-      case HUMAN -> {
+    List<Fields> yaml = policies.stream().map(PolicyGet::yaml).toList();
+    new Renderer(out, format, Renderer.Style.GO).print(RawJson.of(PolicyCodecs.list(policies)), yaml, () -> {
         if (policies.isEmpty()) {
           out.print("No policies found.\n");
           return;
@@ -61,16 +61,6 @@ public final class PolicyList extends ClusterVerb {
         out.print("POLICIES\n========\n\n");
         policies.forEach(policy -> out.print("Name: " + policy.name() + "\n--------\n\n"));
         out.print("\n");
-      }
-      case JSON -> {
-        byte[] json = JsonText.indented(PolicyCodecs.list(policies), INDENT);
-        out.write(json, 0, json.length);
-        out.write('\n');
-      }
-      case YAML -> {
-        out.print(policies.isEmpty() ? "[]\n" : "");
-        policies.forEach(policy -> out.print("- " + PolicyGet.yaml(policy).indent(INDENT).stripLeading()));
-      }
-    }
+      });
   }
 }

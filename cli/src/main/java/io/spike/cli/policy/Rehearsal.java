@@ -4,11 +4,13 @@ import io.spike.api.PutPolicyRequest;
 import io.spike.api.SimulateAnswer;
 import io.spike.api.SimulateAnswer.Effect;
 import io.spike.api.SimulateRequest;
+import io.spike.api.wire.RawJson;
 import io.spike.api.wire.SimulateCodecs;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
+import io.spike.cli.Renderer;
 import io.spike.cli.Span;
 import io.spike.cli.audit.Gaps;
 import io.spike.cli.line.Command;
@@ -63,16 +65,11 @@ final class Rehearsal {
 
   /** Gives the exit code: a change that was found counts before a gap. */
   static int print(Console console, Format format, List<Effect> effects, Gaps gaps) {
+    Renderer renderer = new Renderer(console.out(), format);
     for (Effect effect : effects) {
-      if (format == Format.JSON) {
-        byte[] line = SimulateCodecs.line(effect);
-        console.out().write(line, 0, line.length);
-        console.out().write('\n');
-      } else {
-        console.out().println((effect.gains() ? "+ " : "- ") + effect.actor() + (effect.gains() ? " gains " : " loses ")
+      renderer.record(RawJson.of(SimulateCodecs.line(effect)), () -> console.out().println((effect.gains() ? "+ " : "- ") + effect.actor() + (effect.gains() ? " gains " : " loses ")
             + effect.operation() + " of " + effect.path() + " by " + effect.rule() + "; asked for " + effect.count()
-            + (effect.count() == 1 ? " time" : " times") + ", last " + effect.last().truncatedTo(ChronoUnit.SECONDS));
-      }
+            + (effect.count() == 1 ? " time" : " times") + ", last " + effect.last().truncatedTo(ChronoUnit.SECONDS)));
     }
     if (effects.isEmpty() && gaps.isEmpty())
       console.hint("nobody who asked for anything would lose or gain it");

@@ -6,8 +6,10 @@ import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Fields;
 import io.spike.cli.Format;
 import io.spike.cli.ReadArguments;
+import io.spike.cli.Renderer;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -64,24 +66,27 @@ public final class SecretList extends ClusterVerb {
     String folder = find || argument.isEmpty() || argument.endsWith("/") ? argument : argument + "/";
     boolean deleted = parsed.has(DELETED);
     ListNamesRequest request = new ListNamesRequest(find ? "" : folder, deep, find ? argument : "", deleted, "", 0);
-    NamePrinter printer = NamePrinter.of(Format.of(parsed), deleted, console.out());
+    Renderer renderer = new Renderer(console.out(), Format.of(parsed));
     return client -> {
-      if (!print(client, request, printer, console) && arguments.isEmpty()) {
+      if (!print(client, request, renderer, console) && arguments.isEmpty()) {
         // Who may list nothing at all is told so, and not that there is nothing.
         client.list();
       }
-      printer.end();
+      renderer.endList(() -> console.out().print("No secrets found.\n"));
       return ExitCode.OK;
     };
   }
 
   /** Whether there was any name. */
-  private static boolean print(SpikeClient client, ListNamesRequest first, NamePrinter printer, Console console)
+  private static boolean print(SpikeClient client, ListNamesRequest first, Renderer renderer, Console console)
       throws CommandException {
     boolean any = false;
     for (ListNamesRequest request = first;;) {
       ListNamesAnswer page = client.names(request);
-      page.names().forEach(printer::print);
+      for (ListNamesAnswer.Name name : page.names()) {
+        renderer.element(first.withDeleted() ? new Fields().add("path", name.path()).add("deleted", name.deleted()) : name.path(),
+            () -> console.out().print("- " + name.path() + (name.deleted() ? " (deleted)" : "") + "\n"));
+      }
       console.flush();
       any |= !page.names().isEmpty();
       if (page.next().isEmpty())

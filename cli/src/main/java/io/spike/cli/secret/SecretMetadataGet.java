@@ -7,32 +7,32 @@ import io.spike.api.SecretDetails.State;
 import io.spike.api.SecretDetails.Version;
 import io.spike.api.SecretMetadataAnswer;
 import io.spike.api.wire.GoTime;
-import io.spike.api.wire.JsonText;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Fields;
 import io.spike.cli.Format;
 import io.spike.cli.ReadArguments;
+import io.spike.cli.Renderer;
 import io.spike.cli.VersionArgument;
-import io.spike.cli.YamlText;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import io.spike.client.CallOptions;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** {@code spike secret metadata get}: SPIKE's fields first, then what it does not tell. */
 public final class SecretMetadataGet extends ClusterVerb {
 
-  private static final int INDENT = 2;
   private static final String RULE = "-".repeat(50) + "\n";
 
   /** Reads. */
@@ -80,15 +80,31 @@ public final class SecretMetadataGet extends ClusterVerb {
 
   private static void print(PrintStream out, Format format, SecretDetails details, long oldest) {
     List<Version> versions = details.versions().reversed();
-    switch (format) {
-      case HUMAN -> printText(out, details, versions, oldest);
-      case JSON -> {
-        byte[] json = JsonText.indented(json(details, versions, oldest).getBytes(StandardCharsets.UTF_8), INDENT);
-        out.write(json, 0, json.length);
-        out.write('\n');
-      }
-      case YAML -> printYaml(out, details, versions, oldest);
+    // Go's YAML package lowercases field names.
+    Fields yaml = document(details, oldest, name -> name.toLowerCase(Locale.ROOT));
+    new Renderer(out, format, Renderer.Style.GO).print(document(details, oldest, name -> name), yaml, () -> printText(out, details, versions, oldest));
+  }
+
+  private static Fields document(SecretDetails details, long oldest, UnaryOperator<String> naming) {
+    Map<Long, Fields> versions = new LinkedHashMap<>();
+    for (Version version : details.versions().reversed()) {
+      Fields fields = new Fields(naming).add("createdTime", version.createdTime()).add("version", version.number())
+          .add("deletedTime", version.endedTime()).add("state", version.state().wire())
+          .add("restorable", version.restorable()).add("writtenBy", version.writtenBy()).add("keys", version.keys());
+      if (version.expiryTime() != null)
+        fields.add("expiryTime", version.expiryTime());
+      versions.put(version.number(), fields);
     }
+    Fields metadata = new Fields(naming).add("currentVersion", details.currentVersion()).add("oldestVersion", oldest)
+        .add("createdTime", details.createdTime()).add("updatedTime", details.updatedTime()).add("maxVersions", details.maxVersions())
+        .add("readTime", details.readTime());
+    if (details.casRequired())
+      metadata.add("casRequired", true);
+    if (!details.deleteVersionAfter().isEmpty())
+      metadata.add("deleteVersionAfter", details.deleteVersionAfter());
+    if (!details.customMetadata().isEmpty())
+      metadata.add("customMetadata", details.customMetadata());
+    return new Fields().add("versions", versions).add("metadata", metadata);
   }
 
   private static void printText(PrintStream out, SecretDetails details, List<Version> versions, long oldest) {
@@ -134,74 +150,5 @@ public final class SecretMetadataGet extends ClusterVerb {
   /** Go's {@code 2006-01-02 15:04:05 MST}, in UTC. */
   private static String seconds(Instant time) {
     return GoTime.format(time.truncatedTo(ChronoUnit.SECONDS)).replace('T', ' ').replace("Z", " UTC");
-  }
-
-  private static String json(SecretDetails details, List<Version> versions, long oldest) {
-    return versions.stream().map(SecretMetadataGet::json).collect(Collectors.joining(",", "{\"versions\":{", "}"))
-        + ",\"metadata\":{\"currentVersion\":" + details.currentVersion() + ",\"oldestVersion\":" + oldest
-        + ",\"createdTime\":\"" + GoTime.format(details.createdTime()) + "\",\"updatedTime\":\""
-        + GoTime.format(details.updatedTime()) + "\",\"maxVersions\":" + details.maxVersions() + ",\"readTime\":"
-        + timeOrNull(details.readTime()) + settingsJson(details) + "}}";
-  }
-
-  private static String settingsJson(SecretDetails details) {
-    String custom = details.customMetadata().entrySet().stream()
-        .map(entry -> text(JsonText.string(entry.getKey())) + ":" + text(JsonText.string(entry.getValue())))
-        .collect(Collectors.joining(","));
-    return (details.casRequired() ? ",\"casRequired\":true" : "")
-        + (details.deleteVersionAfter().isEmpty()
-            ? ""
-            : ",\"deleteVersionAfter\":" + text(JsonText.string(details.deleteVersionAfter())))
-        + (custom.isEmpty() ? "" : ",\"customMetadata\":{" + custom + "}");
-  }
-
-  private static String timeOrNull(@Nullable Instant time) {
-    return time == null ? "null" : "\"" + GoTime.format(time) + "\"";
-  }
-
-  private static String json(Version version) {
-    return "\"" + version.number() + "\":{\"createdTime\":\"" + GoTime.format(version.createdTime()) + "\",\"version\":"
-        + version.number() + ",\"deletedTime\":" + timeOrNull(version.endedTime())
-        + ",\"state\":\"" + version.state().wire() + "\",\"restorable\":" + version.restorable() + ",\"writtenBy\":"
-        + text(JsonText.string(version.writtenBy())) + ",\"keys\":" + text(JsonText.strings(version.keys()))
-        + (version.expiryTime() == null ? "" : ",\"expiryTime\":" + timeOrNull(version.expiryTime())) + "}";
-  }
-
-  private static String text(byte[] json) {
-    return new String(json, StandardCharsets.UTF_8);
-  }
-
-  /** Go's YAML package lowers the fields' names. */
-  private static void printYaml(PrintStream out, SecretDetails details, List<Version> versions, long oldest) {
-    out.print(versions.isEmpty() ? "versions: {}\n" : "versions:\n");
-    for (Version version : versions) {
-      Instant ended = version.endedTime();
-      out.print("    " + version.number() + ":\n");
-      out.print("        createdtime: " + GoTime.format(version.createdTime()) + "\n");
-      out.print("        version: " + version.number() + "\n");
-      out.print("        deletedtime: " + (ended == null ? "null" : GoTime.format(ended)) + "\n");
-      out.print("        state: " + version.state().wire() + "\n");
-      out.print("        restorable: " + version.restorable() + "\n");
-      out.print("        writtenby: " + YamlText.document(version.writtenBy()));
-      out.print(version.keys().isEmpty() ? "        keys: []\n" : "        keys:\n");
-      version.keys().forEach(key -> out.print("            - " + YamlText.document(key)));
-      Instant expiry = version.expiryTime();
-      if (expiry != null)
-        out.print("        expirytime: " + GoTime.format(expiry) + "\n");
-    }
-    out.print("metadata:\n");
-    out.print("    currentversion: " + details.currentVersion() + "\n");
-    out.print("    oldestversion: " + oldest + "\n");
-    out.print("    createdtime: " + GoTime.format(details.createdTime()) + "\n");
-    out.print("    updatedtime: " + GoTime.format(details.updatedTime()) + "\n");
-    out.print("    maxversions: " + details.maxVersions() + "\n");
-    Instant read = details.readTime();
-    out.print("    readtime: " + (read == null ? "null" : GoTime.format(read)) + "\n");
-    if (details.casRequired())
-      out.print("    casrequired: true\n");
-    if (!details.deleteVersionAfter().isEmpty())
-      out.print("    deleteversionafter: " + YamlText.document(details.deleteVersionAfter()));
-    if (!details.customMetadata().isEmpty())
-      out.print(YamlText.nested(Map.of("custommetadata", details.customMetadata())).indent(4));
   }
 }

@@ -1,14 +1,10 @@
 package io.spike.cli.secret;
 
 import io.spike.api.SecretValues;
-import io.spike.api.wire.JsonText;
-import io.spike.api.wire.ValuesJson;
 import io.spike.cli.CommandException;
 import io.spike.cli.Format;
-import io.spike.cli.YamlText;
-import java.io.ByteArrayOutputStream;
+import io.spike.cli.Renderer;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -17,28 +13,23 @@ import org.jspecify.annotations.Nullable;
 /** Prints values of secrets in the form that was asked for. */
 record ValuePrinter(Format format, PrintStream out) {
 
-  private static final int INDENT = 4;
-
   /** One value. */
   void print(byte[] value) {
-    switch (format) {
-      case HUMAN -> text(value);
-      case JSON -> line(JsonText.string(new String(value, StandardCharsets.UTF_8)));
-      case YAML -> out.print(YamlText.document(new String(value, StandardCharsets.UTF_8)) + "\n");
-    }
+    printSingle(value, () -> text(value));
   }
 
   /** One secret. */
   void print(SecretValues values) throws CommandException {
-    switch (format) {
-      case HUMAN -> {
-        if (values.isEmpty())
-          throw SecretArguments.keyNotFound();
-        pairs(values);
-      }
-      case JSON -> line(JsonText.indented(ValuesJson.encode(values), INDENT));
-      case YAML -> out.print(YamlText.document(values.toMap()) + "\n");
-    }
+    if (format == Format.HUMAN && values.isEmpty())
+      throw SecretArguments.keyNotFound();
+    printSingle(values, () -> pairs(values));
+  }
+
+  /** SPIKE ends this YAML with an empty line. */
+  private void printSingle(Object document, Runnable text) {
+    renderer().print(document, text);
+    if (format == Format.YAML)
+      out.write('\n');
   }
 
   /**
@@ -47,42 +38,23 @@ record ValuePrinter(Format format, PrintStream out) {
    * @param key whose values alone are wanted, for people one a line; null for all
    */
   void print(Secrets secrets, @Nullable String key) throws CommandException {
-    Map<String, String> values = new LinkedHashMap<>();
-    if (key != null) {
-      for (Map.Entry<String, SecretValues> secret : secrets.byPath().entrySet()) {
-        values.put(secret.getKey(),
-            new String(Secrets.value(secret.getValue(), key), StandardCharsets.UTF_8));
-      }
+    if (key == null) {
+      renderer().print(secrets.byPath(), () -> secrets.byPath().forEach((path, all) -> {
+        out.print(path + ":\n");
+        pairs(all);
+        out.print("\n");
+      }));
+      return;
     }
-    switch (format) {
-      case HUMAN -> {
-        if (key == null) {
-          secrets.byPath().forEach((path, all) -> {
-            out.print(path + ":\n");
-            pairs(all);
-            out.print("\n");
-          });
-        } else {
-          values.values().forEach(value -> text(value.getBytes(StandardCharsets.UTF_8)));
-        }
-      }
-      case JSON -> {
-        ByteArrayOutputStream json = new ByteArrayOutputStream();
-        secrets.byPath().forEach((path, all) -> {
-          json.write(json.size() == 0 ? '{' : ',');
-          json.writeBytes(JsonText.string(path));
-          json.write(':');
-          json.writeBytes(key == null ? ValuesJson.encode(all) : JsonText.string(values.getOrDefault(path, "")));
-        });
-        json.write('}');
-        line(JsonText.indented(json.toByteArray(), INDENT));
-      }
-      case YAML -> {
-        Map<String, Map<String, String>> maps = new LinkedHashMap<>();
-        secrets.byPath().forEach((path, all) -> maps.put(path, all.toMap()));
-        out.print(key == null ? YamlText.nested(maps) : YamlText.document(values));
-      }
+    Map<String, byte[]> values = new LinkedHashMap<>();
+    for (Map.Entry<String, SecretValues> secret : secrets.byPath().entrySet()) {
+      values.put(secret.getKey(), Secrets.value(secret.getValue(), key));
     }
+    renderer().print(values, () -> values.values().forEach(this::text));
+  }
+
+  private Renderer renderer() {
+    return new Renderer(out, format, Renderer.Style.SECRET);
   }
 
   private void pairs(SecretValues values) {
@@ -97,10 +69,5 @@ record ValuePrinter(Format format, PrintStream out) {
     out.write(value, 0, value.length);
     if (value.length == 0 || value[value.length - 1] != '\n')
       out.write('\n');
-  }
-
-  private void line(byte[] json) {
-    out.write(json, 0, json.length);
-    out.write('\n');
   }
 }

@@ -2,16 +2,15 @@ package io.spike.cli.tenancy;
 
 import io.spike.api.LintAnswer.Finding;
 import io.spike.api.TenantDetails;
-import io.spike.api.wire.JsonOutput;
-import io.spike.api.wire.JsonText;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Fields;
 import io.spike.cli.Format;
 import io.spike.cli.HomeDomain;
+import io.spike.cli.Renderer;
 import io.spike.cli.Table;
-import io.spike.cli.YamlText;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -80,40 +79,19 @@ public final class TenancyCheck extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, List<Result> results) {
-    switch (format) {
-      case HUMAN -> {
+    new Renderer(out, format).print(results.stream().map(TenancyCheck::fields).toList(), () -> {
         Table table = new Table("ID", "CATEGORY", "LEVEL", "RESULT", "WHAT");
         results.forEach(result -> table.row(result.check.id(), result.check.category(),
             Integer.toString(result.check.level()), result.word(), String.join(", ", result.faults)));
         table.print(out);
         results.stream().filter(result -> !result.faults.isEmpty())
             .forEach(result -> out.print("\n" + result.check.id() + ": " + result.check.advice() + "\n"));
-      }
-      case JSON -> {
-        JsonOutput json = new JsonOutput().beginArray();
-        for (Result result : results) {
-          json.beginObject();
-          fields(result).forEach(field -> json.name(field[0]).string(field[1]));
-          json.endObject();
-        }
-        byte[] text = JsonText.indented(json.endArray().finish(), 2);
-        out.write(text, 0, text.length);
-        out.write('\n');
-      }
-      case YAML -> results.forEach(result -> {
-        String start = "- ";
-        for (String[] field : fields(result)) {
-          out.print(start + field[0] + ": " + YamlText.document(field[1]));
-          start = "  ";
-        }
       });
-    }
   }
 
-  private static List<String[]> fields(Result result) {
-    return List.of(new String[]{"id", result.check.id()}, new String[]{"category", result.check.category()},
-        new String[]{"level", Integer.toString(result.check.level())}, new String[]{"result", result.word()},
-        new String[]{"what", String.join(", ", result.faults)},
-        new String[]{"advice", result.faults.isEmpty() ? "" : result.check.advice()});
+  private static Fields fields(Result result) {
+    return new Fields().add("id", result.check.id()).add("category", result.check.category())
+        .add("level", Integer.toString(result.check.level())).add("result", result.word()).add("what", String.join(", ", result.faults))
+        .add("advice", result.faults.isEmpty() ? "" : result.check.advice());
   }
 }

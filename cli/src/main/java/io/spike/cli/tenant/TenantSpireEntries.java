@@ -4,9 +4,9 @@ import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.HomeDomain;
+import io.spike.cli.Renderer;
 import io.spike.cli.ShellWord;
 import io.spike.cli.Verb;
-import io.spike.cli.YamlText;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -125,6 +125,6 @@ public final class TenantSpireEntries implements Verb {
           workloadSelectorTemplates:
             - "k8s:sa:%s"
         """.formatted(entry.path.substring(1).replaceAll("[/_]", "-").toLowerCase(java.util.Locale.ROOT), entry.path,
-        YamlText.document(namespace).stripTrailing(), entry.account);
+        Renderer.yaml(namespace).stripTrailing(), entry.account);
   }
 }

@@ -3,11 +3,12 @@ package io.spike.cli.tenant;
 import io.spike.api.TenantDetails;
 import io.spike.api.TenantLimit;
 import io.spike.api.wire.GoTime;
-import io.spike.api.wire.JsonText;
+import io.spike.api.wire.RawJson;
 import io.spike.api.wire.TenantCodecs;
+import io.spike.cli.Fields;
 import io.spike.cli.Format;
+import io.spike.cli.Renderer;
 import io.spike.cli.Table;
-import io.spike.cli.YamlText;
 import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -18,14 +19,11 @@ import java.util.stream.Collectors;
 /** The forms in which tenants are printed. */
 final class TenantText {
 
-  private static final int INDENT = 2;
-
   private TenantText() {}
 
   /** All that is known about one. */
   static void print(PrintStream out, Format format, TenantDetails tenant) {
-    switch (format) {
-      case HUMAN -> {
+    new Renderer(out, format).print(RawJson.of(TenantCodecs.details(tenant)), yaml(tenant), () -> {
         out.print("Name:    " + tenant.name() + "\nState:   " + tenant.state() + "\nCreated: "
             + GoTime.format(tenant.createdAt().truncatedTo(ChronoUnit.SECONDS)) + "\n");
         if (!tenant.tenantClass().isEmpty())
@@ -39,28 +37,18 @@ final class TenantText {
           out.print("Key:     of its holders, " + tenant.threshold() + " of " + tenant.shards() + " shards\n");
         out.print("\n");
         usage(out, List.of(tenant), false);
-      }
-      case JSON -> json(out, TenantCodecs.details(tenant));
-      case YAML -> yaml(out, tenant, "");
-    }
+      });
   }
 
   /** All of them, a line each. */
   static void print(PrintStream out, Format format, List<TenantDetails> tenants) {
-    switch (format) {
-      case HUMAN -> {
+    new Renderer(out, format).print(RawJson.of(TenantCodecs.details(tenants)), tenants.stream().map(TenantText::yaml).toList(), () -> {
         Table table = new Table("TENANT", "STATE", "CLASS", "SECRETS", "CREATED");
         tenants.forEach(tenant -> table.row(tenant.name(), tenant.state(), tenant.tenantClass(),
             number(tenant.use(), TenantLimit.SECRETS),
             GoTime.format(tenant.createdAt().truncatedTo(ChronoUnit.SECONDS))));
         table.print(out);
-      }
-      case JSON -> json(out, TenantCodecs.details(tenants));
-      case YAML -> {
-        out.print(tenants.isEmpty() ? "[]\n" : "");
-        tenants.forEach(tenant -> yaml(out, tenant, "  "));
-      }
-    }
+      });
   }
 
   /** Use against limits, of one or of all. */
@@ -80,34 +68,15 @@ final class TenantText {
     table.print(out);
   }
 
-  private static String number(Map<String, Long> numbers, TenantLimit limit) {
+  private static Fields yaml(TenantDetails tenant) {
+    Fields fields = new Fields().add("name", tenant.name()).add("number", tenant.number()).add("state", tenant.state())
+        .add("createdAt", tenant.createdAt()).add("class", tenant.tenantClass()).add("labels", new TreeMap<>(tenant.labels()))
+        .add("limits", tenant.limits()).add("use", tenant.use()).add("closedToOperator", tenant.closedToOperator());
+    return tenant.threshold() > 0 ? fields.add("shards", tenant.shards()).add("threshold", tenant.threshold()) : fields;
+  }
+
+  static String number(Map<String, Long> numbers, TenantLimit limit) {
     Long number = numbers.get(limit.wire());
     return number == null ? "" : number.toString();
-  }
-
-  private static void json(PrintStream out, byte[] compact) {
-    byte[] json = JsonText.indented(compact, INDENT);
-    out.write(json, 0, json.length);
-    out.write('\n');
-  }
-
-  /** @param indent of an element of a list, whose first line has a hyphen in it; empty for a document */
-  private static void yaml(PrintStream out, TenantDetails tenant, String indent) {
-    out.print((indent.isEmpty() ? "" : "- ") + "name: " + YamlText.document(tenant.name()));
-    out.print(indent + "number: " + tenant.number() + "\n" + indent + "state: " + tenant.state() + "\n");
-    out.print(indent + "createdAt: " + GoTime.format(tenant.createdAt()) + "\n");
-    out.print(indent + "class: " + YamlText.document(tenant.tenantClass()));
-    map(out, indent, "labels", new TreeMap<>(tenant.labels()));
-    map(out, indent, "limits", tenant.limits());
-    map(out, indent, "use", tenant.use());
-    out.print(indent + "closedToOperator: " + tenant.closedToOperator() + "\n");
-    if (tenant.threshold() > 0)
-      out.print(indent + "shards: " + tenant.shards() + "\n" + indent + "threshold: " + tenant.threshold() + "\n");
-  }
-
-  private static void map(PrintStream out, String indent, String name, Map<String, ?> values) {
-    out.print(indent + name + (values.isEmpty() ? ": {}\n" : ":\n"));
-    values.forEach((key, value) -> out.print(indent + "  " + YamlText.document(key).stripTrailing() + ": "
-        + (value instanceof Long number ? number + "\n" : YamlText.document(value.toString()))));
   }
 }

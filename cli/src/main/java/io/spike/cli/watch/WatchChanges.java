@@ -2,12 +2,14 @@ package io.spike.cli.watch;
 
 import io.spike.api.Change;
 import io.spike.api.Position;
+import io.spike.api.wire.RawJson;
 import io.spike.api.wire.WatchCodecs;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
+import io.spike.cli.Renderer;
 import io.spike.cli.ShellWord;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -93,14 +95,8 @@ public final class WatchChanges extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, Change change) {
-    if (format == Format.JSON) {
-      byte[] line = WatchCodecs.CHANGE.encode(change);
-      out.write(line, 0, line.length);
-      out.write('\n');
-    } else {
-      out.println(change.position() + "  " + change.time().truncatedTo(ChronoUnit.MILLIS) + "  " + change.kind() + "  "
-          + subject(change) + change.versions().stream().map(version -> "  v" + version).collect(Collectors.joining()));
-    }
+    new Renderer(out, format).record(RawJson.of(WatchCodecs.CHANGE.encode(change)), () -> out.println(change.position() + "  " + change.time().truncatedTo(ChronoUnit.MILLIS) + "  " + change.kind() + "  "
+          + subject(change) + change.versions().stream().map(version -> "  v" + version).collect(Collectors.joining())));
   }
 
   private static String subject(Change change) {
