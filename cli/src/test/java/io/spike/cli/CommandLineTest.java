@@ -4,19 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
 import io.spike.cli.line.Usage;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandLineTest {
-
-  private static final String ASKED = "$ spike ";
 
   private final Shell shell = Shell.connectedTo(Shell.NOBODY);
 
@@ -77,19 +72,37 @@ class CommandLineTest {
     String path = command.pathBelowTop();
     assertThat(CommandTree.verb(path) != null).as(path).isEqualTo(command.commands().isEmpty());
     assertThat(shell.run(path + " --help")).isEqualTo(new Result(ExitCode.OK, Usage.of(command), ""));
+    assertThat(shell.run("help " + path).out()).isEqualTo(Usage.of(command));
     command.commands().forEach(this::assertInvocable);
   }
 
-  /** The texts are part of the interface: a change of them shall be seen. */
+  /** The wording of every command's help is checked against docs/cli.md, in the dev module. */
   @Test
-  void theHelpReadsAsRecorded() throws IOException {
-    try (InputStream recorded = CommandLineTest.class.getResourceAsStream("help.txt")) {
-      String text = new String(Objects.requireNonNull(recorded).readAllBytes(), StandardCharsets.UTF_8);
-      StringBuilder all = new StringBuilder();
-      text.lines().filter(line -> line.startsWith(ASKED)).forEach(line -> all.append(line).append('\n')
-          .append(shell.run(line.substring(ASKED.length())).out()).append('\n'));
-      assertThat(all.toString().strip()).isEqualTo(text.strip());
-    }
+  void helpAlignsCommandsAndFlagsAndWrapsLongDescriptions() {
+    Command get = Command.named("get", "<path>", "Read it.", "Details.")
+        .with(Flag.value("N", "the version", "-v", "--version").withDefault(0))
+        .with(Flag.toggle("word ".repeat(23) + "end", "--a-flag-longer-than-its-column"));
+    Command group = Command.named("spike", "", "Top.").with(get);
+
+    assertThat(Usage.of(group)).isEqualTo("""
+        Top.
+
+        Usage: spike <command>
+
+        Commands:
+          get                     Read it.
+        """);
+    assertThat(Usage.of(get)).isEqualTo("""
+        Read it.
+        Details.
+
+        Usage: spike get <path> [flags]
+
+        Flags:
+          -v, --version N         the version (default: 0)
+          --a-flag-longer-than-its-column %sword
+                                  end
+        """.formatted("word ".repeat(22)));
   }
 
   @Test

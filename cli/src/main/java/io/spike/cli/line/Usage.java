@@ -18,17 +18,16 @@ public final class Usage {
     for (String line : command.description()) {
       text.append(line).append('\n');
     }
-    text.append("\nUsage: ").append(command.path());
-    if (!command.synopsis().isEmpty())
-      text.append(' ').append(command.synopsis());
-    if (!command.commands().isEmpty())
-      text.append(" <command>");
-    if (!command.flags().isEmpty())
-      text.append(" [flags]");
-    text.append('\n');
+    text.append("\nUsage: ").append(synopsis(command)).append('\n');
     section(text, "Commands", commands(command));
     section(text, "Flags", flags(command));
     return text.toString();
+  }
+
+  /** Returns how the command is invoked, such as {@code spike secret get <path> [key] [flags]}. */
+  public static String synopsis(Command command) {
+    return command.path() + (command.synopsis().isEmpty() ? "" : " " + command.synopsis())
+        + (command.commands().isEmpty() ? "" : " <command>") + (command.flags().isEmpty() ? "" : " [flags]");
   }
 
   private static List<String[]> commands(Command group) {
