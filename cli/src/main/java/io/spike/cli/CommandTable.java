@@ -41,7 +41,8 @@ public final class CommandTable {
   }
 
   /** Creates the command that the leading words name; returns null if they name a group or nothing. */
-  @Nullable Verb find(List<String> words) {
+  @Nullable
+  Verb find(List<String> words) {
     Entry entry = words.isEmpty() ? null : entries.get(words.getFirst());
     if (entry instanceof Group group)
       return group.table.get().find(words.subList(1, words.size()));

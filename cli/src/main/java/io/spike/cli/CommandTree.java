@@ -27,20 +27,20 @@ public final class CommandTree {
   static final String VERSION = "--version";
 
   private static final CommandTable TOP = new CommandTable()
-        .group("secret", () -> SecretCommands.table())
-        .group("policy", () -> PolicyCommands.table())
-        .group("cipher", () -> CipherCommands.table())
-        .group("audit", () -> AuditCommands.table())
-        .group("tenant", () -> TenantCommands.table())
-        .group("tenancy", () -> TenancyCommands.table())
-        .group("operator", () -> OperatorCommands.table())
-        .add("run", () -> new SecretRun())
-        .add("watch", () -> new WatchChanges())
-        .add("why", () -> new Why())
-        .add("status", () -> new Status())
-        .add("bootstrap", () -> new Bootstrap())
-        .add("completion", () -> new Completion())
-        .add("version", () -> new Version());
+      .group("secret", () -> SecretCommands.table())
+      .group("policy", () -> PolicyCommands.table())
+      .group("cipher", () -> CipherCommands.table())
+      .group("audit", () -> AuditCommands.table())
+      .group("tenant", () -> TenantCommands.table())
+      .group("tenancy", () -> TenancyCommands.table())
+      .group("operator", () -> OperatorCommands.table())
+      .add("run", () -> new SecretRun())
+      .add("watch", () -> new WatchChanges())
+      .add("why", () -> new Why())
+      .add("status", () -> new Status())
+      .add("bootstrap", () -> new Bootstrap())
+      .add("completion", () -> new Completion())
+      .add("version", () -> new Version());
 
   private CommandTree() {}
 

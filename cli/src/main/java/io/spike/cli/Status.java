@@ -31,7 +31,8 @@ final class Status extends ClusterVerb {
     Format format = Format.of(parsed);
     return client -> {
       ClusterAnswer cluster = client.cluster();
-      new Renderer(console.out(), format, Renderer.Style.GO).print(RawJson.of(ClusterCodecs.CLUSTER_ANSWER.encode(cluster)), () -> printTable(console.out(), cluster));
+      new Renderer(console.out(), format, Renderer.Style.GO)
+          .print(RawJson.of(ClusterCodecs.CLUSTER_ANSWER.encode(cluster)), () -> printTable(console.out(), cluster));
       return serves(cluster) ? ExitCode.OK : ExitCode.NOT_READY;
     };
   }

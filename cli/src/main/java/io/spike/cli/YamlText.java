@@ -85,7 +85,7 @@ final class YamlText {
       case Map<?, ?> _ -> "{}";
       case List<?> _ -> "[]";
       case RawJson literal -> literal.text();
-      case Number _, Boolean _, Instant _ -> Renderer.text(value);
+      case Number _,Boolean _,Instant _ -> Renderer.text(value);
       default -> string(value.toString(), blockIndent);
     };
   }

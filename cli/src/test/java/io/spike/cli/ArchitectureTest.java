@@ -25,7 +25,8 @@ class ArchitectureTest {
       resideInAnyPackage("io.spike.nexus..", "io.spike.raft..").and(not(belongToAnyOf(SurvivorBackup.class))));
 
   @ArchTest
-  static final ArchRule ONLY_QUORUM_RECOVERY_READS_A_NODES_FILES = noClasses().that(not(belongToAnyOf(RaftRecover.class)))
+  static final ArchRule ONLY_QUORUM_RECOVERY_READS_A_NODES_FILES = noClasses()
+      .that(not(belongToAnyOf(RaftRecover.class)))
       .should().dependOnClassesThat(belongToAnyOf(SurvivorBackup.class));
 
   /** Shards come from the Keepers as locked bytes. */

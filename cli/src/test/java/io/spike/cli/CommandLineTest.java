@@ -65,7 +65,8 @@ class CommandLineTest {
   @Test
   void everyListedCommandCanBeInvokedByItsName() {
     Command root = CommandTree.whole();
-    root.commands().stream().filter(command -> !Programs.named(new String[]{command.name()})).forEach(this::assertInvocable);
+    root.commands().stream().filter(command -> !Programs.named(new String[]{command.name()}))
+        .forEach(this::assertInvocable);
   }
 
   private void assertInvocable(Command command) {

@@ -32,14 +32,17 @@ class QuickClassPathTest {
   @Test
   void a_command_loads_no_other_command_and_no_other_group() throws Exception {
     try (QuickLoader loader = new QuickLoader()) {
-      Method forArguments = loader.loadClass("io.spike.cli.CommandTree").getDeclaredMethod("forArguments", String[].class);
+      Method forArguments = loader.loadClass("io.spike.cli.CommandTree").getDeclaredMethod("forArguments",
+          String[].class);
       forArguments.setAccessible(true);
       forArguments.invoke(null, (Object) new String[]{"secret", "get", "db/creds"});
 
       List<Class<?>> loaded = List.copyOf(loader.loaded);
-      assertThat(loaded).filteredOn(loader.loadClass("io.spike.cli.Verb")::isAssignableFrom).extracting(Class::getSimpleName)
+      assertThat(loaded).filteredOn(loader.loadClass("io.spike.cli.Verb")::isAssignableFrom)
+          .extracting(Class::getSimpleName)
           .containsExactlyInAnyOrder("Verb", "ClusterVerb", "SecretGet");
-      assertThat(loaded).extracting(Class::getSimpleName).filteredOn(name -> name.endsWith("Commands")).containsExactly("SecretCommands");
+      assertThat(loaded).extracting(Class::getSimpleName).filteredOn(name -> name.endsWith("Commands"))
+          .containsExactly("SecretCommands");
     }
   }
 
@@ -50,7 +53,8 @@ class QuickClassPathTest {
 
     QuickLoader() {
       super(Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(entry -> !SERVERS.matcher(entry).matches()).map(QuickClassPathTest::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+          .filter(entry -> !SERVERS.matcher(entry).matches()).map(QuickClassPathTest::url).toArray(URL[]::new),
+          ClassLoader.getPlatformClassLoader());
     }
 
     @Override

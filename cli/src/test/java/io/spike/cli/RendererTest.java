@@ -26,15 +26,20 @@ class RendererTest {
   private static final Runnable NO_TEXT = () -> {
     throw new AssertionError("the text form was printed");
   };
-  private static final List<String> FRAGMENTS = List.of("a", "true", "1", " ", "\n", ": ", "- ", "#", "'", "\"", "\\", "\u00e4", "\033", "{", "|");
+  private static final List<String> FRAGMENTS = List.of("a", "true", "1", " ", "\n", ": ", "- ", "#", "'", "\"", "\\",
+      "\u00e4", "\033", "{", "|");
 
   @Test
   void yamlIsIndentedAsTheStyleRequires() {
-    Fields document = new Fields().add("at", Instant.EPOCH).add("nodes", List.of(new Fields().add("use", Map.of("n", 1)).add("none", null)));
+    Fields document = new Fields().add("at", Instant.EPOCH).add("nodes",
+        List.of(new Fields().add("use", Map.of("n", 1)).add("none", null)));
 
-    assertThat(print(Format.YAML, Style.DEFAULT, document)).isEqualTo("at: 1970-01-01T00:00:00Z\nnodes:\n- use:\n    \"n\": 1\n  none: null\n");
-    assertThat(print(Format.YAML, Style.INDENTED_LISTS, document)).endsWith("nodes:\n  - use:\n      \"n\": 1\n    none: null\n");
-    assertThat(print(Format.YAML, Style.GO, document)).endsWith("nodes:\n    - use:\n          \"n\": 1\n      none: null\n");
+    assertThat(print(Format.YAML, Style.DEFAULT, document))
+        .isEqualTo("at: 1970-01-01T00:00:00Z\nnodes:\n- use:\n    \"n\": 1\n  none: null\n");
+    assertThat(print(Format.YAML, Style.INDENTED_LISTS, document))
+        .endsWith("nodes:\n  - use:\n      \"n\": 1\n    none: null\n");
+    assertThat(print(Format.YAML, Style.GO, document))
+        .endsWith("nodes:\n    - use:\n          \"n\": 1\n      none: null\n");
   }
 
   @ParameterizedTest
@@ -73,7 +78,8 @@ class RendererTest {
 
   @Test
   void csvQuotesCellsAndDisablesFormulas() {
-    assertThat(render(Format.CSV, Style.DEFAULT, renderer -> renderer.csv(List.of("=1+1", "-2,3", "a\"b", "\t@x\r\n", ""))))
+    assertThat(
+        render(Format.CSV, Style.DEFAULT, renderer -> renderer.csv(List.of("=1+1", "-2,3", "a\"b", "\t@x\r\n", ""))))
         .isEqualTo("'=1+1,\"'-2,3\",\"a\"\"b\",\\t@x\\r\\n,\r\n");
   }
 

@@ -32,10 +32,13 @@ final class DevPs implements DevVerb {
     List<Fields> processes = new ArrayList<>();
     for (List<String> row : ControlClient.ask(DevVerb.running(given), "ps")) {
       table.row(row.stream().map(cell -> cell.equals("0") ? "-" : cell).toArray(String[]::new));
-      processes.add(new Fields().add("name", row.get(0)).add("role", row.get(1)).add("pid", Long.parseLong(row.get(2))).add("address", row.get(3)).add("data", row.get(4)));
+      processes.add(new Fields().add("name", row.get(0)).add("role", row.get(1)).add("pid", Long.parseLong(row.get(2)))
+          .add("address", row.get(3)).add("data", row.get(4)));
     }
     // JSON is YAML too.
-    out.print(format == Format.HUMAN ? table.toString() : new String(Renderer.json(processes), StandardCharsets.UTF_8) + "\n");
+    out.print(format == Format.HUMAN
+        ? table.toString()
+        : new String(Renderer.json(processes), StandardCharsets.UTF_8) + "\n");
     out.flush();
     return ExitCode.OK;
   }

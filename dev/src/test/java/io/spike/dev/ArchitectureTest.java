@@ -17,5 +17,6 @@ class ArchitectureTest {
   /** Servers run as child processes. Shards come from the Keepers as locked bytes. */
   @ArchTest
   static final ArchRule NO_SERVER_CODE_IS_LINKED = noClasses().should().dependOnClassesThat(
-      resideInAnyPackage("io.spike.nexus..", "io.spike.raft..", "io.spike.store..").and(not(belongToAnyOf(SecretBytes.class))));
+      resideInAnyPackage("io.spike.nexus..", "io.spike.raft..", "io.spike.store..")
+          .and(not(belongToAnyOf(SecretBytes.class))));
 }

@@ -91,7 +91,8 @@ final class Rows {
       fields.add(columns.get(i), values[i] instanceof Instant time ? Renderer.text(time) : values[i]);
     }
     renderer.record(fields, () -> table().row(shown.stream().map(i -> Renderer.text(values[i] instanceof Instant time
-        ? time.truncatedTo(ChronoUnit.MILLIS) : values[i])).toArray(String[]::new)));
+        ? time.truncatedTo(ChronoUnit.MILLIS)
+        : values[i])).toArray(String[]::new)));
   }
 
   /**
@@ -114,7 +115,8 @@ final class Rows {
   static void printGap(PrintStream out, Format format, int columns, AuditGap gap) {
     switch (format) {
       case HUMAN -> out.println("INCOMPLETE: " + gap.reason() + (gap.tenant().isEmpty() ? "" : " " + gap.tenant()));
-      case CSV -> new Renderer(out, format).csv(IntStream.range(0, columns).mapToObj(i -> i == 0 ? "INCOMPLETE: " + gap.message() : "").toList());
+      case CSV -> new Renderer(out, format)
+          .csv(IntStream.range(0, columns).mapToObj(i -> i == 0 ? "INCOMPLETE: " + gap.message() : "").toList());
       case JSON, YAML -> new Rows(out, format, 0, "incomplete", "tenant", "message").row(gap.reason(), gap.tenant(),
           gap.message());
     }

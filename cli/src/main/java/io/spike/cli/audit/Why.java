@@ -52,7 +52,8 @@ public final class Why extends ClusterVerb {
         return gaps.end(console, format);
       }
       answer.gaps().forEach(gaps);
-      new Renderer(console.out(), format).print(RawJson.of(ReportCodecs.WHY_ANSWER.encode(answer)), () -> print(console.out(), answer));
+      new Renderer(console.out(), format).print(RawJson.of(ReportCodecs.WHY_ANSWER.encode(answer)),
+          () -> print(console.out(), answer));
       // The JSON object has its gaps already.
       return format == Format.JSON ? gaps.report(console) : gaps.end(console, format);
     };

@@ -105,8 +105,11 @@ final class ImportReport {
   }
 
   void print(PrintStream out, Format format) {
-    Fields document = new Fields().add("dryRun", dryRun).add("complete", complete).add("versions", fields(versions)).add("policies", fields(policies))
-        .add("notCarried", losses.stream().map(loss -> new Fields().add("what", loss.what).add("why", loss.why)).toList()).add("endedBy", endedBy);
+    Fields document = new Fields().add("dryRun", dryRun).add("complete", complete).add("versions", fields(versions))
+        .add("policies", fields(policies))
+        .add("notCarried",
+            losses.stream().map(loss -> new Fields().add("what", loss.what).add("why", loss.why)).toList())
+        .add("endedBy", endedBy);
     new Renderer(out, format).print(document, () -> printText(out));
   }
 

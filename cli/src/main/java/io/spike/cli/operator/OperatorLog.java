@@ -92,7 +92,8 @@ public final class OperatorLog extends ClusterVerb {
           return ExitCode.OK;
         continue;
       }
-      page.entries().forEach(entry -> renderer.record(RawJson.of(LogCodecs.line(entry)), () -> print(console.out(), entry)));
+      page.entries()
+          .forEach(entry -> renderer.record(RawJson.of(LogCodecs.line(entry)), () -> print(console.out(), entry)));
       page.entries().forEach(omissions::sent);
       console.flush();
       next = page.next();

@@ -85,14 +85,16 @@ public final class OperatorMembers extends ClusterVerb {
 
   private static void print(PrintStream out, Format format, List<MemberDetails> members) {
     RawJson json = RawJson.of(MemberCodecs.ANSWER.encode(new MembersAnswer(members, null)));
-    List<Fields> yaml = members.stream().map(member -> new Fields().add("name", member.name()).add("state", member.state())
-        .add("leads", member.leads()).add("address", member.address()).add("raftAddress", member.raftAddress())
-        .add("zone", member.zone()).add("reason", member.reason())).toList();
+    List<Fields> yaml = members.stream()
+        .map(member -> new Fields().add("name", member.name()).add("state", member.state())
+            .add("leads", member.leads()).add("address", member.address()).add("raftAddress", member.raftAddress())
+            .add("zone", member.zone()).add("reason", member.reason()))
+        .toList();
     new Renderer(out, format).print(json, new Fields().add("members", yaml), () -> {
-        Table table = new Table("NODE", "STATE", "LEADS", "ZONE", "ADDRESS", "RAFT ADDRESS", "");
-        members.forEach(member -> table.row(member.name(), member.state(), member.leads() ? "yes" : "",
-            member.zone(), member.address(), member.raftAddress(), member.reason()));
-        table.print(out);
-      });
+      Table table = new Table("NODE", "STATE", "LEADS", "ZONE", "ADDRESS", "RAFT ADDRESS", "");
+      members.forEach(member -> table.row(member.name(), member.state(), member.leads() ? "yes" : "",
+          member.zone(), member.address(), member.raftAddress(), member.reason()));
+      table.print(out);
+    });
   }
 }

@@ -64,11 +64,11 @@ public final class PolicyExplain extends ClusterVerb {
 
   private static void print(PrintStream out, Format format, ExplainAnswer answer) {
     new Renderer(out, format).print(RawJson.of(PolicyCheckCodecs.EXPLAIN_ANSWER.encode(answer)), () -> {
-        ExplainAnswer.PolicyVersion policy = answer.policy();
-        out.println((answer.allowed() ? "Allowed: " : "Denied: ") + answer.reason()
-            + (policy == null ? "" : ", written at " + policy.position()));
-        answer.near().forEach(near -> out.print("  policy " + near.policy().name() + " version "
-            + near.policy().version() + ", written at " + near.policy().position() + ", " + near.missing() + "\n"));
-      });
+      ExplainAnswer.PolicyVersion policy = answer.policy();
+      out.println((answer.allowed() ? "Allowed: " : "Denied: ") + answer.reason()
+          + (policy == null ? "" : ", written at " + policy.position()));
+      answer.near().forEach(near -> out.print("  policy " + near.policy().name() + " version "
+          + near.policy().version() + ", written at " + near.policy().position() + ", " + near.missing() + "\n"));
+    });
   }
 }

@@ -54,12 +54,12 @@ public final class PolicyGet extends ClusterVerb {
   private static void print(PrintStream out, Format format, PolicyDetails policy) {
     RawJson json = RawJson.of(PolicyCodecs.ANSWER.encode(new PolicyAnswer(policy, null)));
     new Renderer(out, format, Renderer.Style.GO).print(json, yaml(policy), () -> {
-        out.print("POLICY DETAILS\n=============\n\nName: " + policy.name() + "\n");
-        out.print("SPIFFE ID Pattern: " + policy.spiffeIdPattern() + "\nPath Pattern: " + policy.pathPattern() + "\n");
-        out.print("Permissions: " + String.join(", ", policy.permissions()) + "\n");
-        out.print(
-            "Created At: " + seconds(policy.createdAt()) + "\nUpdated At: " + seconds(policy.updatedAt()) + "\n\n");
-      });
+      out.print("POLICY DETAILS\n=============\n\nName: " + policy.name() + "\n");
+      out.print("SPIFFE ID Pattern: " + policy.spiffeIdPattern() + "\nPath Pattern: " + policy.pathPattern() + "\n");
+      out.print("Permissions: " + String.join(", ", policy.permissions()) + "\n");
+      out.print(
+          "Created At: " + seconds(policy.createdAt()) + "\nUpdated At: " + seconds(policy.updatedAt()) + "\n\n");
+    });
   }
 
   private static String seconds(Instant time) {
@@ -68,8 +68,10 @@ public final class PolicyGet extends ClusterVerb {
 
   /** Go's YAML package lowers the fields' names, and shows two that are never filled. */
   static Fields yaml(PolicyDetails policy) {
-    return new Fields().add("id", policy.name()).add("name", policy.name()).add("spiffeidpattern", policy.spiffeIdPattern())
-        .add("pathpattern", policy.pathPattern()).add("permissions", policy.permissions()).add("createdat", policy.createdAt())
+    return new Fields().add("id", policy.name()).add("name", policy.name())
+        .add("spiffeidpattern", policy.spiffeIdPattern())
+        .add("pathpattern", policy.pathPattern()).add("permissions", policy.permissions())
+        .add("createdat", policy.createdAt())
         .add("updatedat", policy.updatedAt()).add("idregex", null).add("pathregex", null);
   }
 }

@@ -58,13 +58,15 @@ public final class PolicyHistory extends ClusterVerb {
 
   private static void print(PrintStream out, Format format, List<Change> changes) {
     RawJson json = RawJson.of(PolicyHistoryCodecs.ANSWER.encode(new PolicyHistoryAnswer(changes, 0, null)));
-    List<Fields> yaml = changes.stream().map(change -> new Fields().add("version", change.version()).add("deleted", change.deleted())
-        .add("position", change.position()).add("time", change.time()).add("actor", change.actor())).toList();
+    List<Fields> yaml = changes.stream()
+        .map(change -> new Fields().add("version", change.version()).add("deleted", change.deleted())
+            .add("position", change.position()).add("time", change.time()).add("actor", change.actor()))
+        .toList();
     new Renderer(out, format).print(json, new Fields().add("changes", yaml), () -> {
-        Table table = new Table("VERSION", "WHAT", "POSITION", "TIME", "BY");
-        changes.forEach(change -> table.row(Long.toString(change.version()), change.deleted() ? "deleted" : "written",
-            change.position().toString(), GoTime.format(change.time()), change.actor()));
-        table.print(out);
-      });
+      Table table = new Table("VERSION", "WHAT", "POSITION", "TIME", "BY");
+      changes.forEach(change -> table.row(Long.toString(change.version()), change.deleted() ? "deleted" : "written",
+          change.position().toString(), GoTime.format(change.time()), change.actor()));
+      table.print(out);
+    });
   }
 }

@@ -54,11 +54,11 @@ public final class PolicyLint extends ClusterVerb {
   private static void print(Console console, Format format, LintAnswer answer) {
     PrintStream out = console.out();
     new Renderer(out, format).print(RawJson.of(PolicyCheckCodecs.LINT_ANSWER.encode(answer)), () -> {
-        answer.findings()
-            .forEach(finding -> out.println(finding.policy() + ": " + finding.rule() + ": " + finding.text()));
-        if (answer.unchecked() > 0)
-          console.hint("whether they are used was not looked at for " + answer.unchecked()
-              + " policies: there are too many policies and secrets");
-      });
+      answer.findings()
+          .forEach(finding -> out.println(finding.policy() + ": " + finding.rule() + ": " + finding.text()));
+      if (answer.unchecked() > 0)
+        console.hint("whether they are used was not looked at for " + answer.unchecked()
+            + " policies: there are too many policies and secrets");
+    });
   }
 }

@@ -67,9 +67,11 @@ final class Rehearsal {
   static int print(Console console, Format format, List<Effect> effects, Gaps gaps) {
     Renderer renderer = new Renderer(console.out(), format);
     for (Effect effect : effects) {
-      renderer.record(RawJson.of(SimulateCodecs.line(effect)), () -> console.out().println((effect.gains() ? "+ " : "- ") + effect.actor() + (effect.gains() ? " gains " : " loses ")
-            + effect.operation() + " of " + effect.path() + " by " + effect.rule() + "; asked for " + effect.count()
-            + (effect.count() == 1 ? " time" : " times") + ", last " + effect.last().truncatedTo(ChronoUnit.SECONDS)));
+      renderer.record(RawJson.of(SimulateCodecs.line(effect)), () -> console.out()
+          .println((effect.gains() ? "+ " : "- ") + effect.actor() + (effect.gains() ? " gains " : " loses ")
+              + effect.operation() + " of " + effect.path() + " by " + effect.rule() + "; asked for " + effect.count()
+              + (effect.count() == 1 ? " time" : " times") + ", last "
+              + effect.last().truncatedTo(ChronoUnit.SECONDS)));
     }
     if (effects.isEmpty() && gaps.isEmpty())
       console.hint("nobody who asked for anything would lose or gain it");

@@ -84,7 +84,8 @@ public final class SecretList extends ClusterVerb {
     for (ListNamesRequest request = first;;) {
       ListNamesAnswer page = client.names(request);
       for (ListNamesAnswer.Name name : page.names()) {
-        renderer.element(first.withDeleted() ? new Fields().add("path", name.path()).add("deleted", name.deleted()) : name.path(),
+        renderer.element(
+            first.withDeleted() ? new Fields().add("path", name.path()).add("deleted", name.deleted()) : name.path(),
             () -> console.out().print("- " + name.path() + (name.deleted() ? " (deleted)" : "") + "\n"));
       }
       console.flush();

@@ -80,18 +80,19 @@ public final class TenancyCheck extends ClusterVerb {
 
   private static void print(PrintStream out, Format format, List<Result> results) {
     new Renderer(out, format).print(results.stream().map(TenancyCheck::fields).toList(), () -> {
-        Table table = new Table("ID", "CATEGORY", "LEVEL", "RESULT", "WHAT");
-        results.forEach(result -> table.row(result.check.id(), result.check.category(),
-            Integer.toString(result.check.level()), result.word(), String.join(", ", result.faults)));
-        table.print(out);
-        results.stream().filter(result -> !result.faults.isEmpty())
-            .forEach(result -> out.print("\n" + result.check.id() + ": " + result.check.advice() + "\n"));
-      });
+      Table table = new Table("ID", "CATEGORY", "LEVEL", "RESULT", "WHAT");
+      results.forEach(result -> table.row(result.check.id(), result.check.category(),
+          Integer.toString(result.check.level()), result.word(), String.join(", ", result.faults)));
+      table.print(out);
+      results.stream().filter(result -> !result.faults.isEmpty())
+          .forEach(result -> out.print("\n" + result.check.id() + ": " + result.check.advice() + "\n"));
+    });
   }
 
   private static Fields fields(Result result) {
     return new Fields().add("id", result.check.id()).add("category", result.check.category())
-        .add("level", Integer.toString(result.check.level())).add("result", result.word()).add("what", String.join(", ", result.faults))
+        .add("level", Integer.toString(result.check.level())).add("result", result.word())
+        .add("what", String.join(", ", result.faults))
         .add("advice", result.faults.isEmpty() ? "" : result.check.advice());
   }
 }

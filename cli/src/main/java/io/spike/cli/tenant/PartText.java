@@ -19,16 +19,16 @@ final class PartText {
   static void print(PrintStream out, Format format, List<Part> parts) {
     RawJson json = RawJson.of(TenantPartCodecs.ANSWER.encode(new TenantPartsAnswer(parts, null)));
     new Renderer(out, format, Renderer.Style.INDENTED_LISTS).print(json, () -> {
-        Table table = new Table("PART", "WHAT", "USE", "LIMIT");
-        for (Part part : parts) {
-          for (TenantLimit limit : TenantLimit.values()) {
-            String use = TenantText.number(part.use(), limit);
-            String most = TenantText.number(part.limits(), limit);
-            if (!(use + most).isEmpty())
-              table.row(part.part(), limit.wire(), use, most);
-          }
+      Table table = new Table("PART", "WHAT", "USE", "LIMIT");
+      for (Part part : parts) {
+        for (TenantLimit limit : TenantLimit.values()) {
+          String use = TenantText.number(part.use(), limit);
+          String most = TenantText.number(part.limits(), limit);
+          if (!(use + most).isEmpty())
+            table.row(part.part(), limit.wire(), use, most);
         }
-        table.print(out);
-      });
+      }
+      table.print(out);
+    });
   }
 }

@@ -45,14 +45,16 @@ public final class TenantGrants extends ClusterVerb {
 
   private static void print(Console console, Format format, List<Grant> grants) {
     RawJson json = RawJson.of(TenantGrantCodecs.ANSWER.encode(new TenantGrantsAnswer(grants, null)));
-    List<Fields> yaml = grants.stream().map(grant -> new Fields().add("position", grant.position()).add("time", grant.time())
-        .add("until", grant.until()).add("actor", grant.actor()).add("reason", grant.reason())).toList();
+    List<Fields> yaml = grants.stream()
+        .map(grant -> new Fields().add("position", grant.position()).add("time", grant.time())
+            .add("until", grant.until()).add("actor", grant.actor()).add("reason", grant.reason()))
+        .toList();
     new Renderer(console.out(), format).print(json, yaml, () -> {
-        Table table = new Table("POSITION", "TIME", "UNTIL", "BY", "REASON");
-        grants.forEach(grant -> table.row(grant.position().toString(),
-            GoTime.format(grant.time().truncatedTo(ChronoUnit.SECONDS)),
-            GoTime.format(grant.until().truncatedTo(ChronoUnit.SECONDS)), grant.actor(), grant.reason()));
-        table.print(console.out());
-      });
+      Table table = new Table("POSITION", "TIME", "UNTIL", "BY", "REASON");
+      grants.forEach(grant -> table.row(grant.position().toString(),
+          GoTime.format(grant.time().truncatedTo(ChronoUnit.SECONDS)),
+          GoTime.format(grant.until().truncatedTo(ChronoUnit.SECONDS)), grant.actor(), grant.reason()));
+      table.print(console.out());
+    });
   }
 }

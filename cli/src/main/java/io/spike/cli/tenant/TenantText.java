@@ -24,31 +24,32 @@ final class TenantText {
   /** All that is known about one. */
   static void print(PrintStream out, Format format, TenantDetails tenant) {
     new Renderer(out, format).print(RawJson.of(TenantCodecs.details(tenant)), yaml(tenant), () -> {
-        out.print("Name:    " + tenant.name() + "\nState:   " + tenant.state() + "\nCreated: "
-            + GoTime.format(tenant.createdAt().truncatedTo(ChronoUnit.SECONDS)) + "\n");
-        if (!tenant.tenantClass().isEmpty())
-          out.println("Class:   " + tenant.tenantClass());
-        if (!tenant.labels().isEmpty())
-          out.println("Labels:  " + tenant.labels().entrySet().stream().map(Object::toString)
-              .collect(Collectors.joining(", ")));
-        if (tenant.closedToOperator())
-          out.print("Closed:  superusers get no values without a grant\n");
-        if (tenant.threshold() > 0)
-          out.print("Key:     of its holders, " + tenant.threshold() + " of " + tenant.shards() + " shards\n");
-        out.print("\n");
-        usage(out, List.of(tenant), false);
-      });
+      out.print("Name:    " + tenant.name() + "\nState:   " + tenant.state() + "\nCreated: "
+          + GoTime.format(tenant.createdAt().truncatedTo(ChronoUnit.SECONDS)) + "\n");
+      if (!tenant.tenantClass().isEmpty())
+        out.println("Class:   " + tenant.tenantClass());
+      if (!tenant.labels().isEmpty())
+        out.println("Labels:  " + tenant.labels().entrySet().stream().map(Object::toString)
+            .collect(Collectors.joining(", ")));
+      if (tenant.closedToOperator())
+        out.print("Closed:  superusers get no values without a grant\n");
+      if (tenant.threshold() > 0)
+        out.print("Key:     of its holders, " + tenant.threshold() + " of " + tenant.shards() + " shards\n");
+      out.print("\n");
+      usage(out, List.of(tenant), false);
+    });
   }
 
   /** All of them, a line each. */
   static void print(PrintStream out, Format format, List<TenantDetails> tenants) {
-    new Renderer(out, format).print(RawJson.of(TenantCodecs.details(tenants)), tenants.stream().map(TenantText::yaml).toList(), () -> {
-        Table table = new Table("TENANT", "STATE", "CLASS", "SECRETS", "CREATED");
-        tenants.forEach(tenant -> table.row(tenant.name(), tenant.state(), tenant.tenantClass(),
-            number(tenant.use(), TenantLimit.SECRETS),
-            GoTime.format(tenant.createdAt().truncatedTo(ChronoUnit.SECONDS))));
-        table.print(out);
-      });
+    new Renderer(out, format).print(RawJson.of(TenantCodecs.details(tenants)),
+        tenants.stream().map(TenantText::yaml).toList(), () -> {
+          Table table = new Table("TENANT", "STATE", "CLASS", "SECRETS", "CREATED");
+          tenants.forEach(tenant -> table.row(tenant.name(), tenant.state(), tenant.tenantClass(),
+              number(tenant.use(), TenantLimit.SECRETS),
+              GoTime.format(tenant.createdAt().truncatedTo(ChronoUnit.SECONDS))));
+          table.print(out);
+        });
   }
 
   /** Use against limits, of one or of all. */
@@ -70,7 +71,8 @@ final class TenantText {
 
   private static Fields yaml(TenantDetails tenant) {
     Fields fields = new Fields().add("name", tenant.name()).add("number", tenant.number()).add("state", tenant.state())
-        .add("createdAt", tenant.createdAt()).add("class", tenant.tenantClass()).add("labels", new TreeMap<>(tenant.labels()))
+        .add("createdAt", tenant.createdAt()).add("class", tenant.tenantClass())
+        .add("labels", new TreeMap<>(tenant.labels()))
         .add("limits", tenant.limits()).add("use", tenant.use()).add("closedToOperator", tenant.closedToOperator());
     return tenant.threshold() > 0 ? fields.add("shards", tenant.shards()).add("threshold", tenant.threshold()) : fields;
   }
