@@ -3,7 +3,6 @@ package io.spike.cli;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterKeeper;
 import io.spike.api.ClusterNode;
-import io.spike.api.Position;
 import io.spike.api.RootKeyStatus;
 import io.spike.api.SealState;
 import io.spike.api.wire.ClusterCodecs;

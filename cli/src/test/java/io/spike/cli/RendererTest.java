@@ -23,9 +23,6 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 class RendererTest {
 
-  private static final Runnable NO_TEXT = () -> {
-    throw new AssertionError("the text form was printed");
-  };
   private static final List<String> FRAGMENTS = List.of("a", "true", "1", " ", "\n", ": ", "- ", "#", "'", "\"", "\\",
       "\u00e4", "\033", "{", "|");
 
@@ -62,8 +59,8 @@ class RendererTest {
   void aStreamedListEqualsTheCompleteList(Format format) {
     for (List<Object> list : List.of(List.of(), List.<Object>of("a", Map.of("b", List.of(1, 2))))) {
       assertThat(render(format, Style.DEFAULT, renderer -> {
-        list.forEach(element -> renderer.element(element, NO_TEXT));
-        renderer.endList(NO_TEXT);
+        list.forEach(element -> renderer.element(element, RendererTest::noText));
+        renderer.endList(RendererTest::noText);
       })).isEqualTo(print(format, Style.DEFAULT, list));
     }
   }
@@ -81,6 +78,10 @@ class RendererTest {
     assertThat(
         render(Format.CSV, Style.DEFAULT, renderer -> renderer.csv(List.of("=1+1", "-2,3", "a\"b", "\t@x\r\n", ""))))
         .isEqualTo("'=1+1,\"'-2,3\",\"a\"\"b\",\\t@x\\r\\n,\r\n");
+  }
+
+  private static void noText() {
+    throw new AssertionError("the text form was printed");
   }
 
   private static Object value(Random random, int depth) {
@@ -104,7 +105,7 @@ class RendererTest {
   }
 
   private static String print(Format format, Style style, Object document) {
-    return render(format, style, renderer -> renderer.print(document, NO_TEXT));
+    return render(format, style, renderer -> renderer.print(document, RendererTest::noText));
   }
 
   private static String render(Format format, Style style, Consumer<Renderer> action) {

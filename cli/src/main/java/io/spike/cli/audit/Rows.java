@@ -1,8 +1,6 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditGap;
-import io.spike.api.wire.GoTime;
-import io.spike.api.wire.JsonText;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.Fields;
