@@ -82,7 +82,8 @@ public final class SecretMetadataGet extends ClusterVerb {
     List<Version> versions = details.versions().reversed();
     // Go's YAML package lowercases field names.
     Fields yaml = document(details, oldest, name -> name.toLowerCase(Locale.ROOT));
-    new Renderer(out, format, Renderer.Style.GO).print(document(details, oldest, name -> name), yaml, () -> printText(out, details, versions, oldest));
+    new Renderer(out, format, Renderer.Style.GO).print(document(details, oldest, name -> name), yaml,
+        () -> printText(out, details, versions, oldest));
   }
 
   private static Fields document(SecretDetails details, long oldest, UnaryOperator<String> naming) {
@@ -96,7 +97,8 @@ public final class SecretMetadataGet extends ClusterVerb {
       versions.put(version.number(), fields);
     }
     Fields metadata = new Fields(naming).add("currentVersion", details.currentVersion()).add("oldestVersion", oldest)
-        .add("createdTime", details.createdTime()).add("updatedTime", details.updatedTime()).add("maxVersions", details.maxVersions())
+        .add("createdTime", details.createdTime()).add("updatedTime", details.updatedTime())
+        .add("maxVersions", details.maxVersions())
         .add("readTime", details.readTime());
     if (details.casRequired())
       metadata.add("casRequired", true);
