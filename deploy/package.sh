@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Makes what is installed, from the distribution in cli/target/dist; `./spike package` runs it:
-#   spike-VERSION-linux-x64.tar.gz   the command and the servers, with a JVM of their own
-#   spike_VERSION_amd64.deb          the same with systemd units, users, settings in /etc/spike and completion; takes dpkg-deb
+# Builds the installable packages from the distribution in cli/target/dist. Run by `./spike package`.
+#   spike-VERSION-linux-x64.tar.gz   the command and the servers, with a bundled JVM
+#   spike_VERSION_amd64.deb          the same with systemd units, users, settings in /etc/spike and shell completion; requires dpkg-deb
 #   repository/                      the Java client as a Maven repository
-# Usage: deploy/package.sh [DIRECTORY]      default: target/package; what an earlier run left there is replaced
-# SPIKE_PACKAGE_CACHES=no: without AOT caches, for tests; that is quicker made, and starts are slower
+# Usage: deploy/package.sh [DIRECTORY]      default: target/package; output of an earlier run is replaced
+# SPIKE_PACKAGE_CACHES=no: omit the AOT caches, for tests; packaging is faster and startup is slower
 set -euo pipefail
 umask 022
 
@@ -17,7 +17,7 @@ maven_version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$root/pom.xml")
 version=${maven_version%-SNAPSHOT}
 image=$to/spike-$version
 
-# What is loaded from the JDK; jdeps finds java.desktop, java.sql and jdk.jfr besides, for parts of libraries that nothing here uses.
+# The required JDK modules. jdeps also reports java.desktop, java.sql and jdk.jfr, but only for library code that SPIKE does not use.
 modules=java.logging,java.management,java.naming,java.net.http,java.xml,jdk.management,jdk.unsupported
 
 caches=
@@ -25,14 +25,14 @@ caches=
 
 note() { echo "package: $*" >&2; }
 
-# Services run as users of their own, and the checkout may have been made and built under a umask that closes it to them.
+# Services run as dedicated users, and the checkout may have been created and built with a umask that denies them access.
 open_to_all() { chmod -R u=rwX,go=rX "$1"; }
 
-# The distribution with a JVM, and AOT caches made by that JVM. They hold wherever the image lies, while its files keep their times.
+# The distribution with a JVM, and AOT caches built by that JVM. The caches stay valid in any location if file times are preserved.
 make_image() {
   mkdir -p "$image/bin"
   "$jdk/bin/jlink" --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --output "$image/runtime"
-  # jlink copies the builder's certificate authorities. Commands and servers read the CA bundle of the machine that they run on.
+  # jlink copies the build machine's CA certificates. Commands and servers read the CA bundle of the machine that they run on.
   rm -f "$image/runtime/lib/security/cacerts"
   cp -r --preserve=timestamps "$dist/lib" "$dist"/*.flags "$root/LICENSE" "$image"
   cp "$root/spike" "$image/bin"
@@ -76,17 +76,17 @@ make_deb() {
 
 rm -rf "$image" "$to"/{spike-*.tar.gz,spike_*.deb,deb,repository}
 mkdir -p "$to"
-note "a JVM and AOT caches for it"
+note "building the JVM and its AOT caches"
 make_image
-note "the archive"
+note "building the archive"
 tar -C "$to" --owner=0 --group=0 -czf "$image-linux-x64.tar.gz" "spike-$version"
 if command -v dpkg-deb > /dev/null; then
-  note "the Debian package"
+  note "building the Debian package"
   make_deb
 else
-  note "no Debian package: it takes dpkg-deb, which is not here"
+  note "skipping the Debian package: dpkg-deb is not installed"
 fi
-note "the client's repository"
+note "building the client's Maven repository"
 add_artifact spike .
 add_artifact spike-api api
 add_artifact spike-identity identity

@@ -41,18 +41,18 @@ expect() {
   [ "$status" = "${exits-0}" ] || { echo "FAILED with $status: $*: $out" >&2; exit 1; }
   printf '$ %s\n%s\n\n' "$*" "$out"
   case $words in
-    !*) if grep -qF -- "${words#!}" <<< "$out"; then echo "FAILED: '${words#!}' is there" >&2; exit 1; fi ;;
-    *) grep -qF -- "$words" <<< "$out" || { echo "FAILED: no '$words'" >&2; exit 1; } ;;
+    !*) if grep -qF -- "${words#!}" <<< "$out"; then echo "FAILED: unexpected '${words#!}'" >&2; exit 1; fi ;;
+    *) grep -qF -- "$words" <<< "$out" || { echo "FAILED: missing '$words'" >&2; exit 1; } ;;
   esac
 }
 
-# The day before: a workload reads the database's password.
+# The day before: a workload reads the database password.
 spike secret put db/creds user=app password=old
 spike secret put db/other key=value
 spike policy create --name payments --path-pattern '^db/creds$' --spiffeid-pattern '^spiffe://spike\.ist/workload/payments$' --permissions read
 spike dev as "$payments" -- "$root/spike" secret get db/creds user > user
 grep -qx app user
-# A read is in the log within a second.
+# Reads reach the audit log within a second.
 until spike audit who-read db/creds | grep -q payments; do sleep 0.2; done
 
 echo "== The password of db/creds is found in a public repository. Who read it, and who could?"
@@ -95,7 +95,7 @@ json.dump(answer, open("less.json", "w"))
 json.dump({**json.load(open("answer.json")), "found": []}, open("empty.json", "w"))
 END
 for file in less.json empty.json; do
-  exits=8 expect 'Not proven' spike audit verify "$file" --log-key @log.key
+  exits=8 expect 'Verification failed' spike audit verify "$file" --log-key @log.key
   exits=8 expect 'not proven' python3 "$root/examples/verify.py" @log.key "$file"
 done
 echo "done"

@@ -50,7 +50,7 @@ stop
 echo "the cluster is stopped"
 show audit verify bundle.json --log-key @log.key
 if grep -q s3cret bundle.json; then
-  echo "the bundle holds the value" >&2
+  echo "the bundle contains the secret value" >&2
   exit 1
 fi
 

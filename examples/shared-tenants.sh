@@ -42,20 +42,20 @@ as() {
 
 # may ID COMMAND... and may_not ID COMMAND...: the command must succeed, or be denied (exit code 3).
 may() {
-  as "$@" > "$home/answer" 2>&1 || { cat "$home/answer" >&2; echo "DENIED, and should not be: $*" >&2; exit 1; }
+  as "$@" > "$home/answer" 2>&1 || { cat "$home/answer" >&2; echo "FAILED, expected success: $*" >&2; exit 1; }
   echo "allowed  $*"
 }
 may_not() {
   local code=0
   as "$@" > "$home/answer" 2>&1 < "$home/shard" || code=$?
-  [ "$code" = 3 ] || { cat "$home/answer" >&2; echo "ENDED WITH $code, and should be denied: $*" >&2; exit 1; }
+  [ "$code" = 3 ] || { cat "$home/answer" >&2; echo "FAILED with exit code $code, expected a denial: $*" >&2; exit 1; }
   echo "denied   $*"
 }
 
 # A well-formed shard as input for 'operator restore'.
 printf 'spike:1:%064d\n' 1 > "$home/shard"
 
-# The operator puts the secrets of both tenants.
+# The operator writes secrets for both tenants.
 for tenant in pepsi coca; do
   spike secret put "tenants/$tenant/db/credentials" user="$tenant" 2> /dev/null
   spike secret put "tenants/$tenant/api/keys" key="$tenant" 2> /dev/null
@@ -89,7 +89,7 @@ spike policy create --name=pepsi-admin \
   --spiffeid-pattern="^spiffe://example\.org/tenant/pepsi/admin$" \
   --permissions="super"
 
-# Coca admin workload can manage all coca secrets: the same from a template
+# Coca admin workload can manage all coca secrets (the same policy, from a template)
 spike policy create --template tenant-admin --tenant coca
 
 echo "-- workloads"
@@ -117,7 +117,7 @@ echo "-- a tenant's pilot writes only that tenant's policies"
 may spike/pilot/scope/tenants/pepsi policy create --template tenant-workload-read --tenant pepsi --name own-read
 may spike/pilot/scope/tenants/pepsi secret list
 if grep -q coca "$home/answer"; then
-  echo "the scoped pilot of pepsi sees coca" >&2
+  echo "pepsi's scoped pilot can see coca" >&2
   exit 1
 fi
 may_not spike/pilot/scope/tenants/pepsi secret get tenants/coca/api/keys

@@ -27,7 +27,7 @@ HISTORY = {"format", "logKey", "checkpoint", "tenant", "first", "last", "beside"
 NOTE = re.compile("(([^\n]+)\n([1-9][0-9]{0,17})\n([A-Za-z0-9+/]{43}=)\n)\n((?:\u2014 [^ \n]+ [A-Za-z0-9+/]+={0,2}\n)+)")
 
 class Unproven(Exception):
-    """A bundle does not prove what it says."""
+    """A bundle failed verification."""
 
 def need(holds, sentence):
     if not holds:
@@ -137,7 +137,7 @@ def facts_of(data):
     return data[struct.unpack_from(">H", data, 2)[0] + 4:]
 
 def entry(data):
-    """Sequence, what the record says of the header, and the commitments of the parts."""
+    """Parse an entry into its sequence number, header fields and part commitments."""
     need(struct.unpack_from(">H", data)[0] == 1, "the entry is of a newer form than this verifier")
     at, parts = 160 + 4 * data[159], {}
     count, at = data[at], at + 1
@@ -175,7 +175,7 @@ def signatures(note, key):
     return [text[4:] for signer, text in [(line[1], unbase64(line[2])) for line in lines] if (signer, text[:4]) == key[:2]]
 
 def checkpoint(text, key):
-    """Root and size of a signed head."""
+    """Verify a signed tree head and return its root and size."""
     note = NOTE.fullmatch(text)
     need(note and note[2] == key[0], "the checkpoint is not of this log")
     signed = signatures(note, key)
@@ -183,7 +183,7 @@ def checkpoint(text, key):
     return unbase64(note[4]), int(note[3])
 
 def cosigned(text, witness):
-    """When a witness signed a head."""
+    """Verify a witness's cosignature on a tree head and report its time."""
     note, times = NOTE.fullmatch(text), []
     for signature in signatures(note, witness):
         times.append(int.from_bytes(signature[:8], "big"))
@@ -193,7 +193,7 @@ def cosigned(text, witness):
     return ", signed by %s at %d" % (witness[0], max(times))
 
 def opened(parts, commitments, text=False):
-    """What the descriptor says, if it is opened; with text the value may be, too."""
+    """Verify the disclosed parts and return the descriptor's fields. With text, the value may also be disclosed."""
     said = [None] * 6
     need(len(parts) <= 1 + text, "more than the descriptor is opened")
     for number, part in enumerate(parts, 1):
@@ -206,7 +206,7 @@ def opened(parts, commitments, text=False):
     return said
 
 def verify(data, key):
-    """What a file proves, and whether that is incomplete."""
+    """Verify a file. Return a summary and whether the result is incomplete."""
     name, key_hash, public = key
     bundle = json.loads(data.decode("utf-8"), object_pairs_hook=once)
     if isinstance(bundle, dict) and bundle.get("format") in ("spike-audit-span/1", "spike-audit-span/2"):
@@ -232,7 +232,7 @@ def verify(data, key):
 # ---- spans
 
 def tree_root(leaves, begin, end, beside):
-    """The root over the leaves from begin to end, of which some are known, by index and ascending, and others by their subtrees."""
+    """Compute the root of the leaves from begin to end, from known leaves (sorted by index) and subtree hashes for the rest."""
     if not leaves:
         need(beside and len(beside[0]) == 32, "the proof has the wrong length")
         return beside.pop(0)
@@ -243,7 +243,7 @@ def tree_root(leaves, begin, end, beside):
     return sha256(b"\1", tree_root(leaves[:cut], begin, middle, beside), tree_root(leaves[cut:], middle, end, beside))
 
 def answers(stored, one):
-    """What an AccessRecorded entry tells of, each as actor, operation, path, policy; refuses where any is missing."""
+    """Return an AccessRecorded entry's records as (actor, operation, path, policy). Fail if any is missing."""
     facts = facts_of(stored)
     first, last, seed, found, leaves = *struct.unpack_from(">QQ", facts, 8), unbase64(one["seed"]), [], []
     for number, text in enumerate(one["answers"], first):
@@ -255,14 +255,14 @@ def answers(stored, one):
     return found
 
 class Told:
-    """What entries tell that are in the log, one after the other."""
+    """Collects the records of verified log entries, in order."""
 
     def __init__(self, texts):
         self.texts, self.answers, self.missing, self.closed, self.known = texts, 0, 0, 0, {}
         self.erased, self.removed, self.lacking = set(), {}, {}
 
     def proven(self, data):
-        """Notes what an entry of the log removed."""
+        """Track what a log entry removed."""
         record, facts = entry(data)[1], facts_of(data)
         if record["kind"] == "TenantErased":
             self.erased.add(struct.unpack_from(">I", facts)[0])
@@ -380,7 +380,7 @@ def nanos(time):
     return (since.days * 86400 + since.seconds) * 10**9 + int(fraction.ljust(9, "0"))
 
 class Query:
-    """The query of findings; old for their first format."""
+    """The query in a findings file. old selects the first format version."""
 
     def __init__(self, text, old):
         self.flags, self.old, at = {}, old, 0
@@ -404,7 +404,7 @@ class Query:
         return self["policy"] in ("", rule) or not self.old and rule == named or rule.startswith(named + " version ")
 
     def selects(self, record, tenant):
-        """Whether it selects a record whose tenant has this name; a blinded request id counts as matching."""
+        """Whether the query matches a record of the named tenant. A blinded request ID counts as a match."""
         path = "tenants/%s/%s" % (tenant, record.path) if record.inner and record.tenant else record.path
         target = "" if self.old else record.target
         outcomes = {"done": not record.outcome, "failed": record.outcome, "lost": not self.old and record.outcome.startswith("lost")}
@@ -454,7 +454,7 @@ def verify_findings(findings, key):
 # ---- histories
 
 def verify_history(pages, key):
-    """Of a tenant, a page a line, one at a time in memory; what it proves, and the signed head."""
+    """Verify a tenant's history, streaming one page per line. Return a summary and the signed tree head."""
     name, key_hash, public = key
     told, next_one, count, head = Told(True), 1, 0, None
     for line in pages:

@@ -23,7 +23,7 @@ spike() { "$root/spike" "$@"; }
 dev() { "$root/spike" dev "$1" --data "$WORK/data" "${@:2}"; }
 say() { echo "$(date +%T) $*" >&2; }
 
-await() { # seconds, command...: until it succeeds
+await() { # SECONDS COMMAND...: retry the command until it succeeds
   local end=$((SECONDS + $1))
   until "${@:2}" > /dev/null 2>&1; do
     if [ $SECONDS -ge $end ]; then
@@ -48,7 +48,7 @@ by_hand() { # name, launcher, VARIABLE=value...
   fi
   dev stop "$name"
   stop_by_hand "$name"
-  # shellcheck disable=SC2016 # the inner shell's
+  # shellcheck disable=SC2016 # expanded by the inner shell
   setsid "$root/spike" dev as --data "$WORK/data" "spiffe://spike.ist/spike/$role/$name" -- \
     bash -c 'echo $$ > "$1"; mapfile -t set < "$2"; exec env -u SPIKE_ADDR -u SPIKE_NEXUS_API_URL "${set[@]}" "${@:5}" "$3" "$4"' \
     - "$WORK/$name.pid" "$WORK/$name.env" "$launcher" "$role" "${@:3}" >> "$WORK/$name.log" 2>&1 &
@@ -125,7 +125,7 @@ power_gone() {
 }
 
 backup_refused() {
-  await 60 proven
+  await 60 verified
   mv "$WORK/target" "$WORK/away"
   say 'the backup target is unavailable'
   await 60 eval 'spike status --timeout 1m | grep "^Backup.*;"'
@@ -135,7 +135,7 @@ backup_refused() {
   await 60 eval '! spike status --timeout 1m | grep "^Backup.*;"'
   spike status --timeout 1m | grep '^Backup' >&2
 }
-proven() { spike status --timeout 1m | grep -q '^Backup *proven'; }
+verified() { spike status --timeout 1m | grep -q '^Backup *verified'; }
 
 upgrade_half_way() {
   local before
@@ -160,12 +160,12 @@ upgrade_half_way() {
   for name in keeper-1 keeper-2 keeper-3; do
     say "upgrading $name; the leader resends its shard"
     by_hand "$name" "$root/spike"
-    await 60 grep -q 'took a shard' "$WORK/$name.log"
+    await 60 grep -q 'stored a shard' "$WORK/$name.log"
   done
   spike status >&2
 }
 levels() { spike operator log --kind FeatureLevelRaised | wc -l; }
-released() { # builds it once
+released() { # builds the earlier release, unless it is already built
   local commit=ccaaf63
   RELEASED=$root/target/released-$commit
   if [ ! -f "$RELEASED/cli/target/dist/built" ]; then
@@ -175,7 +175,7 @@ released() { # builds it once
   fi
   export RELEASED
 }
-faketime() { # prints where the library is
+faketime() { # prints the path of libfaketime
   local library
   library=$(find /usr/lib "$root/target/faketime" -name libfaketime.so.1 2> /dev/null | head -1)
   if [ -z "$library" ]; then

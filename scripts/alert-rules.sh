@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Has promtool check the alert rules of deploy/monitoring and run their tests. Takes the promtool on PATH, else that of the
-# distribution's package, which it fetches with apt-get and does not install.
+# Checks the alert rules in deploy/monitoring and runs their tests with promtool. If promtool is not on PATH, downloads the
+# distribution's package with apt-get and uses it without installing it.
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)

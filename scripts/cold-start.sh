@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# How long a cold `./spike secret get` takes, held against the shortest life a JVM can have: an empty main on the same JDK.
-# Both are started in turn, so that whatever else the machine does falls on both. Uses the running development cluster or
-# the one of the environment; with --own it starts one and stops it afterwards, with --data DIR it takes the development
-# cluster that runs there. --each prints every start, too: a line of 'get' or 'empty' and its microseconds.
+# Measures a cold `./spike secret get` against the fastest possible JVM run: an empty main on the same JDK.
+# The two alternate, so that background load affects both equally. Uses the running development cluster or
+# the one set in the environment. --own starts a cluster and stops it afterwards; --data DIR uses the development
+# cluster running in DIR. --each also prints one line per run: 'get' or 'empty' and the time in microseconds.
 #
-# usage: scripts/cold-start.sh [--own | --data DIR] [--each] [RUNS]        RUNS: how often each is started, at least 20 (default 25)
-# Ends with 1 when the ratio of the medians is above the limit, 2 when nothing could be measured.
+# usage: scripts/cold-start.sh [--own | --data DIR] [--each] [RUNS]        RUNS: number of runs of each, at least 20 (default 25)
+# Exits with 1 when the ratio of the medians is above the limit, 2 when nothing could be measured.
 set -euo pipefail
 
 limit=12
@@ -18,12 +18,12 @@ while [[ ${1-} == --* ]]; do
   case $1 in
     --own) own=yes ;;
     --data)
-      running=${2:?names no directory}
+      running=${2:?requires a directory}
       shift
       ;;
     --each) each=yes ;;
     *)
-      echo "cold-start: there is no option '$1'" >&2
+      echo "cold-start: unknown option '$1'" >&2
       exit 2
       ;;
   esac
@@ -31,7 +31,7 @@ while [[ ${1-} == --* ]]; do
 done
 runs=${1:-25}
 if ! [[ $runs =~ ^[0-9]+$ ]] || [ "$runs" -lt 20 ]; then
-  echo "cold-start: '$runs' is not a number of runs from 20 up" >&2
+  echo "cold-start: the number of runs must be at least 20, not '$runs'" >&2
   exit 2
 fi
 
@@ -60,7 +60,7 @@ start_own() {
   eval "$("$root/spike" dev env --data "$data/data")"
 }
 
-# Microseconds that the command takes, to the end of the process.
+# Prints the command's run time in microseconds, until the process exits.
 time_of() {
   local from=${EPOCHREALTIME/[.,]/} to
   "$@" > /dev/null
@@ -80,7 +80,7 @@ IFS= read -r java < cli/target/dist/java
 bench=$(echo bench/target/dist/lib/spike-bench-*.jar)
 gets=()
 empties=()
-# The first of each fills the page cache.
+# The first run of each warms the page cache.
 time_of ./spike secret get "$secret" > /dev/null
 time_of "$java" -cp "$bench" io.spike.bench.EmptyMain > /dev/null
 for ((i = 0; i < runs; i++)); do

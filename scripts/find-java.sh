@@ -1,6 +1,6 @@
-# Sourced by the launcher and by CI: how both find a JDK 25, and what they say when there is none.
+# Sourced by the launcher and by CI to locate a JDK 25.
 
-# Whether $1 is the home of a JDK 25; forks nothing.
+# Whether $1 is the home of a JDK 25; starts no subprocess.
 is_jdk_25() {
   local line
   [ -x "$1/bin/java" ] && [ -x "$1/bin/javac" ] && [ -r "$1/release" ] || return 1
@@ -12,7 +12,7 @@ is_jdk_25() {
   return 1
 }
 
-# Sets `java` to the java of a JDK 25: JAVA_HOME's, else the one on PATH, else an installed one. Fails with one sentence.
+# Sets `java` to the java of a JDK 25: JAVA_HOME's, else the one on PATH, else an installed one. Prints an error if there is none.
 find_java() {
   local home on_path
   on_path=$(type -P java) && on_path=$(readlink -f "$on_path")
@@ -22,6 +22,6 @@ find_java() {
       return 0
     fi
   done
-  echo "spike: JDK 25 is needed and was found neither in JAVA_HOME, on PATH, below /usr/lib/jvm or /opt, nor in SDKMAN's directory; install one or set JAVA_HOME." >&2
+  echo "spike: JDK 25 is needed but was not found in JAVA_HOME, PATH, /usr/lib/jvm, /opt or SDKMAN's directory; install one or set JAVA_HOME." >&2
   return 1
 }

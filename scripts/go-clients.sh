@@ -5,11 +5,11 @@
 # Usage: [PORT=8443] [SDK=DIR] scripts/go-clients.sh [PROGRAM...]
 #   PROGRAM  a spike of a Go release, such as v0.8.0 or today's main
 #   DIR      the sources of SDK 0.16.4, whose calls are made as well
-# Needs Go, for the SDK. Each program asks a node that follows. Everything listens on loopback, from PORT on, and lies in one
+# Needs Go, for the SDK. Each program connects to a follower. Everything listens on loopback, from PORT upwards, and is stored in one
 # temporary directory.
 set -euo pipefail
 
-command -v go > /dev/null || { echo "go-clients.sh: Go is needed to build scripts/go-sdk; 'go' is not on PATH" >&2; exit 1; }
+command -v go > /dev/null || { echo "go-clients.sh: building scripts/go-sdk requires Go, but 'go' is not on PATH" >&2; exit 1; }
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 "$root/spike" version > /dev/null
 export SPIKE_BUILD=never
@@ -133,7 +133,7 @@ formats() {
   see 'policies as YAML' ".*name: $p" "$program" policy list -f yaml
 }
 
-# operator: recovery shards, and what they bring back.
+# operator: save recovery shards and restore from them.
 operator() {
   local shards=$work/recovery-$number
   mkdir "$shards"
@@ -197,4 +197,4 @@ for program in "$@"; do
   see 'delete' 'OK' "$program" secret delete "$s"
   [ "$old" ] || operator
 done
-echo "go-clients.sh: $calls calls of the SDK and $checks commands of $# programs answered as SPIKE answers them"
+echo "go-clients.sh: $calls SDK calls and $checks commands from $# programs behaved as they do against SPIKE"

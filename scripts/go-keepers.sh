@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Has our Nexus nodes live with SPIKE's own Keepers: each of ours is replaced by one of Go on the same port, one after the
-# other; then all Nexus nodes are killed and unseal themselves from those, the root key is rotated and they do it again,
-# and an operator seals and unseals the cluster.
-# Usage: scripts/go-keepers.sh PROGRAM   a keeper of a Go release, wherever it was built
-# Everything listens on loopback and lies in one temporary directory.
+# Tests our Nexus nodes with SPIKE's Go Keepers. Replaces each Java Keeper in turn with a Go Keeper on the same port, then
+# kills all Nexus nodes and checks that they unseal, rotates the root key and checks again, and finally seals and unseals
+# the cluster as an operator.
+# Usage: scripts/go-keepers.sh PROGRAM   path to the keeper binary of a Go release
+# Everything listens on loopback and is stored in one temporary directory.
 set -euo pipefail
 
-[ $# -eq 1 ] || { echo "go-keepers.sh: name one keeper program built from Go" >&2; exit 1; }
+[ $# -eq 1 ] || { echo "go-keepers.sh: expected one argument: the path to a Go keeper binary" >&2; exit 1; }
 program=$(readlink -f "$1")
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 "$root/spike" version > /dev/null
@@ -22,14 +22,14 @@ trap 'stop $?' EXIT
 
 spike() { "$root/spike" "$@"; }
 
-# within SECONDS WHAT COMMAND...: until the command succeeds.
+# within SECONDS WHAT COMMAND...: retries until the command succeeds.
 within() {
   local left=$1 what=$2
   shift 2
   until "$@" > "$work/last" 2>&1; do
     left=$((left - 1))
     if [ "$left" -le 0 ]; then
-      echo "go-keepers.sh: not in time: $what" >&2
+      echo "go-keepers.sh: timed out waiting for: $what" >&2
       cat "$work/last" >&2
       exit 1
     fi
@@ -38,7 +38,7 @@ within() {
   echo "go-keepers.sh: $what"
 }
 
-# status EXPRESSION: whether it holds of the status, s, whatever else is to be said of the cluster.
+# status EXPRESSION: evaluates the expression on the cluster status s, even if the cluster is unhealthy.
 status() { { spike status -f json || true; } | python3 -c "import json, sys; s = json.load(sys.stdin); sys.exit(not ($1))"; }
 whole() { status 's["leader"] and all(n["seal"] == "unsealed" for n in s["nodes"]) and all(k["state"] == "holds-shard" for k in s["keepers"])'; }
 value() { [ "$(spike secret get tenants/acme/db user)" = app ]; }
@@ -52,7 +52,7 @@ lose_nodes() {
 
 setsid "$root/spike" dev --data "$work/data" > "$work/dev.log" 2>&1 &
 pids+=($!)
-within 60 'a cluster with Keepers of ours is ready' grep -q '^ready' "$work/dev.log"
+within 60 'a cluster with Java Keepers is ready' grep -q '^ready' "$work/dev.log"
 eval "$(spike dev env --data "$work/data")"
 spike secret put tenants/acme/db user=app > "$work/out"
 
@@ -63,8 +63,8 @@ print(next(k['address'] for k in json.load(sys.stdin)['keepers'] if k['name'] ==
   spike dev kill --data "$work/data" "keeper-$n" > "$work/out" 2>&1
   SPIKE_KEEPER_TLS_PORT=":$port" setsid "$root/spike" dev as --data "$work/data" spiffe://spike.ist/spike/keeper -- "$program" > "$work/keeper-$n.log" 2>&1 &
   pids+=($!)
-  # Until the leader looks again the status is that of the one before.
-  within 60 "keeper-$n is one of Go and was given a shard" grep -q '"/v1/store/contribute"' "$work/keeper-$n.log"
+  # The status shows the previous Keeper until the leader's next check.
+  within 60 "keeper-$n is a Go Keeper and received a shard" grep -q '"/v1/store/contribute"' "$work/keeper-$n.log"
   within 60 "it holds its shard" whole
 done
 
@@ -75,6 +75,6 @@ lose_nodes 'all Nexus nodes killed again, unsealed by themselves under the new r
 echo y | spike operator seal > "$work/out"
 within 60 'sealed by an operator' status 'all(n["seal"] == "sealed-by-operator" for n in s["nodes"])'
 spike operator unseal > "$work/out"
-within 60 'and unsealed' whole
+within 60 'unsealed by an operator' whole
 value
-echo "go-keepers.sh: our Nexus nodes live with three Keepers of Go"
+echo "go-keepers.sh: the Nexus nodes work with three Go Keepers"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds the image of deploy/Dockerfile and starts it as the file's head says: the command tells its version, and a Keeper misses the Workload API
-# alone. Does nothing where no Docker engine answers. The base image comes from a registry.
+# Builds deploy/Dockerfile and runs the image as its header describes: the CLI must print its version, and a Keeper must fail only
+# because the Workload API is missing. Does nothing if Docker is not available. The base image comes from a registry.
 # Usage: scripts/image.sh
 set -euo pipefail
 
@@ -8,7 +8,7 @@ root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 fail() { echo "image: $*" >&2; exit 1; }
 
 if ! docker version > /dev/null 2>&1; then
-  echo "the image was not built: no Docker engine answers"
+  echo "the image was not built: Docker is not available"
   exit 0
 fi
 work=$(mktemp -d)
@@ -22,5 +22,5 @@ start() {
 }
 start version
 start keeper 2> "$work/err" && fail "the Keeper started without an identity"
-tail -1 "$work/err" | grep -q /run/spire/agent/public/api.sock || { cat "$work/err" >&2; fail "the Keeper misses more than the Workload API"; }
-echo "the image was built, and starts"
+tail -1 "$work/err" | grep -q /run/spire/agent/public/api.sock || { cat "$work/err" >&2; fail "the Keeper failed for a reason other than the missing Workload API"; }
+echo "the image builds and starts"

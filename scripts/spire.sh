@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# SPIKE on a real SPIRE server and agent instead of the development Workload API: docs/spire.md says what it shows.
+# Tests SPIKE with a real SPIRE server and agent instead of the development Workload API; see docs/spire.md.
 # Usage: scripts/spire.sh [--load-seconds 300] [--agent-stop-seconds 60]
-# Needs root (each role runs under a user id of its own), util-linux' setpriv, and spire-server and spire-agent 1.15 in
-# $SPIRE_BIN or on PATH. Everything listens on loopback and lies in one temporary directory, removed at the end.
+# Needs root (each role runs under its own user ID), util-linux' setpriv, and spire-server and spire-agent 1.15 in
+# $SPIRE_BIN or on PATH. Everything listens on loopback and is stored in one temporary directory, removed at the end.
 set -euo pipefail
 
 load_seconds=300
@@ -16,7 +16,7 @@ while [ $# -gt 0 ]; do
   shift 2
 done
 fail() { echo "spire.sh: $*" >&2; exit 1; }
-[ "$(id -u)" = 0 ] || fail "must run as root: each role gets a user id of its own"
+[ "$(id -u)" = 0 ] || fail "must run as root: each role gets its own user ID"
 PATH=${SPIRE_BIN:+$SPIRE_BIN:}$PATH
 for program in spire-server spire-agent setpriv; do
   command -v "$program" > /dev/null || fail "$program is neither in \$SPIRE_BIN nor on PATH"
@@ -25,7 +25,7 @@ root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 "$root/spike" version
 export SPIKE_BUILD=never
 
-# User ids that exist nowhere: all Java processes share one unix:path, so the uid is what tells the roles apart.
+# Unused user IDs. All Java processes share one unix:path, so only the UID distinguishes the roles.
 declare -A uid=([nexus]=7001 [keeper]=7002 [bootstrap]=7003 [pilot]=7004)
 declare -A id=([nexus]=/spike/nexus [keeper]=/spike/keeper [bootstrap]=/spike/bootstrap
   [pilot]=/spike/pilot/role/superuser)
@@ -46,7 +46,7 @@ until_true() { # seconds, what, command...
   local deadline=$((SECONDS + $1)) what=$2
   shift 2
   until "$@" > /dev/null 2>&1; do
-    [ "$SECONDS" -lt "$deadline" ] || fail "$what did not happen in time"
+    [ "$SECONDS" -lt "$deadline" ] || fail "timed out waiting for $what"
     sleep 0.2
   done
 }
@@ -91,19 +91,19 @@ EOF
 spire-server run -config "$work/server.conf" > "$work/spire-server.log" 2>&1 &
 pids+=($!)
 server() { spire-server "$@" -socketPath "$work/server/api.sock"; }
-until_true 30 "the SPIRE server's start" server healthcheck
+until_true 30 "the SPIRE server to start" server healthcheck
 token=$(server token generate -spiffeID spiffe://spike.ist/node -output json | sed 's/.*"value":"\([^"]*\)".*/\1/')
 start_agent() {
   spire-agent run -config "$work/agent.conf" "$@" >> "$work/spire-agent.log" 2>&1 &
   agent_pid=$!
-  until_true 60 "the SPIRE agent's start" spire-agent healthcheck -socketPath "$work/public/api.sock"
+  until_true 60 "the SPIRE agent to start" spire-agent healthcheck -socketPath "$work/public/api.sock"
 }
 start_agent -joinToken "$token"
 for role in "${!uid[@]}"; do
   server entry create -parentID spiffe://spike.ist/node -spiffeID "spiffe://spike.ist${id[$role]}" \
     -selector "unix:uid:${uid[$role]}" -x509SVIDTTL 60 > /dev/null
 done
-case $(spire-server --version 2>&1) in *1.15*) ;; *) fail "spire-server is not of version 1.15" ;; esac
+case $(spire-server --version 2>&1) in *1.15*) ;; *) fail "spire-server must be version 1.15" ;; esac
 note "SPIRE $(spire-server --version 2>&1) serves $work/public/api.sock"
 
 # ---- SPIKE
@@ -111,7 +111,7 @@ for role in "${!uid[@]}"; do
   mkdir "$work/$role"
   chown "${uid[$role]}" "$work/$role"
 done
-# Becomes the command, so that in the background $! is its process.
+# Execs the command, so that $! is its PID when it runs in the background.
 become() { # role, command...
   local user=${uid[$1]} home=$work/$1
   shift
@@ -143,32 +143,32 @@ done
 pids+=("${process[@]}")
 same_processes() {
   for name in "${!process[@]}"; do
-    kill -0 "${process[$name]}" 2> /dev/null || fail "$name has ended; $work/$name.log says why"
+    kill -0 "${process[$name]}" 2> /dev/null || fail "$name exited; see $work/$name.log"
   done
 }
 spike() { as pilot "$root/spike" "$@"; }
 
 as bootstrap "$root/spike" bootstrap
 again=$(as bootstrap "$root/spike" bootstrap 2>&1 | tail -n 1) || fail "the second bootstrap failed: $again"
-case $again in *already*) ;; *) fail "the second bootstrap does not say that there was one: $again" ;; esac
-note "bootstrapped; once more: $again"
+case $again in *already*) ;; *) fail "the second bootstrap did not report an initialized cluster: $again" ;; esac
+note "bootstrapped; second attempt: $again"
 printf 'swordfish' | spike secret put tenants/acme/db/creds user=app password=-
-[ "$(spike secret get tenants/acme/db/creds password)" = swordfish ] || fail "the secret did not come back"
+[ "$(spike secret get tenants/acme/db/creds password)" = swordfish ] || fail "cannot read the secret back"
 note "put and get work"
 denied=0
 as keeper "$root/spike" secret get tenants/acme/db/creds > "$work/denied.log" 2>&1 || denied=$?
-[ "$denied" = 3 ] || fail "a Keeper's identity was not denied, but ended with $denied: $(cat "$work/denied.log")"
+[ "$denied" = 3 ] || fail "a Keeper's identity was not denied; the exit code was $denied: $(cat "$work/denied.log")"
 spike status
 
-# ---- SVIDs of one minute under load
-note "load for $load_seconds s on SVIDs of 60 s"
+# ---- One-minute SVIDs under load
+note "running load for $load_seconds s with 60 s SVIDs"
 spike bench write --our-client --concurrency 4 --seconds "$load_seconds" --running --no-baseline > "$work/load.log" 2>&1 ||
   { cat "$work/load.log" >&2; fail "a request failed while SVIDs rotated"; }
 cat "$work/load.log"
 same_processes
 note "no request failed, no process was restarted"
 
-# ---- the agent away
+# ---- Agent outage
 note "agent stopped for $agent_stop_seconds s"
 kill "$agent_pid"
 wait "$agent_pid" 2> /dev/null || true
@@ -176,12 +176,12 @@ sleep "$agent_stop_seconds"
 same_processes
 start_agent
 begun=$SECONDS
-until_true 60 "service after the agent's return" spike secret put tenants/acme/after agent=back
-note "agent back: writes work again after $((SECONDS - begun)) s"
+until_true 60 "writes to work after the agent restart" spike secret put tenants/acme/after agent=back
+note "agent restarted: writes work again after $((SECONDS - begun)) s"
 [ "$(spike secret get tenants/acme/db/creds password)" = swordfish ] || fail "the old secret is gone"
 same_processes
-# Whether a Keeper answers is looked at every few seconds; with an SVID that ran out meanwhile none did.
+# Keepers are checked every few seconds, and were unreachable while their SVIDs were expired.
 all_keepers_hold() { [ "$(spike status | grep -c 'holds-shard')" = 3 ]; }
-until_true 60 "that all Keepers hold their shards again" all_keepers_hold
+until_true 60 "all Keepers to hold their shards again" all_keepers_hold
 spike status
-note "passed: bootstrap, put, get, rotation and an absent agent on a real SPIRE"
+note "passed: bootstrap, put, get, rotation and an agent outage on a real SPIRE"

@@ -1,4 +1,4 @@
-// What node-vault does with secrets, on the server that VAULT_ADDR and VAULT_TOKEN name; NODE_EXTRA_CA_CERTS has its authority.
+// Tests node-vault against the server given by VAULT_ADDR and VAULT_TOKEN; NODE_EXTRA_CA_CERTS points to its CA certificate.
 const assert = require('node:assert');
 const vault = require('node-vault')({ endpoint: process.env.VAULT_ADDR, token: process.env.VAULT_TOKEN });
 

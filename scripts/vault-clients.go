@@ -1,6 +1,6 @@
-// What External Secrets Operator's Vault provider does with secrets, on the server that VAULT_ADDR, VAULT_CACERT and VAULT_TOKEN name: its own
-// code, as the operator calls it, beside a Kubernetes that is in memory alone. It logs in by an X.509-SVID of SPIFFE_ENDPOINT_SOCKET, too.
-// Ends with 0 when all is as Vault has it.
+// Tests External Secrets Operator's Vault provider against the server given by VAULT_ADDR, VAULT_CACERT and VAULT_TOKEN. Calls the provider
+// as the operator does, with an in-memory Kubernetes client. Also logs in with an X.509-SVID from SPIFFE_ENDPOINT_SOCKET.
+// Exits with 0 if the server behaves like Vault.
 package main
 
 import (
@@ -80,13 +80,13 @@ func main() {
 	vault, err := api.NewClient(api.DefaultConfig())
 	works("vault", err)
 	for _, each := range os.Environ() {
-		// The store alone says where the server is.
+		// Only the store configures the server address.
 		if name, _, _ := strings.Cut(each, "="); strings.HasPrefix(name, "VAULT_") {
 			os.Unsetenv(name)
 		}
 	}
 
-	// The provider wants to know where Kubernetes is, though it asks nothing there for logins of this kind.
+	// The provider requires a Kubernetes address, although it does not use it for these login methods.
 	none := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, in *http.Request) {
 		check("asked Kubernetes for "+in.URL.Path, false)
 	}))

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What hvac does with secrets, on the server that VAULT_ADDR, VAULT_CACERT and VAULT_TOKEN name. Ends with 0 when all is as Vault has it."""
+"""Tests hvac against the server given by VAULT_ADDR, VAULT_CACERT and VAULT_TOKEN. Exits with 0 if the server behaves like Vault."""
 import os, sys
 from importlib.metadata import version
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Has clients of Vault work with secrets on a development cluster, as they are: the vault or bao command (VAULT_BIN), hvac, node-vault,
-# consul-template (CONSUL_TEMPLATE_BIN) and the Vault provider of External Secrets Operator. Each that is not given is fetched where its
-# registry can be reached, into a directory that goes away again; what cannot be had is told and left out. Everything runs on loopback.
-# Ends with 1 when a client fails.
+# Tests unmodified Vault clients against a development cluster: the vault or bao command (VAULT_BIN), hvac, node-vault,
+# consul-template (CONSUL_TEMPLATE_BIN) and the Vault provider of External Secrets Operator. A missing client is downloaded to a
+# temporary directory if its registry is reachable; otherwise it is reported and skipped. Everything runs on loopback.
+# Exits with 1 when a client fails.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -13,7 +13,7 @@ finish() {
   rm -rf "$work"
 }
 trap finish EXIT
-without() { echo "$1: not here, and could not be fetched"; }
+without() { echo "$1: not installed and could not be downloaded"; }
 failed=0
 wrong() { echo "$1: FAILED"; failed=1; }
 
@@ -26,7 +26,7 @@ for _ in $(seq 180); do
 done
 eval "$(./spike dev env --data "$work/data")"
 : "${VAULT_TOKEN:?}"
-# Clients trust the cluster alone; what is fetched comes over the network as it is set up here.
+# Clients trust only the cluster's CA; downloads use the machine's own network settings.
 client() { HOME=$work NODE_EXTRA_CA_CERTS=$VAULT_CACERT SSL_CERT_FILE=$VAULT_CACERT "$@"; }
 
 # The command: versions, check-and-set, patch, deleted newest version, names with spaces and %.
@@ -58,7 +58,7 @@ command_works() {
 if [ -z "$vault" ]; then
   without "vault or bao"
 else
-  # In a condition the shell would go on behind a command that fails.
+  # Inside a condition, the shell would continue after a failing command.
   set +e
   (set -e; export HOME=$work; command_works)
   status=$?
@@ -97,7 +97,7 @@ else
   printf '{{ with secret "secret/data/template/db" }}{{ .Data.data.password }}{{ end }}' > "$work/in.tpl"
   client "$template" -once -vault-renew-token=false -vault-retry-attempts=3 -template "$work/in.tpl:$work/out.txt" 2> "$work/template.txt" || true
   if [ "$(cat "$work/out.txt" 2> /dev/null)" = 's3 cret' ]; then
-    echo "$("$template" -version 2>&1 | head -1): a secret that SPIKE's command wrote is in its file"
+    echo "$("$template" -version 2>&1 | head -1): rendered a secret written by the spike command"
   else
     cat "$work/template.txt" >&2
     wrong consul-template

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Fills a Vault for scripts/vault-import.sh, and compares what it has with what the cluster of VAULT_ADDR got from it."""
+"""Populates a Vault for scripts/vault-import.sh, and compares it with the imported data in the cluster at VAULT_ADDR."""
 import http.client, json, os, ssl, sys
 from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import quote, urlsplit
@@ -9,7 +9,7 @@ AWKWARD = ["with space/100%", "dots.in.name", "a+b/ü", "folder", "folder/below"
 
 
 def caller(address, token, authority=None):
-    """One connection, which answers with status and body."""
+    """One connection; each request returns status and body."""
     url = urlsplit(address)
     connection = (http.client.HTTPSConnection(url.hostname, url.port, context=ssl.create_default_context(cafile=authority))
                   if url.scheme == "https" else http.client.HTTPConnection(url.hostname, url.port))
@@ -70,7 +70,7 @@ def compare(address, *reports):
         versions, policies = report["versions"], report["policies"]
         assert report["complete"] and versions["carried"] + versions["alreadyThere"] == live, f"{name}: {versions}"
         assert policies["carried"] + policies["alreadyThere"] == 1, f"{name}: {policies}"
-        # A write that was sent again, since its answer was late, finds itself.
+        # A write that is retried after a late response conflicts with its own first attempt.
         assert (versions["carried"] > 0.9 * live) if news else versions["carried"] == policies["carried"] == 0, f"{name}: {versions}"
     compared = 0
     for name in names():
@@ -94,9 +94,9 @@ def compare(address, *reports):
             assert here("POST", "secret/data/" + name, {"data": {}})[0] == 200, name
         assert oldest[0] == 200 and here("GET", "secret/data/" + name + "?version=1")[1]["data"] == oldest[1]["data"], name
     assert any(loss["what"] == "settings of mount secret/" for loss in second["notCarried"]), second["notCarried"]
-    print(f"{compared} versions of {SECRETS} secrets are the same on both sides, with their times; the second import found nothing to do")
+    print(f"{compared} versions of {SECRETS} secrets match on both sides, including timestamps; the second import changed nothing")
     for loss in second["notCarried"]:
-        print("not carried:", loss["what"] + ":", loss["why"])
+        print("not imported:", loss["what"] + ":", loss["why"])
 
 
 {"fill": fill, "compare": compare}[sys.argv[1]](*sys.argv[2:])

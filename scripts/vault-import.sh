@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Moves a thousand secrets of several versions from a Vault (VAULT_BIN, a vault or bao; fetched where it can be) into a development cluster,
-# twice: the second time there must be nothing to do. Everything runs on loopback. Ends with 1 when something was not as it should be.
+# Imports 1000 secrets with several versions from Vault (VAULT_BIN, a vault or bao binary; downloaded if possible) into a development cluster,
+# twice; the second import must change nothing. Everything runs on loopback. Exits with 1 when a check fails.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -16,7 +16,7 @@ vault=${VAULT_BIN:-$(command -v bao || command -v vault || true)}
 if [ -z "$vault" ] && command -v micromamba > /dev/null && micromamba create -y -p "$work/conda" -c conda-forge vault > "$work/conda.txt" 2>&1; then
   vault=$work/conda/bin/vault
 fi
-[ -n "$vault" ] || { echo "vault or bao: not here, and could not be fetched"; exit 0; }
+[ -n "$vault" ] || { echo "vault or bao: not installed and could not be downloaded"; exit 0; }
 
 there=http://127.0.0.1:${VAULT_DEV_PORT:-18200}
 "$vault" server -dev -dev-no-store-token -dev-root-token-id=root -dev-listen-address="${there#http://}" > "$work/vault.txt" 2>&1 &
@@ -28,18 +28,18 @@ for _ in $(seq 180); do
   kill -0 "${started[1]}" 2> /dev/null || { cat "$work/dev.txt" >&2; exit 1; }
   sleep 1
 done
-grep -q '^ready' "$work/dev.txt" || { echo "the cluster did not get ready" >&2; exit 1; }
+grep -q '^ready' "$work/dev.txt" || { echo "the cluster did not become ready" >&2; exit 1; }
 
 python3 scripts/vault-import.py fill "$there"
 eval "$(./spike dev env --data "$work/data")"
 
-# import NAME FLAG...: exit code 5 says that there is something that cannot come, which the report names.
+# import NAME FLAG...: exit code 5 means that some items cannot be imported; the report lists them.
 import() {
   local name=$1 status=0
   shift
-  # The variables say which Vault is asked; the cluster here is found by SPIKE's own.
+  # These variables select the source Vault; SPIKE's own variables select the destination cluster.
   VAULT_TOKEN=root VAULT_CACERT='' ./spike operator import --from-vault "$there" -f json "$@" > "$work/$name.json" || status=$?
-  [ "$status" = 5 ] || { echo "$name ended with $status" >&2; cat "$work/$name.json" >&2; return 1; }
+  [ "$status" = 5 ] || { echo "$name exited with $status" >&2; cat "$work/$name.json" >&2; return 1; }
 }
 import rehearsal --dry-run
 begun=$(date +%s%N)

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A program that uses SPIKE's Java client, in no way part of SPIKE's build. -Dspike.repository names the client's repository. -->
+<!-- Example program for SPIKE's Java client; not part of SPIKE's build. Set -Dspike.repository to the client's Maven repository. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <groupId>com.example</groupId>

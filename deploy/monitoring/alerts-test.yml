@@ -2,7 +2,7 @@
 rule_files: [alerts.yml]
 evaluation_interval: 30s
 tests:
-  - name: a lost leader is told after half a minute, and a sound cluster raises nothing
+  - name: a lost leader alerts after 30 seconds, and a healthy cluster does not alert
     interval: 30s
     input_series:
       - {series: 'up{job="spike", instance="a"}', values: '1x20'}
@@ -22,9 +22,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "no node leads: nothing can be written, nor read but with --consistency local"
-              description: "A majority of nodes is down or cannot reach each other. 'spike status' on any node says which."
-  - name: a lost Keeper is told although a follower still takes it to hold its shard
+              summary: "The cluster has no leader: writes fail, and reads work only with --consistency local"
+              description: "A majority of the nodes are down or cannot reach each other. Run 'spike status' against any node to see which."
+  - name: a lost Keeper alerts even if a follower still reports that it holds its shard
     interval: 30s
     input_series:
       - {series: 'spike_raft_role{instance="a", spike_raft_role="leader"}', values: '1x20'}
@@ -40,8 +40,8 @@ tests:
           - exp_labels: {severity: warning, keeper: "2", address: "https://k2"}
             exp_annotations:
               summary: "Keeper 2 at https://k2 holds no shard"
-              description: "Nodes unseal themselves while enough Keepers are left; the leader gives a Keeper that is back its shard within seconds."
-  - name: a clock that is off is told with its node's name
+              description: "Nodes can unseal automatically while enough Keepers remain. When the Keeper is back, the leader restores its shard within seconds."
+  - name: a clock skew alert includes the node ID
     interval: 30s
     input_series:
       - {series: 'spike_clock_offset_seconds{instance="a", node="nexus-1"}', values: '0x20'}
@@ -52,8 +52,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, node: nexus-2}
             exp_annotations:
-              summary: "the clock of nexus-2 is 2s off: look at its NTP"
-  - name: one of three nodes lost leaves no spare one
+              summary: "The clock of nexus-2 is 2s off; check its NTP synchronization"
+  - name: losing one of three nodes puts quorum at risk
     interval: 30s
     input_series:
       - {series: 'up{job="spike", instance="a"}', values: '1x20'}
@@ -66,15 +66,15 @@ tests:
         alertname: SpikeMajorityAtRisk
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "nodes that serve: 2; with one fewer, writes and reads end, if they have not already"}
+            exp_annotations: {summary: "Serving nodes: 2; quorum is lost, or will be if one more node fails"}
       - eval_time: 5m
         alertname: SpikeNodeDown
         exp_alerts:
           - exp_labels: {severity: warning, job: spike, instance: c}
             exp_annotations:
-              summary: "c does not answer"
-              description: "The others go on while a majority is left. Look at the process and its log."
-  - name: all nodes down is critical, although none is left to tell anything
+              summary: "c is down"
+              description: "The cluster stays available while it has a quorum. Check the process and its log."
+  - name: all nodes down is critical, even though no node reports metrics
     interval: 30s
     input_series:
       - {series: 'up{job="spike", instance="a"}', values: '0x20'}
@@ -86,14 +86,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "no node leads: nothing can be written, nor read but with --consistency local"
-              description: "A majority of nodes is down or cannot reach each other. 'spike status' on any node says which."
+              summary: "The cluster has no leader: writes fail, and reads work only with --consistency local"
+              description: "A majority of the nodes are down or cannot reach each other. Run 'spike status' against any node to see which."
       - eval_time: 5m
         alertname: SpikeMajorityAtRisk
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "nodes that serve: 0; with one fewer, writes and reads end, if they have not already"}
-  - name: all nodes sealed is critical, although one of them leads
+            exp_annotations: {summary: "Serving nodes: 0; quorum is lost, or will be if one more node fails"}
+  - name: all nodes sealed is critical, even though one of them is the leader
     interval: 30s
     input_series:
       - {series: 'up{job="spike", instance="a"}', values: '1x20'}
@@ -109,8 +109,8 @@ tests:
         alertname: SpikeMajorityAtRisk
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "nodes that serve: 0; with one fewer, writes and reads end, if they have not already"}
-  - name: an identity that is not renewed is told before it ends
+            exp_annotations: {summary: "Serving nodes: 0; quorum is lost, or will be if one more node fails"}
+  - name: an SVID that is not renewed alerts before it expires
     interval: 30s
     input_series:
       - {series: 'spike_svid_expiry_seconds{job="spike", instance="a"}', values: '600x20'}
@@ -123,13 +123,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: spike, instance: a}
             exp_annotations:
-              summary: "the identity of a ends in less than five minutes and was not renewed"
-              description: &agent "Look at the SPIRE agent of that machine. Without an identity a node can neither serve nor replicate, and a Keeper gives no shard."
+              summary: "The SVID of a expires in less than five minutes and has not been renewed"
+              description: &agent "Check the SPIRE agent on that machine. Without an SVID, a node cannot serve or replicate, and a Keeper cannot return its shard."
           - exp_labels: {severity: critical, job: spike-keepers, instance: k}
             exp_annotations:
-              summary: "the identity of k ends in less than five minutes and was not renewed"
+              summary: "The SVID of k expires in less than five minutes and has not been renewed"
               description: *agent
-  - name: a zone that must not be lost is told, whichever node leads
+  - name: an indispensable zone alerts, whichever node is the leader
     interval: 1m
     input_series:
       - {series: 'spike_zone_indispensable{instance="a"}', values: '1x7 0x20'}
@@ -141,9 +141,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "too many nodes or Keepers stand in one zone for its loss to be borne"
-              description: "'spike status' says beside the leader which zone it is, and what would end with it."
-  - name: a backup that is two days old is told
+              summary: "The cluster cannot survive the loss of one zone, which holds too many nodes or Keepers"
+              description: "The leader's row in 'spike status' shows the zone and the impact of losing it."
+  - name: a two-day-old backup alerts
     interval: 5m
     input_series:
       - {series: 'spike_backup_proven_time_seconds{instance="a"}', values: '0x640'}
@@ -155,9 +155,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "no backup of the last two days was restored on trial"
-              description: "'spike status' says behind Backup what the target answers, or what is wrong with the backup."
-  - name: a tenant that is nearly full is told, one without a limit is not
+              summary: "No backup from the last two days has been verified by a test restore"
+              description: "The Backup line of 'spike status' shows the error from the backup target or from verification."
+  - name: a tenant near its limit alerts, and one without limits does not
     interval: 1m
     input_series:
       - {series: 'spike_tenant_limit_used_ratio{instance="a", tenant="acme"}', values: '0.95x20'}
@@ -168,8 +168,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, tenant: acme}
             exp_annotations:
-              summary: "tenant acme has used 95% of its bytes, secrets, versions or policies"
-              description: "Beyond its limit its writes are refused. 'spike tenant usage' tells which, 'spike tenant update' changes the limit."
+              summary: "Tenant acme has used 95% of its byte, secret, version or policy limit"
+              description: "Writes that exceed a limit are rejected. Run 'spike tenant usage' to see which limit, and 'spike tenant update' to change it."
   - name: a healthy cluster does not hide the outage of another
     interval: 30s
     input_series:
@@ -190,20 +190,20 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: bad}
             exp_annotations:
-              summary: "no node leads: nothing can be written, nor read but with --consistency local"
-              description: "A majority of nodes is down or cannot reach each other. 'spike status' on any node says which."
+              summary: "The cluster has no leader: writes fail, and reads work only with --consistency local"
+              description: "A majority of the nodes are down or cannot reach each other. Run 'spike status' against any node to see which."
       - eval_time: 15m
         alertname: SpikeMajorityAtRisk
         exp_alerts:
           - exp_labels: {severity: critical, namespace: bad}
-            exp_annotations: {summary: "nodes that serve: 0; with one fewer, writes and reads end, if they have not already"}
+            exp_annotations: {summary: "Serving nodes: 0; quorum is lost, or will be if one more node fails"}
       - eval_time: 15m
         alertname: SpikeBackupOld
         exp_alerts:
           - exp_labels: {severity: warning, namespace: bad}
             exp_annotations:
-              summary: "no backup of the last two days was restored on trial"
-              description: "'spike status' says behind Backup what the target answers, or what is wrong with the backup."
+              summary: "No backup from the last two days has been verified by a test restore"
+              description: "The Backup line of 'spike status' shows the error from the backup target or from verification."
   - name: a clock alert names the Nexus node, not the Kubernetes node
     interval: 30s
     input_series:
@@ -214,4 +214,4 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, node: nexus-2}
             exp_annotations:
-              summary: "the clock of nexus-2 is 2s off: look at its NTP"
+              summary: "The clock of nexus-2 is 2s off; check its NTP synchronization"

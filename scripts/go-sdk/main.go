@@ -1,6 +1,6 @@
-// Command go-sdk makes the calls of SPIKE's Go SDK against a cluster of ours, and ends with 1 at the first one that is
-// not answered as SPIKE answers it. scripts/go-clients.sh starts it: an identity comes from the Workload API, so that
-// each role is a run of its own.
+// Command go-sdk makes the calls of SPIKE's Go SDK against our cluster, and exits with 1 at the first response that
+// differs from SPIKE's. scripts/go-clients.sh runs it once per role, because the identity comes from the
+// Workload API.
 package main
 
 import (
@@ -19,7 +19,7 @@ const policy = "go-sdk"
 
 var calls int
 
-// client has the calls of SDK 0.19; in builds with the tag sdk016, those of 0.16 answer them.
+// client has the calls of SDK 0.19; in builds with the tag sdk016, SDK 0.16 implements them.
 type client struct{ *api.API }
 
 func main() {

@@ -10,12 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Puts a secret and gets it back. The environment says where the Workload API and the nodes are. */
+/** Writes a secret and reads it back. The Workload API and Nexus addresses come from the environment. */
 public final class FirstSecret {
 
   private FirstSecret() {}
 
-  /** Takes the secret's path. */
+  /** The first argument is the secret's path. */
   public static void main(String[] arguments) throws Exception {
     String path = arguments[0];
     SpiffeId nexus = SpiffeId.parse("spiffe://spike.ist/spike/nexus");

@@ -3,19 +3,18 @@ package io.spike.api;
 import java.util.List;
 
 /**
- * What a question about who did what was answered, with the whole span of the log that could tell of it: so nothing can be left out
- * without a trace.
+ * The result of an audit query with the whole span of the log that it covers, so that any omission is detectable.
  *
- * @param format {@link #FORMAT_2}, or {@link #FORMAT}
+ * @param format {@link #FORMAT_2} or {@link #FORMAT}
  * @param query the filter as flags; verifiers recompute {@code found} from it
- * @param found the records of the span that answer it, newest first
+ * @param found the matching records in the span, newest first
  */
 @Json(strict = "a file of findings")
 public record AuditFindings(String format, String query, List<Found> found, AuditSpan span) {
 
-  /** What older versions wrote: no tenant names, and quotes in the query are not escaped. */
+  /** The format of older versions: no tenant names, and quotes in the query are not escaped. */
   public static final String FORMAT = "spike-audit-findings/1";
-  /** What is written now. */
+  /** The current format. */
   public static final String FORMAT_2 = "spike-audit-findings/2";
 
   /** Copies the list. */
@@ -24,10 +23,10 @@ public record AuditFindings(String format, String query, List<Found> found, Audi
   }
 
   /**
-   * A record.
+   * The location of a record.
    *
-   * @param sequence of its entry
-   * @param ordinal its place among the answers that this tells of, from 0; 0 where it is the entry itself
+   * @param sequence its entry's sequence number
+   * @param ordinal its index among the entry's access records, from 0; 0 for the entry itself
    */
   @Json(strict = "a file of findings")
   public record Found(@JsonField(absent = "-1") long sequence, @JsonField(absent = "-1") long ordinal) {}

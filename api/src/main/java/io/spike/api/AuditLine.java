@@ -4,24 +4,23 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * One answered request, as the audit stream tells it. Holds no value, key or shard; what it is about may be the name of
- * a secret.
+ * One completed request in the audit stream. Contains no value, key or shard, but may contain a secret's name.
  *
- * @param component which process answered: {@code nexus-1}, {@code keeper}
- * @param trail the request's id
- * @param begun when the request came
- * @param took from then to the answer
- * @param user the caller's SPIFFE ID; empty where the certificate is not accepted
- * @param address of the caller, as the process saw it
- * @param action what was asked, the word of the entry in the log; {@code fallback} where there is no such route,
- *     {@code blocked} where the process does not serve yet
- * @param path of the route
- * @param resource on what: a SPIKE path or a name as sent; empty where the request names nothing or was not understood
- * @param tenant that it is about, by name; empty for the system tenant
- * @param status of the answer, HTTP
- * @param rule the role or policy that allowed it; empty where it was not allowed
- * @param error stable code and, where there is one, a sentence; empty for a success
- * @param position in the log that the answer reflects; empty where it reflects none
+ * @param component the responding process: {@code nexus-1}, {@code keeper}
+ * @param trail the request ID
+ * @param begun when the request arrived
+ * @param took the time until the response
+ * @param user the caller's SPIFFE ID; empty if the certificate was rejected
+ * @param address the caller's address as the process saw it
+ * @param action the operation as the log names it; {@code fallback} for an unknown route, {@code blocked} if the
+ *     process is not serving yet
+ * @param path the route's path
+ * @param resource a SPIKE path or name as sent; empty if the request names none or is malformed
+ * @param tenant the name of the tenant concerned; empty for the system tenant
+ * @param status the HTTP status
+ * @param rule the role or policy that allowed the request; empty if it was not allowed
+ * @param error the stable error code and any message; empty on success
+ * @param position the log position that the response reflects; empty if none
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  */
 public record AuditLine(String component, String trail, Instant begun, Duration took, String user, String address,
@@ -36,19 +35,19 @@ public record AuditLine(String component, String trail, Instant begun, Duration 
         "");
   }
 
-  /** Of no tenant. */
+  /** Without a tenant. */
   public AuditLine(String component, String trail, Instant begun, Duration took, String user, String address,
       String action, String path, String resource, int status, String rule, String error, String position) {
     this(component, trail, begun, took, user, address, action, path, resource, "", status, rule, error, position);
   }
 
-  /** The same without what the request was about. */
+  /** Returns a copy without the resource. */
   public AuditLine withoutResource() {
     return new AuditLine(component, trail, begun, took, user, address, action, path, "", tenant, status, rule, error,
         position, presenter);
   }
 
-  /** Numbers and words, never the resource. */
+  /** Omits the resource. */
   @Override
   public String toString() {
     return "AuditLine[" + trail + ", " + action + ", " + status + "]";

@@ -4,15 +4,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answer to {@link AuditQuery}.
+ * The response to an {@link AuditQuery}.
  *
- * @param records newest first; empty where they are counted
- * @param groups how many answers there were of each kind on this page, for the caller to add up; empty where nothing is counted
- * @param next what the next page begins after, empty for the last; a page may be empty and not the last
- * @param first sequence of the entry where the bounds begin: the larger of {@link AuditQuery#from()} and the last one before
- *        {@link AuditQuery#since()}; 1 without bounds, 0 where answers are counted
- * @param last where they end: the smaller of {@link AuditQuery#to()} and the first one behind {@link AuditQuery#until}; the newest without
- *        bounds, 0 where answers are counted. Records can lie behind it, since answers reach the log after they are given
+ * @param records newest first; empty for a counting query
+ * @param groups this page's counts, for the caller to sum; empty unless counting
+ * @param next the cursor for the next page, empty for the last; a page may be empty without being the last
+ * @param first the sequence number at which the query's range begins: the larger of {@link AuditQuery#from()} and the
+ *     last entry before {@link AuditQuery#since()}; 1 if unbounded, 0 when counting
+ * @param last where it ends: the smaller of {@link AuditQuery#to()} and the first entry after {@link AuditQuery#until};
+ *     the newest if unbounded, 0 when counting. Records can be in later entries, because access records reach the log
+ *     after the response
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */
@@ -33,7 +34,7 @@ public record AuditPage(List<AuditRecord> records, @OmitEmpty List<Group> groups
     this(records, groups, next, first, last, err, List.of());
   }
 
-  /** How many answers have something in common. */
+  /** The number of records with one grouping key. */
   @Json
   public record Group(String key, long count) {}
 }

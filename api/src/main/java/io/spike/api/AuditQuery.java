@@ -5,25 +5,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/audit/query}, answered by an {@link AuditPage}: what the log tells of who did what. An empty text, 0 or null asks for
- * nothing in particular.
+ * An audit query: {@code POST /v1/audit/query}, which returns an {@link AuditPage}. An empty string, 0 or null means no
+ * filter.
  *
- * @param tenant name; null for all that the caller may see, empty for the system tenant
- * @param actor SPIFFE ID
- * @param path of a secret as commands take it, or the name of a policy or tenant
- * @param prefix of such paths
- * @param operation such as {@code secret get}, or {@code secret} for all of those
+ * @param tenant the tenant's name; null for all that the caller may see, empty for the system tenant
+ * @param actor a SPIFFE ID
+ * @param path a secret's path as commands take it, or the name of a policy or tenant
+ * @param prefix a prefix of such paths
+ * @param operation such as {@code secret get}, or {@code secret} for all secret operations
  * @param outcome {@code done}, {@code failed}, {@code denied}, or another stable code
- * @param policy name of the policy that decided
- * @param request id
- * @param node that answered
- * @param since time of the oldest
- * @param until time behind the newest
- * @param from sequence of the first entry
- * @param to sequence of the last entry
- * @param after the {@code next} of the page before
- * @param limit of the page, at most {@link Limits#MAX_AUDIT_RECORDS}; 0 for that
- * @param groupBy has answers counted instead: one of {@link #GROUPS}
+ * @param policy the name of the policy that decided
+ * @param request a request ID
+ * @param node the responding node
+ * @param since the start time, inclusive
+ * @param until the end time, exclusive
+ * @param from the first sequence number
+ * @param to the last sequence number
+ * @param after {@code next} of the previous page
+ * @param limit the page size; at most, and for 0, {@link Limits#MAX_AUDIT_RECORDS}
+ * @param groupBy one of {@link #GROUPS}, to count records instead of listing them
  */
 @Json
 @OmitEmpty
@@ -34,9 +34,9 @@ public record AuditQuery(@Nullable String tenant, String actor, String path, Str
         "", "all", "actor", "path", "tenant", "operation", "outcome", "policy", "node", "day",
         "hour"}) String groupBy) {
 
-  /** Counts all together. */
+  /** Counts all records as one group. */
   public static final String ALL = "all";
-  /** What answers can be counted by. */
+  /** The fields that records can be grouped by. */
   public static final List<String> GROUPS = List.of(ALL, "actor", "path", "tenant", "operation",
       "outcome", "policy", "node", "day", "hour");
 
@@ -44,7 +44,7 @@ public record AuditQuery(@Nullable String tenant, String actor, String path, Str
   public static final AuditQuery EVERYTHING = new AuditQuery(null, "", "", "", "", "", "", "", "", null, null, 0, 0, "",
       0, "");
 
-  /** The same from where a page ended. */
+  /** Returns this query continued at a page's cursor. */
   public AuditQuery after(String next) {
     return new AuditQuery(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
         to, next, limit, groupBy);

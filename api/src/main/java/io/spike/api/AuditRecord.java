@@ -3,23 +3,25 @@ package io.spike.api;
 import java.time.Instant;
 
 /**
- * Something that was done, answered or denied. Texts are empty where the log does not say it.
+ * An audit record of a change, an access or a denial. Strings are empty if the log lacks them.
  *
- * @param position of the entry that tells of it
- * @param ordinal its place among the records of that entry, from 0
- * @param time when it came
- * @param last when the last of them came, where there are several
- * @param count how many like ones this stands for
- * @param tenant name, empty for the system tenant
- * @param actor SPIFFE ID
+ * @param position the position of its entry
+ * @param ordinal its index among the entry's records, from 0
+ * @param time when the request arrived
+ * @param last when the last request arrived, if it aggregates several
+ * @param count the number of identical requests that it stands for
+ * @param tenant the tenant's name; empty for the system tenant
+ * @param actor the caller's SPIFFE ID
  * @param operation such as {@code secret get}
- * @param path of a secret as commands take it, the name of a policy or tenant, or what stands for the operation
- * @param version of a secret that was read or written, 0 for none
+ * @param path a secret's path as commands take it, the name of a policy or tenant, or the path that stands for the
+ *     operation
+ * @param version the secret version read or written; 0 for none
  * @param policy the role, or the policy and its version, that decided
- * @param outcome empty when it was done, {@code denied}, or another stable code
- * @param node that answered
- * @param request id; an entry of its own has it blinded, and tells it only to whom asks for it
- * @param address of the caller
+ * @param outcome empty on success; otherwise {@code denied} or another stable code
+ * @param node the responding node
+ * @param request the request ID; a record that is its own entry stores it blinded, and shows it only in a query for
+ *     that ID
+ * @param address the caller's address
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  */
 @Json

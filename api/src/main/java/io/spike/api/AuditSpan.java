@@ -4,24 +4,24 @@ import io.spike.api.AuditBundle.OpenedPart;
 import java.util.List;
 
 /**
- * What proves a span of the log to somebody who has the log's public key and nothing else: every entry, and every answer that they
- * tell of. None can be left out without a trace.
+ * A proof of a span of the log, with every entry and access record. Verifiable with only the log's public key; any
+ * omission is detectable.
  *
  * @param format {@link #FORMAT}, or {@link #FORMAT_WITH_SUPPORT} if it has {@code support}
- * @param logKey name and key hash of the key that signed
- * @param checkpoint the signed head
- * @param first sequence of the first entry
- * @param beside hashes of the subtrees before and behind the span, from left to right, 32 bytes each
- * @param entries all of them, in order
- * @param support entries outside of the span that name its tenants, and that removed what it lacks
+ * @param logKey the name and hash of the signing key
+ * @param checkpoint the signed tree head
+ * @param first the first entry's sequence number
+ * @param beside hashes of the subtrees before and after the span, left to right, 32 bytes each
+ * @param entries all entries, in order
+ * @param support entries outside the span that name its tenants or removed the content that it lacks
  */
 @Json(strict = "a span")
 public record AuditSpan(String format, String logKey, String checkpoint, long first, List<byte[]> beside,
     List<Entry> entries, @OmitEmpty List<Support> support) {
 
-  /** Without support. */
+  /** The format without supporting entries. */
   public static final String FORMAT = "spike-audit-span/1";
-  /** With support. */
+  /** The format with supporting entries. */
   public static final String FORMAT_WITH_SUPPORT = "spike-audit-span/2";
 
   /** Copies the lists. */
@@ -31,13 +31,13 @@ public record AuditSpan(String format, String logKey, String checkpoint, long fi
     support = List.copyOf(support);
   }
 
-  /** Without support. */
+  /** The format without supporting entries. */
   public AuditSpan(String format, String logKey, String checkpoint, long first, List<byte[]> beside,
       List<Entry> entries) {
     this(format, logKey, checkpoint, first, beside, entries, List.of());
   }
 
-  /** The same under the same head with other signatures. */
+  /** Returns a copy with the same tree head but different signatures. */
   public AuditSpan withCheckpoint(String signed) {
     return new AuditSpan(format, logKey, signed, first, beside, entries, support);
   }
@@ -45,10 +45,10 @@ public record AuditSpan(String format, String logKey, String checkpoint, long fi
   /**
    * One entry.
    *
-   * @param entry as stored: header and facts
-   * @param parts its descriptor, or nothing where that was removed; in a history the text of a policy behind it
-   * @param seed of the salts of its answers, 32 bytes; empty where it has none, or they were removed
-   * @param answers as the log keeps them, in the order of their numbers
+   * @param entry the stored header and facts
+   * @param parts its descriptor, unless removed; in a history, followed by any policy text
+   * @param seed the 32-byte seed for the salts of its access records; empty if it has none or they were removed
+   * @param answers its access records as stored, in number order
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   @Json(strict = "a span")
@@ -62,11 +62,11 @@ public record AuditSpan(String format, String logKey, String checkpoint, long fi
   }
 
   /**
-   * An entry outside of the span, under the same signed head.
+   * An entry outside the span, covered by the same checkpoint.
    *
-   * @param entry as stored: header and facts
+   * @param entry the stored header and facts
    * @param inclusion its inclusion proof
-   * @param parts its descriptor, or nothing
+   * @param parts its descriptor; empty if not disclosed
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   @Json(strict = "a span")

@@ -1,9 +1,9 @@
 package io.spike.api;
 
-/** The version of this software, as answers and {@code spike version} show it. */
+/** The version of this software, as shown in responses and by {@code spike version}. */
 public final class BuildVersion {
 
-  /** Without the suffix of a build between releases; a test holds it to the project's version. */
+  /** Without a snapshot suffix; a test checks that it matches the project's version. */
   public static final String CURRENT = "0.1.0";
 
   private BuildVersion() {}

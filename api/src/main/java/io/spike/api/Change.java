@@ -4,15 +4,16 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Something that happened to a secret or a policy, or, where {@link #kind} is empty, nothing but how far a watch has come.
+ * A change to a secret or policy, or a watch heartbeat if {@link #kind} is empty.
  *
- * @param position a watch that begins there goes on behind this
- * @param time of the log entry, or of the expiry. Without a kind: the time up to which expiries have been reported, if any
- * @param kind as docs/verify.md names it, such as {@code SecretWritten}
- * @param path of the secret; empty for a policy
- * @param tenant whose policy it is, by name; empty for the system tenant's, and for a secret
- * @param policy its name; empty for a secret
- * @param versions that were written, hidden, brought back or removed
+ * @param position a watch that starts from this position resumes after this change
+ * @param time the time of the log entry or of the expiry. In a heartbeat, the time up to which expiries have been
+ *     reported, if any
+ * @param kind an entry kind from docs/verify.md, such as {@code SecretWritten}
+ * @param path the secret's path; empty for a policy
+ * @param tenant the name of the policy's tenant; empty for the system tenant and for a secret
+ * @param policy the policy's name; empty for a secret
+ * @param versions the versions that were written, deleted, undeleted or removed
  */
 @Json
 public record Change(Position position, @OmitEmpty Instant time, @OmitEmpty String kind, @OmitEmpty String path,
@@ -28,12 +29,12 @@ public record Change(Position position, @OmitEmpty Instant time, @OmitEmpty Stri
     versions = List.copyOf(versions);
   }
 
-  /** Nothing that is to be told happened up to {@code position}. */
+  /** A heartbeat: there are no further changes to report up to {@code position}. */
   public static Change none(Position position) {
     return new Change(position, SecretMetadata.ZERO_TIME, "", "", "", "", List.of());
   }
 
-  /** Whether nothing happened. */
+  /** Whether this is a heartbeat. */
   public boolean isNone() {
     return kind.isEmpty();
   }

@@ -1,20 +1,20 @@
 package io.spike.api;
 
 /**
- * SPIKE's blob, which stream mode sends and files hold: version byte, nonce of 12 bytes, then what AES-256-GCM without AAD
- * made of the plaintext, the tag of 16 bytes at its end.
+ * SPIKE's blob format, used in stream mode and in files: a version byte, a 12-byte nonce, then the AES-256-GCM
+ * ciphertext (no AAD) ending with its 16-byte tag.
  */
 public final class CipherFormat {
 
-  /** What is written: SPIKE's own version since v0.9. */
+  /** The version written; SPIKE's own since v0.9. */
   public static final int VERSION = 1;
-  /** What v0.8.0 wrote, the character {@code 1}; read as {@link #VERSION}. */
+  /** The version byte of SPIKE v0.8.0, the character {@code 1}; read as {@link #VERSION}. */
   public static final int VERSION_OF_0_8 = 0x31;
-  /** Bytes of a nonce. */
+  /** The nonce length in bytes. */
   public static final int NONCE_BYTES = 12;
-  /** Bytes of a tag. */
+  /** The tag length in bytes. */
   public static final int TAG_BYTES = 16;
-  /** Bytes of a blob before the ciphertext. */
+  /** The number of bytes that precede the ciphertext in a blob. */
   public static final int HEAD_BYTES = 1 + NONCE_BYTES;
 
   private CipherFormat() {}

@@ -6,16 +6,16 @@ import org.jspecify.annotations.Nullable;
  * One Nexus node in a {@link ClusterAnswer}.
  *
  * @param name such as {@code nexus-1}
- * @param address its https URL
- * @param role in the Raft group
- * @param term of its Raft group as it knows it; 0 when unreachable
- * @param appliedIndex the last Raft index it has applied; 0 when unreachable
- * @param lag Raft entries it is behind the leader, from 0; -1 when not known
- * @param seal whether it can read
- * @param version of the software; empty when unreachable
- * @param clockOffset milliseconds that its clock is ahead of the middle one of all that answered, negative: behind; null
- *     when not known
- * @param reason one sentence why it is not serving, or what is wrong with it; null when all is well
+ * @param address its HTTPS URL
+ * @param role its Raft role
+ * @param term its current Raft term; 0 if unreachable
+ * @param appliedIndex its last applied Raft index; 0 if unreachable
+ * @param lag how many Raft entries it is behind the leader; -1 if unknown
+ * @param seal its seal state
+ * @param version its software version; empty if unreachable
+ * @param clockOffset how many milliseconds its clock is ahead of the median of all responding nodes, negative if
+ *     behind; null if unknown
+ * @param reason why it is not serving, or a warning; null if healthy
  */
 @Json
 public record ClusterNode(String name, String address, NodeRole role, long term, long appliedIndex, long lag,

@@ -1,6 +1,6 @@
 package io.spike.api;
 
-/** How current the answer to a read must be; the value of the header {@link Headers#CONSISTENCY}. */
+/** The consistency of a read; the value of the header {@link Headers#CONSISTENCY}. */
 public sealed interface Consistency {
 
   /** The default. */
@@ -8,7 +8,7 @@ public sealed interface Consistency {
   /** See {@link Local}. */
   Consistency LOCAL = new Local();
 
-  /** Reflects every write that any node acknowledged before the read began: a majority of the nodes is asked. */
+  /** Reflects every write that any node acknowledged before the read began. Requires a quorum. */
   record Linearizable() implements Consistency {
 
     @Override
@@ -17,7 +17,7 @@ public sealed interface Consistency {
     }
   }
 
-  /** Reflects at least the log up to a position, such as that of an earlier answer; no other node is asked. */
+  /** Reflects the log at least up to a position, such as that of an earlier response. Contacts no other node. */
   record AtLeast(Position position) implements Consistency {
 
     private static final String PREFIX = "at-least=";
@@ -28,7 +28,7 @@ public sealed interface Consistency {
     }
   }
 
-  /** Reflects whatever the node that is asked has applied; may be stale. No other node is asked. */
+  /** Reflects whatever the responding node has applied, and may be stale. Contacts no other node. */
   record Local() implements Consistency {
 
     @Override
@@ -38,8 +38,8 @@ public sealed interface Consistency {
   }
 
   /**
-   * Reads {@code linearizable}, {@code at-least=1.42} or {@code local}, as {@code toString} writes them; throws
-   * {@link IllegalArgumentException} with one sentence.
+   * Parses {@code linearizable}, {@code at-least=1.42} or {@code local}, as {@code toString} writes them. Throws {@link
+   * IllegalArgumentException} for anything else.
    */
   static Consistency parse(String text) {
     if (text.startsWith(AtLeast.PREFIX)) {
@@ -49,7 +49,7 @@ public sealed interface Consistency {
       case "linearizable" -> LINEARIZABLE;
       case "local" -> LOCAL;
       default -> throw new IllegalArgumentException(
-          "consistency '" + text + "' is not linearizable, at-least=<position> or local");
+          "invalid consistency '" + text + "': expected linearizable, at-least=<position> or local");
     };
   }
 }

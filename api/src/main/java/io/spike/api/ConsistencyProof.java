@@ -3,10 +3,11 @@ package io.spike.api;
 import java.util.List;
 
 /**
- * What proves that the log of an older signed head is the beginning of the log of the newest. Immutable; arrays are not copied.
+ * A proof that the log of an older signed tree head is a prefix of the latest log. Immutable; arrays are not copied.
  *
- * @param checkpoint the newest signed head, a C2SP tlog-checkpoint
- * @param consistency hashes of RFC 9162, section 2.1.4, 32 bytes each; none where the newest head covers no more than the older
+ * @param checkpoint the latest signed head, a C2SP tlog-checkpoint
+ * @param consistency hashes as in RFC 9162, section 2.1.4, 32 bytes each; empty if the latest head covers no more than
+ *     the older one
  */
 @Json
 public record ConsistencyProof(String checkpoint, List<byte[]> consistency) {

@@ -1,10 +1,10 @@
 package io.spike.api;
 
 /**
- * {@code POST /v1/audit/consistency}, answered by a {@link ConsistencyProof}.
+ * {@code POST /v1/audit/consistency}, which returns a {@link ConsistencyProof}.
  *
- * @param size entries that the older signed head covers, from 1; 0 when absent
- * @param to entries that the head covers up to which it is to be proven; 0 when absent: the newest signed one
+ * @param size the number of entries that the older head covers, at least 1; 0 if absent
+ * @param to the number of entries that the newer head covers; 0 for the latest signed head
  */
 @Json
 public record ConsistencyRequest(@JsonField(min = 1) long size, @OmitEmpty long to) {

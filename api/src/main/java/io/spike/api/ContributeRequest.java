@@ -4,9 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/store/contribute} to a Keeper; answered by {@link EmptyAnswer}.
+ * {@code POST /v1/store/contribute} to a Keeper, which returns an {@link EmptyAnswer}.
  *
- * @param shard 32 bytes, not copied; null when absent or null. The holder wipes it
+ * @param shard 32 bytes, not copied; null if absent or null. The owner must wipe it
  */
 @Json
 public record ContributeRequest(@JsonField(kind = "SHARD") byte @Nullable [] shard) {
@@ -21,7 +21,7 @@ public record ContributeRequest(@JsonField(kind = "SHARD") byte @Nullable [] sha
     return shard == null ? 0 : shard.length;
   }
 
-  /** Never the shard. */
+  /** Omits the shard. */
   @Override
   public String toString() {
     return "ContributeRequest[" + (shard == null ? "no shard" : shard.length + " bytes") + "]";

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What decryption gave. The array is not copied.
+ * The result of a decryption. The array is not copied.
  *
- * @param plaintext null on errors; SPIKE says null for an empty one as well
+ * @param plaintext null on errors; SPIKE also returns null for an empty plaintext
  * @param err null on success
  */
 @Json
@@ -22,7 +22,7 @@ public record DecryptAnswer(@JsonField(kind = "PLAINTEXT") byte @Nullable [] pla
     return Arrays.hashCode(plaintext);
   }
 
-  /** The size alone. */
+  /** Shows only the size. */
   @Override
   public String toString() {
     return "DecryptAnswer[" + (plaintext == null ? 0 : plaintext.length) + " bytes, " + err + "]";

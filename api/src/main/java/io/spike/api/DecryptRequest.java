@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code POST /v1/cipher/decrypt} in JSON mode. Arrays are not copied.
  *
- * @param version of the format, 0 to 255; see {@link CipherFormat}
- * @param nonce 12 bytes when valid; null when absent or null
- * @param ciphertext with the tag at its end; null when absent or null
- * @param algorithm taken and ignored, as by SPIKE; empty when absent
+ * @param version the format version, 0 to 255; see {@link CipherFormat}
+ * @param nonce 12 bytes if valid; null if absent or null
+ * @param ciphertext ending with the tag; null if absent or null
+ * @param algorithm accepted and ignored, as in SPIKE; empty if absent
  */
 @Json
 public record DecryptRequest(@JsonField(kind = "OCTET") int version, byte @Nullable [] nonce,

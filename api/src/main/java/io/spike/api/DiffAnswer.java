@@ -4,12 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answer to {@link DiffRequest}.
+ * The response to a {@link DiffRequest}.
  *
- * @param from the position that counts as the first moment
- * @param to the same of the second; the following pages are to ask for it
- * @param differences by what they are about, in the order of the log; a thing may come again on the next page
- * @param next where the next page goes on; 0 where this is the last
+ * @param from the resolved start position
+ * @param to the resolved end position; pass it when requesting later pages
+ * @param differences one per subject, in log order; a subject may appear again on the next page
+ * @param next where the next page begins; 0 for the last
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */

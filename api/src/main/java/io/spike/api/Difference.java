@@ -4,19 +4,20 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What happened to one thing between two moments. No values.
+ * The changes to one subject between two points in time. Contains no values.
  *
  * @param subject {@code secret}, {@code policy}, {@code tenant}, {@code key}, {@code member} or {@code cluster}
- * @param name path of the secret as commands take it, or name of the policy or tenant; empty where there is one alone
- * @param tenant whose policy it is, by name; empty for the system tenant's and for everything else
- * @param before what was there then: a secret's version, a policy's version and text; empty for nothing, and said not to be known
- *     where the tenant is sealed or erased, whose names are not told either
- * @param after what was there in the end; for other subjects what the newest entry says
- * @param kinds of the entries, as docs/verify.md names them, in their order, each once
- * @param actors SPIFFE IDs of who did it, in their order, each once
- * @param entries how many there were
- * @param position of the newest
- * @param time of the newest
+ * @param name the secret's path as commands take it, or the policy's or tenant's name; empty if there is only one such
+ *     subject
+ * @param tenant the name of the policy's tenant; empty for the system tenant and for other subjects
+ * @param before the earlier state: a secret's version, or a policy's version and text; empty for nothing. For a sealed
+ *     or erased tenant it is reported as unknown, and names are withheld too
+ * @param after the final state; for other subjects, what the latest entry says
+ * @param kinds the distinct entry kinds (see docs/verify.md), in order
+ * @param actors the distinct SPIFFE IDs that made the changes, in order
+ * @param entries the number of entries
+ * @param position the latest entry's position
+ * @param time the latest entry's time
  */
 @Json
 public record Difference(@JsonField(oneOf = {

@@ -3,7 +3,7 @@ package io.spike.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code {}} or {@code {"err":...}}.
+ * A response without data: {@code {}} on success, otherwise {@code {"err":...}}.
  *
  * @param err null on success
  */

@@ -4,18 +4,18 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What encryption made. Arrays are not copied.
+ * The result of an encryption. Arrays are not copied.
  *
- * @param version of the format, 0 on errors
+ * @param version the format version; 0 on errors
  * @param nonce 12 bytes; null on errors
- * @param ciphertext with the tag at its end; null on errors
+ * @param ciphertext ending with the tag; null on errors
  * @param err null on success
  */
 @Json
 public record EncryptAnswer(@JsonField(kind = "OCTET") int version, byte @Nullable [] nonce,
     byte @Nullable [] ciphertext, @Nullable ErrorCode err) {
 
-  /** The answer that goes with a code. */
+  /** An error response. */
   public static EncryptAnswer failed(ErrorCode code) {
     return new EncryptAnswer(0, null, null, code);
   }

@@ -4,10 +4,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/cipher/encrypt} in JSON mode. Arrays are not copied; whoever made one closes it, which wipes the plaintext.
+ * {@code POST /v1/cipher/encrypt} in JSON mode. Arrays are not copied. The creator must close the request, which wipes
+ * the plaintext.
  *
- * @param plaintext null when absent or null, which encrypts nothing at all
- * @param algorithm taken and ignored, as by SPIKE; empty when absent
+ * @param plaintext null if absent or null, which encrypts an empty plaintext
+ * @param algorithm accepted and ignored, as in SPIKE; empty if absent
  */
 @Json
 public record EncryptRequest(byte @Nullable [] plaintext, @OmitEmpty String algorithm) implements AutoCloseable {
@@ -23,7 +24,7 @@ public record EncryptRequest(byte @Nullable [] plaintext, @OmitEmpty String algo
     return 31 * Arrays.hashCode(plaintext) + algorithm.hashCode();
   }
 
-  /** The size alone. */
+  /** Shows only the size. */
   @Override
   public String toString() {
     return "EncryptRequest[" + (plaintext == null ? 0 : plaintext.length) + " bytes]";

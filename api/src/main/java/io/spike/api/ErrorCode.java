@@ -6,42 +6,45 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The error codes that appear on the wire, in the field {@code err} of an answer, and the HTTP status each is sent with.
+ * The error codes in the {@code err} field of a response, each with its HTTP status.
  *
- * <p>SPIKE's clients look at the status alone: 400, 401, 404 and 503 mean what they say, anything else reads as a network
- * failure to them. Its registry has many more codes, which no server sends.
+ * <p>SPIKE's clients look only at the status: they understand 400, 401, 404 and 503, and treat anything else as a
+ * network failure. SPIKE's registry has many more codes that no server sends.
  */
 public enum ErrorCode {
 
   /** Malformed JSON, a field that fails validation, an unknown route or a wrong method. */
   API_BAD_REQUEST(400),
-  /** No peer identity, or one without the right. Never 403: SPIKE's clients would read that as a lost connection. */
+  /**
+   * The caller is unauthenticated or lacks permission. Never 403, which SPIKE's clients would treat as a lost
+   * connection.
+   */
   ACCESS_UNAUTHORIZED(401),
   /** The secret or version is missing or deleted, or an undelete had no effect. */
   API_NOT_FOUND(404),
   /** A check-and-set or another precondition failed. */
   ENTITY_EXISTS(409),
-  /** The version was there at the time asked for, and its value has been removed since. */
+  /** The version existed at the requested time, but its value has since been removed. */
   VALUE_ERASED(410),
-  /** The position is of a cluster epoch that ended before it, or never was: what it named is not in this log. */
+  /** The position is not in this log: its cluster epoch ended before it, or never existed. */
   POSITION_LOST(410),
   /** The tenant was erased. */
   TENANT_ERASED(410),
-  /** The tenant is suspended: an operator refuses its reads and writes for a while. */
+  /** An operator has suspended the tenant's reads and writes. */
   TENANT_SUSPENDED(423),
   /** The tenant is sealed: no node has its keys. */
   TENANT_SEALED(423),
-  /** The tenant sends more requests in a second than it may. */
+  /** The tenant has exceeded its request rate limit. */
   TENANT_RATE_REACHED(429),
-  /** The tenant uses as much as it may of what the write needs. */
+  /** The write would exceed one of the tenant's limits. */
   TENANT_LIMIT_REACHED(507),
-  /** Anything the caller can do nothing about. */
+  /** An internal error that the caller cannot fix. */
   API_INTERNAL_ERROR(500),
-  /** No root key yet, sealed, no leader, lagging or overloaded; {@link Reason} tells which. */
+  /** The node has no root key yet, or is sealed, leaderless, lagging or overloaded; {@link Reason} gives the cause. */
   STATE_NOT_READY(503),
   /** The request body could not be read from the connection. */
   DATA_READ_FAILURE(400),
-  /** What an unknown code is read as. */
+  /** The fallback for an unknown code. */
   GEN_GENERAL_FAILURE(500);
 
   private static final Map<String, ErrorCode> BY_WIRE = new HashMap<>();
@@ -65,19 +68,19 @@ public enum ErrorCode {
     return wire;
   }
 
-  /** The HTTP status an answer with this code has. */
+  /** The HTTP status of a response with this code. */
   public int status() {
     return status;
   }
 
-  /** Null for an absent or empty code, {@link #GEN_GENERAL_FAILURE} for one that is not known here. */
+  /** Returns null for an absent or empty code, and {@link #GEN_GENERAL_FAILURE} for an unknown one. */
   public static @Nullable ErrorCode fromWire(@Nullable String wire) {
     return wire == null || wire.isEmpty() ? null : BY_WIRE.getOrDefault(wire, GEN_GENERAL_FAILURE);
   }
 
   /**
-   * The code that SPIKE's clients read out of a status other than 200, whatever the body says. 410, 423 and 507
-   * are ours alone: there the body tells.
+   * The code that SPIKE's clients derive from a status other than 200, regardless of the body. 410, 423 and 507 are
+   * extensions, for which the body gives the code.
    */
   public static ErrorCode fromStatus(int status) {
     return switch (status) {

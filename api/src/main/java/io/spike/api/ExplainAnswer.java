@@ -4,12 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether somebody may do something, and why.
+ * Whether an identity may perform an action, and why.
  *
- * @param allowed whether he may
- * @param reason one clause: the role or the policy that allows it, or what is missing
- * @param policy the policy that allows it; null where a role does or nothing does
- * @param near where nothing allows it: policies that would, but for one thing
+ * @param allowed whether the action is allowed
+ * @param reason a clause naming the role or policy that allows it, or what is missing
+ * @param policy the policy that allows it; null if a role does or it is denied
+ * @param near if denied, the policies that fail on only one condition
  */
 @Json
 public record ExplainAnswer(boolean allowed, String reason, @Nullable PolicyVersion policy, List<Near> near,
@@ -18,15 +18,15 @@ public record ExplainAnswer(boolean allowed, String reason, @Nullable PolicyVers
   /**
    * A version of a policy.
    *
-   * @param position of the entry that wrote it
+   * @param position the position of the entry that wrote it
    */
   @Json
   public record PolicyVersion(String name, long version, Position position) {}
 
   /**
-   * A policy that lacks one thing.
+   * A policy that fails on only one condition.
    *
-   * @param missing what, a clause whose subject is the policy
+   * @param missing that condition, as a clause whose subject is the policy
    */
   public record Near(PolicyVersion policy, String missing) {}
 }

@@ -1,10 +1,10 @@
 package io.spike.api;
 
 /**
- * Asks whether somebody may do something, and why.
+ * Asks whether an identity may perform an action, and why.
  *
- * @param spiffeId whose ID
- * @param path SPIKE path, or one of those that stand for operations
+ * @param spiffeId the identity
+ * @param path a SPIKE path, or a path that stands for an operation
  * @param action {@code read}, {@code write}, {@code list}, {@code execute} or {@code super}
  */
 @Json

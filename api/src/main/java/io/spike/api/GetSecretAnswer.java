@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The values of one version.
  *
- * @param data null on errors, and for a version that was put without values
+ * @param data the keys and values; null on errors, and for a version that was written without values
  * @param err null on success
  */
 @Json

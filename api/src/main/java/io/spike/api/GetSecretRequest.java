@@ -1,11 +1,11 @@
 package io.spike.api;
 
 /**
- * {@code POST /v1/store/secrets?action=get}, answered by {@link GetSecretAnswer}; also
- * {@code POST /v1/store/secrets/metadata?action=get}, answered by {@link SecretMetadataAnswer}.
+ * {@code POST /v1/store/secrets?action=get}, which returns a {@link GetSecretAnswer}; also {@code POST
+ * /v1/store/secrets/metadata?action=get}, which returns a {@link SecretMetadataAnswer}.
  *
- * @param path as sent, not checked here; empty when absent
- * @param version 0 for the current one; any 64-bit number may arrive
+ * @param path as sent, not validated here; empty if absent
+ * @param version 0 for the current version; may be any 64-bit number
  */
 @Json
 public record GetSecretRequest(String path, @OmitEmpty long version) {}

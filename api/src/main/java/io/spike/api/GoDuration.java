@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations in Go's syntax, as SPIKE's variables and flags have them: {@code 90s}, {@code 1h30m}, {@code 1.5s}. Pure. */
+/**
+ * Parses and formats durations in Go's syntax, which SPIKE's variables and flags use: {@code 90s}, {@code 1h30m},
+ * {@code 1.5s}.
+ */
 public final class GoDuration {
 
   private static final Pattern PART = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ns|us|µs|ms|s|m|h)");
@@ -14,20 +17,20 @@ public final class GoDuration {
   private GoDuration() {}
 
   /**
-   * Parses a duration of more than zero and at most a day, exact to the nanosecond.
+   * Parses a positive duration of at most a day, with nanosecond precision.
    *
-   * @throws IllegalArgumentException with one clause that repeats {@code text}
+   * @throws IllegalArgumentException with a message that quotes {@code text}
    */
   public static Duration parse(String text) {
     return parse(text, DAY);
   }
 
   /**
-   * The same of at most {@code most}, whole hours.
+   * Parses a positive duration of at most {@code max}, a whole number of hours.
    *
-   * @throws IllegalArgumentException as {@link #parse(String)}
+   * @throws IllegalArgumentException as for {@link #parse(String)}
    */
-  public static Duration parse(String text, Duration most) {
+  public static Duration parse(String text, Duration max) {
     Matcher part = PART.matcher(text);
     BigDecimal nanos = BigDecimal.ZERO;
     int end = 0;
@@ -36,9 +39,10 @@ public final class GoDuration {
       end = part.end();
     }
     if (end == 0 || end < text.length() || nanos.signum() == 0
-        || nanos.compareTo(BigDecimal.valueOf(most.toNanos())) > 0) {
+        || nanos.compareTo(BigDecimal.valueOf(max.toNanos())) > 0) {
       throw new IllegalArgumentException(
-          "'" + text + "' is not a duration such as 500ms, 30s or 1h30m, at most " + most.toHours() + "h");
+          "'" + text + "' is not a valid duration: expected a value such as 500ms, 30s or 1h30m, at most "
+              + max.toHours() + "h");
     }
     return Duration.ofNanos(nanos.longValue());
   }

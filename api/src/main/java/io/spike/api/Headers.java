@@ -1,55 +1,58 @@
 package io.spike.api;
 
-/** Names of the HTTP headers that we add to SPIKE's interface. SPIKE's own clients send none and ignore all. */
+/** The HTTP headers that extend SPIKE's API. SPIKE's own clients neither send nor read them. */
 public final class Headers {
 
   /**
-   * From client to node: names the request, so that a repetition, through whichever node, takes effect once; see
-   * {@link Validation#requestId}. A node makes one where a client sends none, and every answer carries it.
+   * Request header: the idempotency key, so that a retry through any node takes effect once; see {@link
+   * Validation#requestId}. The node generates one if it is absent, and every response carries it.
    */
   public static final String REQUEST_ID = "X-Spike-Request-Id";
 
   /**
-   * From client to node, on reads of secrets (get, list, metadata): an {@link AsOf}, the moment whose state is asked for.
-   * Rights are those of now.
+   * Request header on secret reads (get, list, metadata): an {@link AsOf}, the point in time to read. Current
+   * permissions apply.
    */
   public static final String AS_OF = "X-Spike-As-Of";
 
-  /** From client to node, on reads: a {@link Consistency}. Writes pay no heed to it. */
+  /** Request header on reads: a {@link Consistency}. Ignored by writes. */
   public static final String CONSISTENCY = "X-Spike-Consistency";
 
-  /** On every answer that reflects data: the {@link Position} it reflects. */
+  /** On every response that reflects data: the {@link Position} that it reflects. */
   public static final String POSITION = "X-Spike-Position";
 
-  /** The leader's https URL, when the answering node knows it. */
+  /** The leader's HTTPS URL, if the responding node knows it. */
   public static final String LEADER = "X-Spike-Leader";
 
-  /** The https URLs of all members, as the answering node knows them, joined by commas; behind those in a zone {@code ;zone=NAME}. */
+  /**
+   * The comma-separated HTTPS URLs of all members that the responding node knows, each followed by {@code ;zone=NAME}
+   * if it has a zone.
+   */
   public static final String MEMBERS = "X-Spike-Members";
 
-  /** The name of the node that answered. */
+  /** The name of the responding node. */
   public static final String NODE = "X-Spike-Node";
 
-  /** A {@link Reason}, on answers with status 503. */
+  /** A {@link Reason}, on 503 responses. */
   public static final String REASON = "X-Spike-Reason";
 
-  /** One sentence, printable ASCII, on errors where there is something to tell; never holds a value. */
+  /** An error message in printable ASCII, if there is one; never contains a secret value. */
   public static final String MESSAGE = "X-Spike-Message";
 
-  /** On a 409 of a write that expected another version: the number of the one that is current, 0 for none. */
+  /** On a 409 for a failed check-and-set: the current version, 0 for none. */
   public static final String CURRENT_VERSION = "X-Spike-Current-Version";
 
-  /**
-   * On a 404 about a secret: the path of one that is there, that the caller may see, and that differs by slashes alone; encoded as in
-   * a form.
-   */
+  /** On a 404 for a secret: the form-encoded path of an existing, visible secret that differs only in slashes. */
   public static final String NEIGHBOUR = "X-Spike-Neighbour";
 
   private static final int MAX_TEXT = 500;
 
   private Headers() {}
 
-  /** Any text as a header may carry it: what is not printable ASCII becomes a question mark, and then it ends after 500. */
+  /**
+   * Makes text safe for a header: replaces anything but printable ASCII with a question mark, and truncates it to 500
+   * characters.
+   */
   public static String printable(String text) {
     int plain = 0;
     while (plain < text.length() && plain < MAX_TEXT && isPrintable(text.charAt(plain))) {

@@ -3,21 +3,22 @@ package io.spike.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /health}: one node. Status 200 leader, 429 follower that serves, 501 not initialized, 503 sealed or no leader.
+ * The response to {@code GET /health}. The status is 200 for the leader, 429 for a serving follower, 501 if not
+ * initialized, and 503 if sealed or leaderless.
  *
  * @param initialized whether the cluster was bootstrapped
  * @param sealed whether this node has no root key
- * @param sealedByOperator whether that is so because an operator sealed the cluster; written only when it is
- * @param role in the Raft group
- * @param leader the leader's name; null when none is known
- * @param position the last applied one; null before initialization
- * @param version of the software
+ * @param sealedByOperator whether an operator sealed the cluster; written only if true
+ * @param role the Raft role
+ * @param leader the leader's name; null if unknown
+ * @param position the last applied position; null before initialization
+ * @param version the software version
  */
 @Json
 public record HealthAnswer(boolean initialized, boolean sealed, @OmitEmpty boolean sealedByOperator, NodeRole role,
     @Nullable String leader, @Nullable Position position, String version) {
 
-  /** Of a node of a cluster that no operator sealed. */
+  /** For a cluster that no operator has sealed. */
   public HealthAnswer(boolean initialized, boolean sealed, NodeRole role, @Nullable String leader,
       @Nullable Position position, String version) {
     this(initialized, sealed, false, role, leader, position, version);

@@ -3,9 +3,9 @@ package io.spike.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of an {@link ImportCipherKeyRequest}.
+ * The response to an {@link ImportCipherKeyRequest}.
  *
- * @param imported false where the tenant had the key already, and on errors
+ * @param imported false if the tenant already had the key, and on errors
  * @param err null on success
  */
 @Json

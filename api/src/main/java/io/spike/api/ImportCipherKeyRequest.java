@@ -4,10 +4,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/keys/cipher/import}, ours. The array is not copied; whoever made one closes it, which wipes the key.
+ * {@code POST /v1/keys/cipher/import} (extension). The array is not copied. The creator must close the request, which
+ * wipes the key.
  *
- * @param tenant whose cipher shall decrypt with it, empty for the system tenant
- * @param key 32 bytes when valid; null when absent or null
+ * @param tenant the tenant whose cipher gets the decryption key; empty for the system tenant
+ * @param key 32 bytes if valid; null if absent or null
  */
 @Json(required = "key")
 public record ImportCipherKeyRequest(String tenant, byte @Nullable [] key) implements AutoCloseable {

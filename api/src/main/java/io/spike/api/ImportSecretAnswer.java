@@ -3,9 +3,9 @@ package io.spike.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of an {@link ImportSecretRequest}, or would.
+ * The response to an {@link ImportSecretRequest}, including a dry run.
  *
- * @param imported false where the version was there already, and on errors
+ * @param imported false if the version already existed, and on errors
  * @param err null on success
  */
 @Json

@@ -5,18 +5,18 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/operator/import}, ours: takes one version of a secret over from another deployment; answered by
- * {@link ImportSecretAnswer}. Whoever made one closes it, which wipes the values.
+ * Imports one secret version from another deployment: {@code POST /v1/operator/import} (extension), which returns an
+ * {@link ImportSecretAnswer}. The creator must close the request, which wipes the values.
  *
- * @param path as sent, not checked here; empty when absent
- * @param version its number there, from 1
+ * @param path as sent, not validated here; empty if absent
+ * @param version its number at the source, from 1
  * @param values null for a version without values
- * @param createdTime when the version was written there; {@link SecretMetadata#ZERO_TIME} when absent
- * @param secretCreatedTime when the secret was created there; likewise
- * @param maxVersions how many versions the secret keeps if this creates it; 0 for what the cluster is set to
- * @param json the values where they are more than strings: JSON text of an object, in UTF-8; null where {@code values} has them
- * @param destroyed whether the version counts, and its values are gone for good: none are sent
- * @param dryRun whether to say what would become of it and change nothing
+ * @param createdTime when the version was written at the source; {@link SecretMetadata#ZERO_TIME} if absent
+ * @param secretCreatedTime when the secret was created at the source; likewise
+ * @param maxVersions how many versions the secret keeps if this creates it; 0 for the cluster's default
+ * @param json the values as a UTF-8 JSON object if they are not all strings; null if {@code values} has them
+ * @param destroyed whether the version was destroyed; no values are sent then
+ * @param dryRun whether to report the outcome without changing anything
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 @Json(required = {"path", "version", "createdTime", "secretCreatedTime"})
@@ -24,7 +24,7 @@ public record ImportSecretRequest(String path, @JsonField(min = 1) long version,
     Instant createdTime, Instant secretCreatedTime, long maxVersions, @OmitEmpty byte @Nullable [] json,
     @OmitEmpty boolean destroyed, boolean dryRun) implements AutoCloseable {
 
-  /** Of a version that has strings alone. */
+  /** For a version with only string values. */
   public ImportSecretRequest(String path, long version, @Nullable SecretValues values, Instant createdTime,
       Instant secretCreatedTime, long maxVersions, boolean dryRun) {
     this(path, version, values, createdTime, secretCreatedTime, maxVersions, null, false, dryRun);

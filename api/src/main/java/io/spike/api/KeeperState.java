@@ -2,27 +2,27 @@ package io.spike.api;
 
 import java.util.Locale;
 
-/** What the leader knows about a Keeper's shard. */
+/** The state of a Keeper's shard, as known to the leader. */
 public enum KeeperState {
-  /** The shard of its commitment. */
+  /** Holds the shard that matches its commitment. */
   HOLDS_SHARD,
-  /** None. */
+  /** Holds no shard. */
   EMPTY,
-  /** Did not answer. */
+  /** Did not respond. */
   UNREACHABLE,
-  /** One that matches no commitment. */
+  /** Holds a shard that matches no commitment. */
   WRONG_SHARD,
-  /** Not asked yet; also what a value of a newer version is read as. */
+  /** Not queried yet; also the fallback for a value from a newer version. */
   UNKNOWN;
 
   private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-  /** The string in answers. */
+  /** The string used in responses. */
   public String wire() {
     return wire;
   }
 
-  /** {@link #UNKNOWN} for anything else. */
+  /** Parses a wire string; returns {@link #UNKNOWN} if it is not recognized. */
   public static KeeperState fromWire(String wire) {
     for (KeeperState state : values()) {
       if (state.wire.equals(wire))

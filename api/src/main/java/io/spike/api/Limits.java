@@ -1,35 +1,35 @@
 package io.spike.api;
 
-/** Sizes that servers hold callers to. SPIKE itself has no limit on bodies or values. */
+/** Size limits that servers enforce. SPIKE itself has no limit on bodies or values. */
 public final class Limits {
 
-  /** A request body, bytes. */
+  /** The maximum size of a request body in bytes. */
   public static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
-  /** The stored form of one version's values (see {@code ValuesJson}), bytes. */
+  /** The maximum stored size of one version's values in bytes (see {@code ValuesJson}). */
   public static final int MAX_VALUE_BYTES = 1024 * 1024;
-  /** The largest plaintext that a cipher may be set to take, bytes. */
+  /** The highest configurable plaintext limit of the cipher, bytes. */
   public static final int MAX_CIPHER_BYTES = 1024 * 1024 * 1024;
-  /** The largest plaintext that a cipher takes in JSON, bytes; in base64 it fits into a body. */
+  /** The largest cipher plaintext in JSON mode, bytes; its base64 form fits in a body. */
   public static final int MAX_CIPHER_JSON_BYTES = 1024 * 1024;
-  /** A secret's path, bytes; SPIKE's limit. */
+  /** The maximum length of a secret's path in bytes, as in SPIKE. */
   public static final int MAX_PATH_BYTES = 500;
-  /** The name of a key inside a secret, bytes; SPIKE's limit. */
+  /** The maximum length of a key name in bytes, as in SPIKE. */
   public static final int MAX_NAME_BYTES = 250;
-  /** A policy's path pattern, bytes; SPIKE's limit. */
+  /** The maximum length of a policy's path pattern in bytes, as in SPIKE. */
   public static final int MAX_PATH_PATTERN_BYTES = 500;
-  /** A policy's SPIFFE ID pattern, bytes; SPIKE has no limit. */
+  /** The maximum length of a policy's SPIFFE ID pattern in bytes; SPIKE has no limit. */
   public static final int MAX_ID_PATTERN_BYTES = 1000;
-  /** A request id, characters. */
+  /** The maximum length of a request ID in characters. */
   public static final int MAX_REQUEST_ID = 128;
-  /** Names in one answer of {@code /v1/secrets/names}. */
+  /** Names per response of {@code /v1/secrets/names}. */
   public static final int MAX_NAMES = 1000;
-  /** Versions in one answer of {@code /v1/secrets/details}; the newest. */
+  /** Versions per response of {@code /v1/secrets/details}; the newest are returned. */
   public static final int MAX_VERSIONS_DESCRIBED = 100;
-  /** Entries in one answer of {@code /v1/audit/log}. */
+  /** Entries per response of {@code /v1/audit/log}. */
   public static final int MAX_LOG_ENTRIES = 1000;
-  /** Records in one answer of {@code /v1/audit/query}. */
+  /** Records per response of {@code /v1/audit/query}. */
   public static final int MAX_AUDIT_RECORDS = 1000;
-  /** Changes in one answer of {@code /v1/acl/history}. */
+  /** Changes per response of {@code /v1/acl/history}. */
   public static final int MAX_POLICY_CHANGES = 100;
 
   private Limits() {}

@@ -4,21 +4,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What about policies is probably not meant.
+ * Likely mistakes in policies.
  *
- * @param findings by policy, in the order of the policies
- * @param unchecked of how many policies it was not found out whether they match any secret, since there are too many of both
+ * @param findings grouped by policy, in policy order
+ * @param unchecked the number of policies not checked for matching any secret, because there are too many policies and
+ *     secrets
  */
 @Json
 public record LintAnswer(List<Finding> findings, long unchecked, @Nullable ErrorCode err) {
 
   /**
-   * One remark.
+   * One finding.
    *
-   * @param policy its name
+   * @param policy the policy's name
    * @param rule {@code unanchored}, {@code unescaped-dot}, {@code crosses-tenants}, {@code shadowed}, {@code unused} or
    *     {@code operator-written}
-   * @param text one sentence without a full stop
+   * @param text one sentence without a final period
    */
   @Json
   public record Finding(String policy,

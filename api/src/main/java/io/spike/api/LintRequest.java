@@ -3,10 +3,10 @@ package io.spike.api;
 import java.util.List;
 
 /**
- * Asks what about policies is probably not meant.
+ * Checks policies for likely mistakes.
  *
- * @param tenant whose policies, by name; empty for the caller's: a scoped pilot's tenant, or the system tenant
- * @param policies that are not in force, or not in this form; empty to ask about those in force
+ * @param tenant the tenant's name; empty for the caller's own: a scoped pilot's tenant, or else the system tenant
+ * @param policies drafts to check; empty to check the active policies
  */
 @Json(required = {})
 public record LintRequest(@OmitEmpty String tenant,

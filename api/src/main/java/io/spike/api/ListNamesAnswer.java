@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page of names of secrets.
+ * A page of secret names.
  *
- * @param names in byte order; may be empty although more pages follow
- * @param next what to ask for the page that follows; empty for the last one
+ * @param names in byte order; may be empty even if more pages follow
+ * @param next the cursor for the next page; empty for the last
  * @param err null on success
  */
 @Json
@@ -18,17 +18,17 @@ public record ListNamesAnswer(List<Name> names, String next, @Nullable ErrorCode
     names = List.copyOf(names);
   }
 
-  /** The body of an error. */
+  /** An error response. */
   public static ListNamesAnswer failed(ErrorCode err) {
     return new ListNamesAnswer(List.of(), "", err);
   }
 
   /**
-   * A secret, or a folder of secrets.
+   * A secret or a folder.
    *
-   * @param path whole; that of a folder ends with a slash
-   * @param folder whether it stands for what lies below it
-   * @param deleted whether no version of it is live
+   * @param path the full path; a folder's ends with a slash
+   * @param folder whether it is a folder
+   * @param deleted whether it has no live version
    */
   @Json
   public record Name(String path, @OmitEmpty boolean folder, @OmitEmpty boolean deleted) {}

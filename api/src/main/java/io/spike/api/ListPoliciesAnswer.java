@@ -3,6 +3,6 @@ package io.spike.api;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Policies by name; null together with an error alone. Items of SPIKE's own server have a name and nothing else. */
+/** Policies sorted by name; null only on errors. SPIKE's own server fills in only the names. */
 @Json
 public record ListPoliciesAnswer(@Nullable List<PolicyDetails> policies, @Nullable ErrorCode err) {}

@@ -1,7 +1,5 @@
 package io.spike.api;
 
-/**
- * Lists policies. A filter that is not empty must equal the stored pattern; where both are given the first alone counts.
- */
+/** Lists policies. A non-empty filter must equal the stored pattern; if both are set, only the first applies. */
 @Json(required = {})
 public record ListPoliciesRequest(@JsonField(name = "spiffeidPattern") String spiffeIdPattern, String pathPattern) {}

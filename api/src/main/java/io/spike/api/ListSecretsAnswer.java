@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All paths, sorted by bytes, fully deleted ones included.
+ * The paths of all secrets in byte order, including secrets whose versions are all deleted.
  *
- * @param keys null on errors, written {@code null}; empty is written {@code []}
+ * @param keys the paths; {@code []} if there are none, and {@code null} on errors
  * @param err null on success
  */
 @Json

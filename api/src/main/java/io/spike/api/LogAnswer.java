@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answer to {@link LogRequest}: a page of entries.
+ * The response to a {@link LogRequest}: a page of entries.
  *
- * @param entries ascending, at most {@link Limits#MAX_LOG_ENTRIES}; empty when there are none, or on an error
- * @param next the first sequence that was not looked at: where the next page begins
- * @param newest the newest entry there was
+ * @param entries ascending, at most {@link Limits#MAX_LOG_ENTRIES}; empty if there are none, and on errors
+ * @param next the first sequence number not scanned, where the next page begins
+ * @param newest the sequence number of the log's newest entry
  * @param err null on success
  */
 @Json

@@ -6,30 +6,30 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of the event log, for people who look into it; docs/verify.md explains the fields.
+ * One event log entry, for inspection; docs/verify.md explains the fields.
  *
- * @param position cluster epoch and sequence
- * @param time of the log
- * @param stamp the leader's clock as it was
- * @param tenant number
- * @param tenantName empty for the system tenant; null where it is not known
- * @param kind as docs/verify.md names it
- * @param version that was written; 0 for none
- * @param generation of the stream; 0 where it has none
- * @param previous sequence of the stream's entry before this one; 0 for the first
- * @param ordinal place in its proposal, from 0
- * @param count entries of its proposal
- * @param size bytes of header and facts as stored
+ * @param position the cluster epoch and sequence number
+ * @param time the log time
+ * @param stamp the leader's unadjusted clock
+ * @param tenant the tenant's number
+ * @param tenantName empty for the system tenant; null if unknown
+ * @param kind an entry kind from docs/verify.md
+ * @param version the version written; 0 for none
+ * @param generation the stream's generation; 0 if it has none
+ * @param previous the sequence number of the stream's previous entry; 0 for the first
+ * @param ordinal its index in its proposal, from 0
+ * @param count the number of entries in its proposal
+ * @param size the stored size of header and facts in bytes
  * @param leaf its Merkle leaf, hex
- * @param facts what it says in the clear, in words
- * @param stream blinded name of what it is about, hex
- * @param actorId blinded name of who wished it, hex
- * @param request blinded request id, hex
- * @param parts what it has besides
- * @param descriptor who, what and why; null when it has none, or none any more, or one that does not open
- * @param accesses what it tells of single answers; empty for all kinds but one, and where they do not open
- * @param withheld why the descriptor or the accesses are missing: {@link #SEALED}, {@link #ERASED}, {@link #REMOVED} or {@link #DAMAGED};
- *     empty where nothing is, and from nodes of earlier versions
+ * @param facts its unencrypted content in readable form
+ * @param stream the blinded name of its subject, hex
+ * @param actorId the blinded name of the caller, hex
+ * @param request the blinded request ID, hex
+ * @param parts its payloads
+ * @param descriptor who did what and why; null if absent, removed or not decryptable
+ * @param accesses its access records, which only one kind of entry has; empty if they cannot be decrypted
+ * @param withheld why the descriptor or the accesses are missing: {@link #SEALED}, {@link #ERASED}, {@link #REMOVED} or
+ *     {@link #DAMAGED}; empty if nothing is missing, and from nodes of earlier versions
  */
 @Json(first = {"position", "time", "tenant", "tenantName", "kind", "version", "facts", "descriptor"})
 public record LogEntry(Position position, Instant time, Instant stamp, long tenant, @Nullable String tenantName,
@@ -57,7 +57,7 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
     accesses = List.copyOf(accesses);
   }
 
-  /** An entry of which nothing is withheld. */
+  /** An entry with nothing withheld. */
   public LogEntry(Position position, Instant time, Instant stamp, long tenant, @Nullable String tenantName,
       String kind, long version, long generation, long previous, int ordinal, int count, int size, String leaf,
       String facts, String stream, String actorId, String request, List<Part> parts, @Nullable Descriptor descriptor,
@@ -66,12 +66,12 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
         facts, stream, actorId, request, parts, descriptor, accesses, "");
   }
 
-  /** The same entry with only these of its accesses. */
+  /** Returns a copy with only these access records. */
   public LogEntry withAccesses(List<Access> some) {
     return with(some, withheld);
   }
 
-  /** The same entry with this reason for what is missing. */
+  /** Returns a copy with this reason for withheld content. */
   public LogEntry withWithheld(String reason) {
     return with(accesses, reason);
   }
@@ -81,7 +81,7 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
         size, leaf, facts, stream, actorId, request, parts, descriptor, some, reason);
   }
 
-  /** The part whose content should be here as the descriptor or the accesses, and is not. */
+  /** The payload that should appear as the descriptor or the accesses but is missing. */
   public Optional<Part> unopenedPart() {
     boolean lacksAccesses = kind.equals("AccessRecorded") && accesses.isEmpty();
     return parts.stream()
@@ -90,25 +90,25 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
   }
 
   /**
-   * A part.
+   * A payload.
    *
    * @param part its number
-   * @param size bytes of the padded plaintext
+   * @param size the size of the padded plaintext in bytes
    * @param commitment hex
-   * @param kept whether it is still there
+   * @param kept whether it is still stored
    */
   @Json
   public record Part(int part, long size, String commitment, boolean kept) {}
 
   /**
-   * The opened part 1; texts are empty where the entry has none.
+   * The decrypted payload 1; absent fields are empty.
    *
-   * @param actor SPIFFE ID
-   * @param path inside the tenant, or a tenant's name
-   * @param policy that decided
-   * @param reason given by the caller
-   * @param address of the caller
-   * @param operation where the kind does not say it
+   * @param actor the caller's SPIFFE ID
+   * @param path a path within the tenant, or a tenant's name
+   * @param policy the policy that decided
+   * @param reason the reason given by the caller
+   * @param address the caller's address
+   * @param operation set if the kind does not imply it
    * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
    */
   @Json
@@ -122,19 +122,19 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
   }
 
   /**
-   * One answer of a node.
+   * An access record.
    *
-   * @param number among those that the node gave to callers of the tenant since its start, from 1
-   * @param time when the request came, by the node's clock
-   * @param actor SPIFFE ID
-   * @param operation what was asked for
-   * @param path what it was about
-   * @param policy that allowed it
-   * @param address of the caller
-   * @param request its id
-   * @param outcome stable code of what went wrong; empty when it was done
-   * @param version of the secret whose values it held, 0 for none
-   * @param count how many like answers this stands for; those that follow have no record of their own
+   * @param number its number among the node's records for the tenant since the node started, from 1
+   * @param time when the request arrived, by the node's clock
+   * @param actor the caller's SPIFFE ID
+   * @param operation the requested operation
+   * @param path the request's subject
+   * @param policy the policy that allowed it
+   * @param address the caller's address
+   * @param request the request ID
+   * @param outcome the stable error code; empty on success
+   * @param version the secret version whose values were returned; 0 for none
+   * @param count the number of identical responses that it stands for; the later ones have no record of their own
    * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
    */
   @Json
@@ -148,7 +148,7 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
       this(number, time, actor, operation, path, policy, address, request, outcome, version, count, "");
     }
 
-    /** One answer, of no version. */
+    /** A record of a single response, without a version. */
     public Access(long number, Instant time, String actor, String operation, String path, String policy, String address,
         String request, String outcome) {
       this(number, time, actor, operation, path, policy, address, request, outcome, 0, 1);

@@ -5,21 +5,21 @@ package io.spike.api;
  *
  * @param name such as {@code nexus-4}
  * @param state {@link #VOTER}, {@link #JOINING} or {@link #ASKING}
- * @param leads whether it leads
- * @param address its https URL; empty while that is not known
- * @param raftAddress where the others reach it, {@code host:port}
- * @param zone where it stands; empty where it does not say so
- * @param reason what is wrong with it, or what it waits for, one sentence; empty when all is well
+ * @param leads whether it is the leader
+ * @param address its HTTPS URL; empty while unknown
+ * @param raftAddress its Raft address, {@code host:port}
+ * @param zone its zone; empty if not reported
+ * @param reason its problem, or what it is waiting for; empty if healthy
  */
 @Json
 public record MemberDetails(String name, @JsonField(oneOf = {
     "voter", "joining", "asking"}) String state, boolean leads,
     String address, String raftAddress, @OmitEmpty String zone, String reason) {
 
-  /** It has a vote. */
+  /** A voting member. */
   public static final String VOTER = "voter";
-  /** An operator has let it join; it learns what the others hold, and gets a vote then. */
+  /** Admitted by an operator; becomes a voter once it has caught up. */
   public static final String JOINING = "joining";
-  /** It runs, and asks to join. */
+  /** Running and waiting to be admitted. */
   public static final String ASKING = "asking";
 }

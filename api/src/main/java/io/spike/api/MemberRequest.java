@@ -1,9 +1,9 @@
 package io.spike.api;
 
 /**
- * {@code POST /v1/cluster/members} and {@code /v1/operator/transfer}: which node is meant.
+ * Names the node for {@code POST /v1/cluster/members} and {@code /v1/operator/transfer}.
  *
- * @param node its name; empty for any, where another node is to lead
+ * @param node its name; for a leadership transfer, empty means any other node
  */
 @Json
 public record MemberRequest(@OmitEmpty @JsonField(pattern = "^[a-z0-9-]{0,63}$") String node) {}

@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who votes on what the log holds, and who asks to.
+ * The voters and the nodes waiting to join.
  *
- * @param members those that vote first
- * @param err null when all is well
+ * @param members voters first
+ * @param err null on success
  */
 @Json
 public record MembersAnswer(List<MemberDetails> members, @Nullable ErrorCode err) {

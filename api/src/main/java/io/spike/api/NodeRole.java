@@ -2,27 +2,27 @@ package io.spike.api;
 
 import java.util.Locale;
 
-/** What a Nexus node does in its Raft group. */
+/** A Nexus node's role in its Raft group. */
 public enum NodeRole {
   /** Orders the writes. */
   LEADER,
   /** Follows a leader. */
   FOLLOWER,
-  /** Stands for election. */
+  /** Is requesting votes in an election. */
   CANDIDATE,
-  /** Did not answer the node that was asked. */
+  /** Did not respond to the reporting node. */
   UNREACHABLE,
-  /** What a value of a newer version is read as. */
+  /** The fallback for a value from a newer version. */
   UNKNOWN;
 
   private final String wire = name().toLowerCase(Locale.ROOT);
 
-  /** The string in answers. */
+  /** The string used in responses. */
   public String wire() {
     return wire;
   }
 
-  /** {@link #UNKNOWN} for anything else. */
+  /** Parses a wire string; returns {@link #UNKNOWN} if it is not recognized. */
   public static NodeRole fromWire(String wire) {
     for (NodeRole role : values()) {
       if (role.wire.equals(wire))

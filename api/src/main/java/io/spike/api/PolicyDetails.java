@@ -4,20 +4,20 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A policy as answers show it.
+ * A policy as shown in responses.
  *
- * @param name unique; what SPIKE calls the id in requests
- * @param spiffeIdPattern RE2, found anywhere in a SPIFFE ID
- * @param pathPattern RE2, found anywhere in a path
- * @param permissions words of {@code read}, {@code write}, {@code list}, {@code execute}, {@code super}
- * @param createdAt when it came into force
+ * @param name unique; SPIKE's requests call it the id
+ * @param spiffeIdPattern an unanchored RE2 pattern for SPIFFE IDs
+ * @param pathPattern an unanchored RE2 pattern for paths
+ * @param permissions any of {@code read}, {@code write}, {@code list}, {@code execute}, {@code super}
+ * @param createdAt when it became active
  * @param updatedAt when this version was written
- * @param version from 1, ours: what a check-and-set names; 0 where a server does not say it
+ * @param version the version for check-and-set (extension), from 1; 0 if the server does not report it
  */
 public record PolicyDetails(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
     Instant createdAt, Instant updatedAt, long version) {
 
-  /** Without the patterns, which say who may do what. */
+  /** Omits the patterns, which reveal who has access. */
   @Override
   public String toString() {
     return "PolicyDetails[" + name + "]";

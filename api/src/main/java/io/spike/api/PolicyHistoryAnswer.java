@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answer to {@link PolicyHistoryRequest}: a page of what happened to a policy.
+ * The response to a {@link PolicyHistoryRequest}: a page of a policy's history.
  *
- * @param changes newest first, at most {@link Limits#MAX_POLICY_CHANGES}; empty on an error alone
- * @param next where the next page begins; 0 when this is the last one
+ * @param changes newest first, at most {@link Limits#MAX_POLICY_CHANGES}; empty only on errors
+ * @param next where the next page begins; 0 for the last
  * @param err null on success
  */
 @Json
@@ -20,13 +20,13 @@ public record PolicyHistoryAnswer(List<Change> changes, @OmitEmpty long next, @N
   }
 
   /**
-   * A version that was written, or that ended.
+   * A write or deletion of a policy version.
    *
    * @param version from 1
-   * @param deleted whether it was deleted here; else it was written
-   * @param position of the entry
+   * @param deleted whether this is a deletion
+   * @param position the entry's position
    * @param time its log time
-   * @param actor SPIFFE ID of who did it; empty where the log has it no longer
+   * @param actor the caller's SPIFFE ID; empty if the log no longer has it
    */
   @Json
   public record Change(long version, boolean deleted, Position position, Instant time, String actor) {}

@@ -1,10 +1,10 @@
 package io.spike.api;
 
 /**
- * {@code POST /v1/acl/history}, answered by a {@link PolicyHistoryAnswer}.
+ * {@code POST /v1/acl/history}, which returns a {@link PolicyHistoryAnswer}.
  *
- * @param name of the policy, in force or not
- * @param from where the page begins, the {@code next} of the page before; 0 when absent, which means the newest change
+ * @param name the policy's name, active or not
+ * @param from {@code next} of the previous page; 0 starts at the newest change
  */
 @Json(required = "name")
 public record PolicyHistoryRequest(String name, long from) {}

@@ -3,16 +3,16 @@ package io.spike.api;
 import java.util.OptionalLong;
 
 /**
- * Names a policy, to get or delete it.
+ * Names a policy to get or delete.
  *
- * @param id its name; SPIKE's field is a leftover
- * @param cas ours, for delete: the version in force that the caller saw; empty: no check
- * @param version ours, for get: the version to show, in force or not; 0 for the one in force
+ * @param id the policy's name; SPIKE's field name is historical
+ * @param cas for delete, the expected active version (extension); empty for no check
+ * @param version for get, any version (extension); 0 for the active one
  */
 @Json(first = {"id", "version"})
 public record PolicyIdRequest(String id, @OmitEmpty OptionalLong cas, @OmitEmpty long version) {
 
-  /** About the version in force. */
+  /** Refers to the active version. */
   public PolicyIdRequest(String id, OptionalLong cas) {
     this(id, cas, 0);
   }

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Creates a policy or replaces it; fields as in {@link PolicyDetails}.
+ * Creates or replaces a policy; the fields are as in {@link PolicyDetails}.
  *
- * @param cas ours: the version in force that the caller saw, 0 for none; empty: no check
+ * @param cas the expected active version (extension), 0 for none; empty for no check
  */
 @Json
 public record PutPolicyRequest(String name, @JsonField(name = "spiffeidPattern") String spiffeIdPattern,
     String pathPattern, List<String> permissions, @OmitEmpty OptionalLong cas) {
 
-  /** Without the patterns, which say who may do what. */
+  /** Omits the patterns, which reveal who has access. */
   @Override
   public String toString() {
     return "PutPolicyRequest[" + name + "]";

@@ -3,7 +3,7 @@ package io.spike.api;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Why a node answered 503 {@code state_not_ready}; sent in the header {@link Headers#REASON}. */
+/** Why a node returned 503 {@code state_not_ready}; sent in the header {@link Headers#REASON}. */
 public enum Reason {
 
   /** The cluster was never bootstrapped. */
@@ -14,9 +14,9 @@ public enum Reason {
   NO_LEADER,
   /** The node has not caught up, for instance while it installs a snapshot. */
   LAGGING,
-  /** The node has as much work as it takes. */
+  /** The node is at capacity. */
   OVERLOADED,
-  /** The answer did not come in time; whether a write took effect is not known. */
+  /** The request timed out; a write may or may not have taken effect. */
   TIMEOUT;
 
   private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');

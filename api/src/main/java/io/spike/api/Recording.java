@@ -3,9 +3,9 @@ package io.spike.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/audit/recording}, request and answer: how answers to callers of a tenant are recorded.
+ * A tenant's access recording mode: the request and response of {@code POST /v1/audit/recording}.
  *
- * @param tenant name
+ * @param tenant the tenant's name
  * @param mode {@code folded}, {@code full} or {@code strict}; empty in a request that changes nothing
  * @param err null on success
  */

@@ -6,10 +6,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nexus' answer to {@code POST /v1/operator/recover}: all shards of the root key. Whoever holds it wipes it by
- * {@link #close()}.
+ * The response to {@code POST /v1/operator/recover}: all shards of the root key. The owner must wipe it with {@link
+ * #close()}.
  *
- * @param shards 32 bytes each by index from 1, not copied; null on errors
+ * @param shards 32 bytes each, indexed from 1, not copied; null on errors
  * @param err null on success
  */
 @Json
@@ -42,7 +42,7 @@ public record RecoverAnswer(@JsonField(kind = "SHARDS") @Nullable SortedMap<Inte
     return shards == null ? 0 : shards.keySet().hashCode();
   }
 
-  /** Never a shard. */
+  /** Omits the shards. */
   @Override
   public String toString() {
     return "RecoverAnswer[" + (shards == null ? "no" : shards.size()) + " shards, " + err + "]";

@@ -3,9 +3,9 @@ package io.spike.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What readers get after versions were deleted, brought back or destroyed.
+ * The state after versions were deleted, undeleted or destroyed.
  *
- * @param currentVersion the version that a get without a number reads; 0 for none
+ * @param currentVersion the version that a get reads by default; 0 for none
  * @param err null on success
  */
 @Json

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * {@code POST /v1/secrets/delete}, {@code /undelete} and {@code /destroy}, answered by {@link RemoveVersionsAnswer}.
+ * {@code POST /v1/secrets/delete}, {@code /undelete} and {@code /destroy}, which return a {@link RemoveVersionsAnswer}.
  *
- * @param path as sent, not checked here
- * @param versions empty for the current one, as is an element 0
- * @param all every version that the secret has, instead of {@code versions}
- * @param cas the version that must be current, 0 for none; empty: any
+ * @param path as sent, not validated here
+ * @param versions an empty list or version 0 means the current version
+ * @param all whether to use all of the secret's versions instead of {@code versions}
+ * @param cas the version that must be current, 0 for none; empty for no check
  */
 @Json(required = "path")
 public record RemoveVersionsRequest(String path, List<Long> versions, @OmitEmpty boolean all,

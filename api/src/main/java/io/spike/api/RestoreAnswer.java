@@ -3,19 +3,19 @@ package io.spike.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a restore is.
+ * The progress of a restore.
  *
- * @param collected right shards that the leader holds
+ * @param collected the number of valid shards that the leader holds
  * @param remaining how many more it needs
- * @param restored whether the root key is back
- * @param note one sentence about what an operator would not expect, ours; null for nothing, and then not written
+ * @param restored whether the root key is restored
+ * @param note a notice for the operator (extension); null, and omitted, if there is none
  * @param err null on success
  */
 @Json
 public record RestoreAnswer(long collected, long remaining, boolean restored, @OmitEmpty @Nullable String note,
     @Nullable ErrorCode err) {
 
-  /** An error. */
+  /** An error response. */
   public static RestoreAnswer failed(ErrorCode err) {
     return new RestoreAnswer(0, 0, false, null, err);
   }

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/operator/restore}: one recovery shard; answered by {@link RestoreAnswer}. Whoever holds it wipes it by
- * {@link #close()}.
+ * Submits one recovery shard: {@code POST /v1/operator/restore}, which returns a {@link RestoreAnswer}. The owner must
+ * wipe it with {@link #close()}.
  *
  * @param id the shard's index, from 1
- * @param shard 32 bytes, not copied; null when absent or null
+ * @param shard 32 bytes, not copied; null if absent or null
  */
 @Json
 public record RestoreRequest(@JsonField(min = 1) long id,
@@ -31,7 +31,7 @@ public record RestoreRequest(@JsonField(min = 1) long id,
     return Long.hashCode(id);
   }
 
-  /** Never the shard. */
+  /** Omits the shard. */
   @Override
   public String toString() {
     return "RestoreRequest[" + id + ", " + (shard == null ? "no shard" : shard.length + " bytes") + "]";

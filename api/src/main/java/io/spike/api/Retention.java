@@ -3,11 +3,11 @@ package io.spike.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/audit/retention}, request and answer: how long the log tells of a tenant's answers and denials.
+ * A tenant's audit retention: the request and response of {@code POST /v1/audit/retention}.
  *
- * @param tenant name; empty for what belongs to none
- * @param answers days that records of answers stay, 0 for ever; null in a request that does not change it
- * @param denials the same of denials
+ * @param tenant the tenant's name; empty for records that belong to no tenant
+ * @param answers days to retain access records, 0 for no limit; null in a request that leaves it unchanged
+ * @param denials days to retain denials, likewise
  * @param err null on success
  */
 @Json

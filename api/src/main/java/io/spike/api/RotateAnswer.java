@@ -3,10 +3,10 @@ package io.spike.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a {@link RotateRequest}.
+ * The response to a {@link RotateRequest}.
  *
- * @param epoch of the key that is current now, unsigned; 0 on errors
- * @param rotation how far it is, one clause; null when it is at its end, and on errors
+ * @param epoch the current key's epoch, unsigned; 0 on errors
+ * @param rotation the progress as a clause; null if complete, and on errors
  * @param err null on success
  */
 @Json

@@ -1,12 +1,12 @@
 package io.spike.api;
 
 /**
- * {@code POST /v1/operator/rotate}, ours: has a key replaced by another.
+ * Rotates a key: {@code POST /v1/operator/rotate} (extension).
  *
- * @param key which, {@link #ROOT}, {@link #TENANT} or {@link #CIPHER}
- * @param tenant whose, for {@link #TENANT} and {@link #CIPHER}; empty for the system tenant
- * @param dropOldRecovery whether the old root key is forgotten although nobody was given recovery shards of the new one; also
- *     ends a rotation that waits for that alone
+ * @param key {@link #ROOT}, {@link #TENANT} or {@link #CIPHER}
+ * @param tenant the tenant's name, for {@link #TENANT} and {@link #CIPHER}; empty for the system tenant
+ * @param dropOldRecovery whether to discard the old root key even though no recovery shards of the new one have been
+ *     retrieved; also completes a rotation that is waiting only for that
  */
 @Json(required = "key")
 public record RotateRequest(@JsonField(oneOf = {
@@ -15,22 +15,22 @@ public record RotateRequest(@JsonField(oneOf = {
 
   /** The root key. */
   public static final String ROOT = "root";
-  /** The key that encrypts what a tenant writes. */
+  /** The key that encrypts a tenant's data. */
   public static final String TENANT = "tenant";
-  /** The key that a tenant's cipher encrypts under. */
+  /** The key that a tenant's encrypt and decrypt requests use. */
   public static final String CIPHER = "cipher";
 
-  /** For the root key. */
+  /** Creates a request to rotate the root key. */
   public static RotateRequest root(boolean dropOldRecovery) {
     return new RotateRequest(ROOT, "", dropOldRecovery);
   }
 
-  /** For the key of a tenant, empty for the system tenant. */
+  /** Creates a request to rotate a tenant's key; an empty name means the system tenant. */
   public static RotateRequest tenant(String name) {
     return new RotateRequest(TENANT, name, false);
   }
 
-  /** For the cipher key of a tenant, empty for the system tenant. */
+  /** Creates a request to rotate a tenant's cipher key; an empty name means the system tenant. */
   public static RotateRequest cipher(String name) {
     return new RotateRequest(CIPHER, name, false);
   }

@@ -9,16 +9,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/secrets/details}, asked by a {@link GetSecretRequest}: all that is known about a secret but its values.
+ * Everything about a secret except its values: the response to a {@link GetSecretRequest} on {@code POST
+ * /v1/secrets/details}.
  *
- * @param path of it
- * @param currentVersion the version that a get without a number reads; 0 when none is live
+ * @param path the secret's path
+ * @param currentVersion the version that a get reads by default; 0 if none is live
  * @param maxVersions how many versions are kept
- * @param createdTime of the secret
- * @param updatedTime of its last change
- * @param readTime when its values were read the last time; null for never, and where the node does not know yet
- * @param casRequired whether a write must state the version it expects, by the secret's setting or its tenant's
- * @param deleteVersionAfter how long after it is written a new version expires, as a {@link GoDuration}; empty if it does not
+ * @param createdTime when the secret was created
+ * @param updatedTime when it last changed
+ * @param readTime when its values were last read; null if never, or if the node does not know yet
+ * @param casRequired whether writes must use check-and-set, by the secret's setting or its tenant's
+ * @param deleteVersionAfter the lifetime of new versions, as a {@link GoDuration}; empty if they do not expire
  * @param customMetadata user-defined keys and values, sorted by key
  * @param versions newest first
  * @param err null on success
@@ -41,23 +42,23 @@ public record SecretDetails(String path, long currentVersion, long maxVersions, 
     this(path, currentVersion, maxVersions, createdTime, updatedTime, readTime, false, "", Map.of(), versions, err);
   }
 
-  /** The body of an error. */
+  /** An error response. */
   public static SecretDetails failed(ErrorCode err) {
     return new SecretDetails("", 0, 0, SecretMetadata.ZERO_TIME, SecretMetadata.ZERO_TIME, null, List.of(),
         err);
   }
 
   /**
-   * One version.
+   * One version of a secret, without its values.
    *
-   * @param number from 1
-   * @param state what readers get of it
-   * @param restorable whether undelete brings it back
-   * @param createdTime of the version
+   * @param number the version number, from 1
+   * @param state whether it is live, deleted or destroyed
+   * @param restorable whether it can be undeleted
+   * @param createdTime when it was written
    * @param endedTime when it was deleted or destroyed; null while live
-   * @param writtenBy the SPIFFE ID that wrote it; empty where that is not known any more
-   * @param keys names without values, in byte order; empty for who may not read the secret, and where the value is gone
-   * @param expiryTime when it expires or expired; null if it does not. An expired version is {@link State#DELETED}
+   * @param writtenBy the SPIFFE ID that wrote it; empty if no longer known
+   * @param keys the key names in byte order; empty if the caller may not read the secret or the values were removed
+   * @param expiryTime when it expires or expired; null if it has no expiry. An expired version is {@link State#DELETED}
    */
   @Json
   public record Version(@JsonField(name = "version") long number, State state, boolean restorable, Instant createdTime,
@@ -75,21 +76,21 @@ public record SecretDetails(String path, long currentVersion, long maxVersions, 
     }
   }
 
-  /** What readers get of a version. */
+  /** The state of a version. */
   public enum State {
-    /** Its values. */
+    /** Readable. */
     LIVE,
-    /** Nothing, until it is brought back. */
+    /** Unreadable until undeleted. */
     DELETED,
-    /** Nothing for ever. */
+    /** Permanently removed. */
     DESTROYED;
 
-    /** The word on the wire. */
+    /** The string used in responses. */
     public String wire() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The state of a word; throws {@link IllegalArgumentException} for any other. */
+    /** Parses a wire string; throws {@link IllegalArgumentException} if it is not recognized. */
     public static State fromWire(String word) {
       return valueOf(word.toUpperCase(Locale.ROOT));
     }

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A secret's metadata and all its stored versions, deleted ones included.
+ * A secret's metadata and all its stored versions, including deleted ones.
  *
- * @param versions by number; left out on the wire when empty
+ * @param versions by version number; omitted if empty
  * @param metadata {@link SecretMetadata#ZERO} on errors
  * @param err null on success
  */
@@ -21,7 +21,7 @@ public record SecretMetadataAnswer(@OmitEmpty @JsonField(kind = "VERSIONS") Sort
     versions = Collections.unmodifiableSortedMap(new TreeMap<>(versions));
   }
 
-  /** The body of an error. */
+  /** An error response. */
   public static SecretMetadataAnswer failed(ErrorCode err) {
     return new SecretMetadataAnswer(new TreeMap<>(), SecretMetadata.ZERO, err);
   }

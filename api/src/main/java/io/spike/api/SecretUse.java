@@ -6,22 +6,23 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That an identity read, or wrote, one version of a secret, and so knows its values.
+ * A record that an identity read or wrote one version of a secret, and so knows its values.
  *
- * @param path of the secret; {@code tenants/<name>/} for all that a tenant had as it was exported
- * @param actor SPIFFE ID
- * @param read whether it read; else it wrote
+ * @param path the secret's path; {@code tenants/<name>/} for a whole exported tenant
+ * @param actor the identity's SPIFFE ID
+ * @param read true for a read, false for a write
  * @param exported whether it read by exporting the tenant
- * @param version of the secret; 0 for all that a tenant had
- * @param count how often
- * @param first when for the first time
- * @param last when for the last time
- * @param policy the role, or the policy and its version, that allowed the last one
- * @param grant position of the entry that brought that policy; 0.0 for a role, or where it is not known
- * @param state whether the values of the version are still served, by it or by another version
+ * @param version the secret version; 0 for a whole tenant
+ * @param count the number of uses
+ * @param first the time of the first use
+ * @param last the time of the last use
+ * @param policy the role, or the policy and its version, that allowed the last use
+ * @param grant the position of the entry that wrote that policy; 0.0 for a role or if unknown
+ * @param state whether the version's values are still served, by it or by another version
  * @param allowed whether the identity may still read the secret
  * @param carried the other version that {@code state} is about; null if it is about this version itself
- * @param tokenOf SPIFFE ID of the identity whose token {@code actor} presented, which has these uses too; otherwise empty
+ * @param tokenOf SPIFFE ID of the identity whose token {@code actor} presented, which has these uses too; otherwise
+ *     empty
  */
 @Json
 public record SecretUse(String path, String actor, boolean read, @OmitEmpty boolean exported, long version, long count,
@@ -35,12 +36,12 @@ public record SecretUse(String path, String actor, boolean read, @OmitEmpty bool
   }
 
   /**
-   * Another version that serves values which the identity knows.
+   * Another version that still contains values known to the identity.
    *
    * @param version its number
    * @param keyCount how many of its keys hold such a value; 0 if {@code assumed}
    * @param keys their names; empty unless the caller may read the secret
-   * @param assumed the known version was destroyed or pruned, so the values could not be compared
+   * @param assumed true if the known version was destroyed or pruned, so that the values could not be compared
    */
   @Json
   public record Carried(long version, long keyCount, @OmitEmpty List<String> keys, boolean assumed) {
@@ -51,7 +52,7 @@ public record SecretUse(String path, String actor, boolean read, @OmitEmpty bool
     }
   }
 
-  /** Both together, of one identity and version. */
+  /** Merges two uses of the same version by the same identity. */
   public SecretUse and(SecretUse other) {
     SecretUse newest = other.last.isAfter(last) ? other : this;
     return new SecretUse(path, actor, read, exported, version, count + other.count,
@@ -61,19 +62,19 @@ public record SecretUse(String path, String actor, boolean read, @OmitEmpty bool
 
   /** Whether the values of a version are still served. */
   public enum State {
-    /** Readers get it when they ask for no version: whoever must not know it has it rotated. */
+    /** Served by default; rotate the secret if the identity must not know it. */
     CURRENT,
-    /** Readers get it by its number. */
+    /** Readable by version number. */
     LIVE,
-    /** No reader gets it. */
+    /** No longer readable. */
     GONE;
 
-    /** The word on the wire. */
+    /** The string used in responses. */
     public String wire() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The state of a word; throws {@link IllegalArgumentException} for any other. */
+    /** Parses a wire string; throws {@link IllegalArgumentException} if it is not recognized. */
     public static State fromWire(String word) {
       return valueOf(word.toUpperCase(Locale.ROOT));
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answer to {@link SecretUsesRequest}.
+ * The response to a {@link SecretUsesRequest}.
  *
- * @param uses in no order; one that goes on on the next page is there again, for the caller to add up
- * @param next what the next page begins after, empty for the last; a page may be empty and not the last
+ * @param uses unordered; a use may appear again on the next page, for the caller to merge
+ * @param next the cursor for the next page, empty for the last; a page may be empty without being the last
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */

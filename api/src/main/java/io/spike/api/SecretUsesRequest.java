@@ -5,15 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/audit/uses}, answered by a {@link SecretUsesAnswer}: who used a secret, which ones somebody used, or, without either,
- * the current versions known to identities that may not read them any more.
+ * {@code POST /v1/audit/uses}, which returns a {@link SecretUsesAnswer}: who used a secret, or which secrets an
+ * identity used. With neither filter, lists current versions known to identities that have lost read access.
  *
- * @param path of the secret; empty for any
- * @param actor SPIFFE ID; empty for anybody
- * @param since time of the oldest use
- * @param until time behind the newest
- * @param after the {@code next} of the page before
- * @param ignoreKeys keys that hold nothing secret, such as a user name: their values are not followed into other versions
+ * @param path the secret's path; empty for any
+ * @param actor a SPIFFE ID; empty for any
+ * @param since the start time, inclusive
+ * @param until the end time, exclusive
+ * @param after {@code next} of the previous page
+ * @param ignoreKeys keys that hold nothing secret, such as a user name: their values are not followed into other
+ *     versions
  */
 @Json
 @OmitEmpty
@@ -30,7 +31,7 @@ public record SecretUsesRequest(String path, String actor, @Nullable Instant sin
     this(path, actor, since, until, after, List.of());
   }
 
-  /** The same from where a page ended. */
+  /** Returns this request continued at a page's cursor. */
   public SecretUsesRequest after(String next) {
     return new SecretUsesRequest(path, actor, since, until, next, ignoreKeys);
   }

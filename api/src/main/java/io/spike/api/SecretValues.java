@@ -23,7 +23,7 @@ public final class SecretValues implements AutoCloseable {
     this.byName = byName;
   }
 
-  /** Takes over the arrays, which must hold UTF-8; {@link #close} wipes them. */
+  /** Takes ownership of the arrays, which must hold UTF-8; {@link #close} wipes them. */
   public static SecretValues owning(Map<String, byte[]> values) {
     SortedMap<String, byte[]> sorted = new TreeMap<>(SecretValues::compareByBytes);
     sorted.putAll(values);
@@ -37,17 +37,17 @@ public final class SecretValues implements AutoCloseable {
     return owning(bytes);
   }
 
-  /** Without any name; SPIKE allows such a version. */
+  /** An empty set of values, which SPIKE allows. */
   public static SecretValues none() {
     return owning(Map.of());
   }
 
-  /** In byte order. */
+  /** The key names in byte order. */
   public SortedSet<String> names() {
     return Collections.unmodifiableSortedSet((SortedSet<String>) byName.keySet());
   }
 
-  /** Whether there is no name. */
+  /** Whether there are no keys. */
   public boolean isEmpty() {
     return byName.isEmpty();
   }
@@ -63,7 +63,7 @@ public final class SecretValues implements AutoCloseable {
     return value == null ? null : new String(value, StandardCharsets.UTF_8);
   }
 
-  /** All of it as text, in byte order of the names. */
+  /** All values as text, in byte order of the names. */
   public Map<String, String> toMap() {
     Map<String, String> map = LinkedHashMap.newLinkedHashMap(byName.size());
     byName.forEach((name, value) -> map.put(name, new String(value, StandardCharsets.UTF_8)));
@@ -94,7 +94,7 @@ public final class SecretValues implements AutoCloseable {
     return names().hashCode();
   }
 
-  /** How many names; neither names nor values. */
+  /** Shows only the number of keys. */
   @Override
   public String toString() {
     return "SecretValues[" + byName.size() + " names]";

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One version of a secret, without its values.
  *
- * @param createdTime of this version
- * @param version from 1
- * @param deletedTime null while live
+ * @param createdTime when it was written
+ * @param version the version number, from 1
+ * @param deletedTime when it was deleted; null while live
  */
 @Json
 public record SecretVersion(Instant createdTime, long version, @Nullable Instant deletedTime) {}

@@ -3,10 +3,10 @@ package io.spike.api;
 import java.util.List;
 
 /**
- * {@code POST /v1/store/secrets?action=delete} and {@code ?action=undelete}; answered by {@link EmptyAnswer}.
+ * {@code POST /v1/store/secrets?action=delete} and {@code ?action=undelete}, which return an {@link EmptyAnswer}.
  *
- * @param path as sent, not checked here; empty when absent
- * @param versions empty for the current one, as is an element 0; any 64-bit numbers may arrive
+ * @param path as sent, not validated here; empty if absent
+ * @param versions an empty list or version 0 means the current version; may be any 64-bit numbers
  */
 @Json(required = "path")
 public record SecretVersionsRequest(String path, List<Long> versions) {

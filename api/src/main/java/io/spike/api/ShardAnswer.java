@@ -4,9 +4,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Keeper's answer to {@code POST /v1/store/shard}. SPIKE's Nexus dies of status 200 with a null shard: never send it.
+ * A Keeper's response to {@code POST /v1/store/shard}. Never send status 200 with a null shard: it crashes SPIKE's
+ * Nexus.
  *
- * @param shard 32 bytes, not copied; null on errors. The holder wipes it
+ * @param shard 32 bytes, not copied; null on errors. The owner must wipe it
  * @param err null on success; written as {@code "Err"}, always present, empty on success
  */
 @Json
@@ -23,7 +24,7 @@ public record ShardAnswer(@JsonField(kind = "SHARD") byte @Nullable [] shard,
     return err == null ? 0 : err.hashCode();
   }
 
-  /** Never the shard. */
+  /** Omits the shard. */
   @Override
   public String toString() {
     return "ShardAnswer[" + (shard == null ? "no shard" : shard.length + " bytes") + ", " + err + "]";

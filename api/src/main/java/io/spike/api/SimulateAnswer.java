@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answer to {@link SimulateRequest}.
+ * The response to a {@link SimulateRequest}.
  *
- * @param effects who would lose or gain what; the same may come again on the next page, to be added up
- * @param accesses how many recorded accesses were looked at
- * @param next what the next page begins after; empty for the last
+ * @param effects the access lost or gained; an effect may appear again on the next page, for the caller to merge
+ * @param accesses the number of recorded accesses examined
+ * @param next the cursor for the next page; empty for the last
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */
@@ -29,15 +29,15 @@ public record SimulateAnswer(List<Effect> effects, long accesses, @OmitEmpty Str
   }
 
   /**
-   * What one identity would no longer be allowed, or from then on.
+   * An access that one identity would lose or gain.
    *
-   * @param gains whether it would be allowed what was denied; else denied what is allowed
-   * @param actor SPIFFE ID
+   * @param gains true if a denied access would be allowed, false for the reverse
+   * @param actor the identity's SPIFFE ID
    * @param operation such as {@code secret get}
-   * @param path about what
-   * @param rule the policy that allows it, now or then
-   * @param count how often it was asked for
-   * @param last when, the last time
+   * @param path the request's subject
+   * @param rule the policy that allows it, before or after the change
+   * @param count how often it was requested
+   * @param last when it was last requested
    */
   @Json
   public record Effect(boolean gains, String actor, String operation, String path, String rule, long count,

@@ -4,12 +4,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * {@code POST /v1/acl/simulate}, answered by a {@link SimulateAnswer}: what changed policies would have meant for recorded accesses.
+ * Simulates policy changes against recorded accesses: {@code POST /v1/acl/simulate}, which returns a {@link
+ * SimulateAnswer}.
  *
- * @param policies as they would be written
- * @param deleted names of those that would be deleted
- * @param since time of the oldest access that counts
- * @param after the {@code next} of the page before; empty for the first
+ * @param policies the policies to write
+ * @param deleted the names of the policies to delete
+ * @param since the time of the oldest access to include
+ * @param after {@code next} of the previous page; empty for the first
  */
 @Json(required = "since")
 public record SimulateRequest(@JsonField(kind = "COPIED_POLICIES") List<PutPolicyRequest> policies,

@@ -1,10 +1,10 @@
 package io.spike.api;
 
 /**
- * {@code POST /v1/audit/span}, answered by an {@link AuditSpan}.
+ * {@code POST /v1/audit/span}, which returns an {@link AuditSpan}.
  *
- * @param first sequence of the first entry, from 1
- * @param last sequence of the last one, at most {@link Limits#MAX_LOG_ENTRIES} entries in all
+ * @param first the first sequence number, from 1
+ * @param last the last sequence number; at most {@link Limits#MAX_LOG_ENTRIES} entries in total
  * @param support whether the response may have {@link AuditSpan#support()}, which older clients reject
  */
 @Json

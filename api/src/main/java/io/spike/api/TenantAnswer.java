@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to whatever is done with tenants.
+ * The response to any tenant operation.
  *
- * @param tenants the one that was asked about, as it is now; or all, by name
+ * @param tenants the requested tenant in its current state, or all tenants sorted by name
  */
 @Json
 public record TenantAnswer(List<TenantDetails> tenants, @Nullable ErrorCode err) {}

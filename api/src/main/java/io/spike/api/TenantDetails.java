@@ -4,17 +4,18 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * What is known about a tenant.
+ * A tenant's details.
  *
  * @param number never reused
  * @param state {@code active}, {@code suspended}, {@code sealed} or {@code erased}
  * @param tenantClass empty for none
- * @param limits by the names of {@link TenantLimit}, those that are set
- * @param use what it uses of them, by the same names
- * @param closedToOperator whether superusers get no values of it without a grant
- * @param shards into how many the key of its holders is dealt; 0 where the root key alone opens it
- * @param threshold how many of them give that key; 0 for none
- * @param certificate sequence of the entry which says that no node's files have anything of an erased tenant any more; 0 for none
+ * @param limits the limits that are set, by {@link TenantLimit} name
+ * @param use the usage, by the same names
+ * @param closedToOperator whether superusers need a break-glass grant to access its values
+ * @param shards the number of shards of its tenant-held key; 0 if it has none
+ * @param threshold the number of shards needed to reconstruct that key; 0 for none
+ * @param certificate the sequence number of the entry that certifies that no node's files contain the erased tenant; 0
+ *     for none
  */
 @Json
 public record TenantDetails(String name, long number,

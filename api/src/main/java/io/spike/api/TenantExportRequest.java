@@ -1,11 +1,11 @@
 package io.spike.api;
 
 /**
- * Asks for the next part of a tenant that moves to another cluster.
+ * Requests the next chunk of a tenant export.
  *
- * @param name of the tenant
- * @param taker the import key of the cluster that it is encrypted for
- * @param after the {@code next} of the answer before; empty for the first part
+ * @param name the tenant's name
+ * @param taker the destination cluster's import key
+ * @param after {@code next} of the previous response; empty for the first chunk
  */
 @Json
 public record TenantExportRequest(String name, String taker, @OmitEmpty String after) {}

@@ -1,11 +1,11 @@
 package io.spike.api;
 
 /**
- * Asks for the values of a tenant that is closed to operators, or for all such grants.
+ * Requests or lists break-glass grants for a tenant that is closed to operators.
  *
- * @param name of the tenant
- * @param reason in the words of who asks; needed for a grant
- * @param seconds how long from now; 0 ends the grant that there is
+ * @param name the tenant's name
+ * @param reason the justification; required for a grant
+ * @param seconds the duration from now; 0 ends the current grant
  */
 @Json
 public record TenantGrantRequest(String name, @OmitEmpty String reason,

@@ -5,21 +5,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Grants by which superusers got the values of a tenant that is closed to them.
+ * Break-glass grants, which give superusers access to a closed tenant's values.
  *
- * @param grants the one just given, or the newest, newest first
+ * @param grants the grant just given, or the most recent ones, newest first
  */
 @Json
 public record TenantGrantsAnswer(List<Grant> grants, @Nullable ErrorCode err) {
 
   /**
-   * One of them.
+   * One grant.
    *
-   * @param position of its entry
+   * @param position the position of its entry
    * @param time when it was given
-   * @param until when it ends by itself; {@code time} for one that ended the one before
-   * @param actor SPIFFE ID of who took it
-   * @param reason in their words
+   * @param until when it expires; equal to {@code time} if it only ended the previous grant
+   * @param actor the requester's SPIFFE ID
+   * @param reason the requester's justification
    */
   @Json
   public record Grant(Position position, Instant time, Instant until, String actor, String reason) {}

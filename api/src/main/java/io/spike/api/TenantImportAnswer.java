@@ -5,22 +5,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of one part of a tenant that moves here.
+ * The result of importing one chunk of a tenant.
  *
- * @param tenant its name
- * @param logKey the key of the log that signed the part
- * @param position in that log that the tenant is shown as of
- * @param time of it
- * @param file the same for all parts of one file
- * @param number of the part, from 0
- * @param last whether no other follows
- * @param versions that are new here
- * @param versionsThere that were here before
- * @param policies that are new here
- * @param policiesThere that were here before
- * @param notCarried what is not here afterwards as it is there
- * @param history a page of the tenant's history in that log, as {@link AuditHistory} in JSON, if the part has one; not copied
- * @param err null unless it failed
+ * @param tenant the tenant's name
+ * @param logKey the key of the source log, which signed the chunk
+ * @param position the position in that log as of which the tenant was exported
+ * @param time the time of that position
+ * @param file an ID shared by all chunks of one file
+ * @param number the chunk number, from 0
+ * @param last whether it is the last chunk
+ * @param versions the number of versions imported
+ * @param versionsThere the number of versions that already existed
+ * @param policies the number of policies imported
+ * @param policiesThere the number of policies that already existed
+ * @param notCarried what was not imported unchanged
+ * @param history a page of the tenant's history in that log, as {@link AuditHistory} JSON, if the chunk has one; not
+ *     copied
+ * @param err null on success
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 @Json
@@ -28,7 +29,7 @@ public record TenantImportAnswer(String tenant, String logKey, Position position
     long number, boolean last, long versions, long versionsThere, long policies, long policiesThere,
     List<Loss> notCarried, @OmitEmpty byte @Nullable [] history, @Nullable ErrorCode err) {
 
-  /** Something, and why it is not here. */
+  /** Something that was not transferred, and why. */
   @Json
   public record Loss(String what, String why) {}
 }

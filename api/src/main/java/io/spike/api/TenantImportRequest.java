@@ -3,11 +3,11 @@ package io.spike.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a cluster take the next part of a tenant that moves there.
+ * Imports the next chunk of a tenant export.
  *
- * @param part as {@link TenantExportAnswer} has it
+ * @param part the chunk from {@link TenantExportAnswer}
  * @param logKey the key of the log that must have signed it; empty for any
- * @param dryRun whether to change nothing, and say what would be done
+ * @param dryRun whether to report what would be done without changing anything
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 @Json

@@ -5,12 +5,13 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the pilot of a tenant wants of the key that its holders have, or one of their shards. Whoever holds it wipes it by
- * {@link #close()}.
+ * A tenant pilot's request about its tenant-held key, or a shard submission. The owner must wipe it with {@link
+ * #close()}.
  *
- * @param name of the tenant
- * @param threshold how many shards give the key; 0 where no key is dealt
- * @param shards 32 bytes each by index from 1, not copied: all of a new key, or those that are given back; null for none
+ * @param name the tenant's name
+ * @param threshold the number of shards needed to reconstruct the key; 0 unless setting a new key
+ * @param shards 32 bytes each, indexed from 1, not copied: all shards of a new key, or those being submitted; null for
+ *     none
  */
 @Json
 public record TenantKeyRequest(String name, @OmitEmpty @JsonField(min = 1, max = 255) long threshold,
@@ -25,7 +26,7 @@ public record TenantKeyRequest(String name, @OmitEmpty @JsonField(min = 1, max =
       shards.values().forEach(shard -> Arrays.fill(shard, (byte) 0));
   }
 
-  /** Never a shard. */
+  /** Omits the shards. */
   @Override
   public String toString() {
     return "TenantKeyRequest[" + name + ", " + (shards == null ? "no" : shards.size()) + " shards]";

@@ -4,32 +4,33 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** What a tenant can be limited in. */
+/** The limits that can be set on a tenant. */
 public enum TenantLimit {
-  /** Secrets. */
+  /** The number of secrets. */
   SECRETS,
-  /** Versions of all its secrets together. */
+  /** The total number of versions. */
   VERSIONS,
-  /** Bytes of all these versions. */
+  /** The total size of all versions in bytes. */
   BYTES,
-  /** Policies in force. */
+  /** The number of active policies. */
   POLICIES,
-  /** Bytes of one value. */
+  /** The size of one value in bytes. */
   VALUE_BYTES,
-  /** Requests that one node takes in a second. */
+  /** Requests per second and node. */
   REQUESTS;
 
   private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-  /** As requests, answers, commands and templates call it. */
+  /** The name used in requests, responses, commands and templates. */
   public String wire() {
     return wire;
   }
 
-  /** Throws {@link IllegalArgumentException}, with one sentence, for what is none. */
+  /** Parses a wire name; throws {@link IllegalArgumentException} if it is not recognized. */
   public static TenantLimit fromWire(String wire) {
     return Arrays.stream(values()).filter(limit -> limit.wire.equals(wire)).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("there is no limit '" + Headers.printable(wire) + "', but "
-            + Arrays.stream(values()).map(TenantLimit::wire).collect(Collectors.joining(", "))));
+        .orElseThrow(
+            () -> new IllegalArgumentException("unknown limit '" + Headers.printable(wire) + "': expected one of "
+                + Arrays.stream(values()).map(TenantLimit::wire).collect(Collectors.joining(", "))));
   }
 }

@@ -5,19 +5,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parts of a tenant that have limits of their own.
+ * The scopes of a tenant that have their own limits.
  *
- * @param parts the one that was changed, or all that the caller may see, by folder
+ * @param parts the changed scope, or all that the caller may see, sorted by folder
  */
 @Json
 public record TenantPartsAnswer(List<Part> parts, @Nullable ErrorCode err) {
 
   /**
-   * One of them.
+   * One scope.
    *
-   * @param part its folder inside the tenant
-   * @param limits by the names of {@link TenantLimit}, those that are set
-   * @param use what it uses of them, by the same names
+   * @param part its folder within the tenant
+   * @param limits the limits that are set, by {@link TenantLimit} name
+   * @param use the usage, by the same names
    */
   @Json
   public record Part(String part, Map<String, Long> limits, Map<String, Long> use) {}

@@ -5,14 +5,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody wants to do with a tenant; most actions take its name alone.
+ * A tenant operation; most need only the name.
  *
- * @param tenantClass such as {@code enterprise}; null leaves it as it is
- * @param labels all of them, by name; null leaves them as they are
- * @param limits by the names of {@link TenantLimit}; those that are missing stay as they are, 0 is none
- * @param closedToOperator whether superusers get no values of it without a grant; null leaves it as it is
- * @param confirm the name again, for what cannot be taken back
- * @param policies that a new tenant begins with
+ * @param tenantClass such as {@code enterprise}; null to leave unchanged
+ * @param labels the complete set; null to leave unchanged
+ * @param limits by {@link TenantLimit} name; 0 for unlimited, and omitted limits are unchanged
+ * @param closedToOperator whether superusers need a break-glass grant to access its values; null to leave unchanged
+ * @param confirm the name again, for irreversible operations
+ * @param policies the initial policies of a new tenant
  */
 @Json
 public record TenantRequest(@JsonField(pattern = "^[a-z0-9][a-z0-9-]{0,62}$") String name,
@@ -20,7 +20,7 @@ public record TenantRequest(@JsonField(pattern = "^[a-z0-9][a-z0-9-]{0,62}$") St
     @OmitEmpty Map<String, Long> limits, @OmitEmpty @Nullable Boolean closedToOperator, @OmitEmpty String confirm,
     @OmitEmpty List<PutPolicyRequest> policies) {
 
-  /** The name alone. */
+  /** A request with only the name. */
   public static TenantRequest of(String name) {
     return new TenantRequest(name, null, null, Map.of(), null, "", List.of());
   }

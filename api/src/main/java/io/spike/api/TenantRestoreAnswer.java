@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some of the secrets that differ from what they were, in order. Secrets that are as they were are not among them.
+ * A page of the secrets that differ from their earlier state, in order.
  *
- * @param to position of the moment: the same for all pages, where it is sent instead of a time
- * @param seen position that this compares with
- * @param next where the next page begins; empty for the last
- * @param err null unless it failed
+ * @param to the position of the restore point; send it instead of a time to keep it the same for all pages
+ * @param seen the position that it is compared with
+ * @param next the cursor for the next page; empty for the last
+ * @param err null on success
  */
 @Json
 public record TenantRestoreAnswer(Position to, Position seen, List<Change> changes, @OmitEmpty String next,
@@ -19,24 +19,24 @@ public record TenantRestoreAnswer(Position to, Position seen, List<Change> chang
   /**
    * One secret.
    *
-   * @param now the version that readers get, 0 for none
-   * @param then the version that they got, 0 for none
-   * @param written the version that it has got by this, 0 for none
-   * @param why it stays as it is, in words; empty where it does not
+   * @param now the current version; 0 for none
+   * @param then the current version at the restore point; 0 for none
+   * @param written the version that the restore wrote; 0 for none
+   * @param why the reason if it is left unchanged; otherwise empty
    */
   @Json
   public record Change(String path, long now, long then, Becomes becomes, @OmitEmpty long written,
       @OmitEmpty String why) {}
 
-  /** What becomes of a secret. */
+  /** What the restore does to a secret. */
   public enum Becomes {
-    /** It gets a new version with the values of then. */
+    /** Writes a new version with the earlier values. */
     WRITE("write"),
-    /** Its versions are hidden, since readers got none then; {@code undelete} brings them back. */
+    /** Deletes its versions, because none was readable then; {@code undelete} restores them. */
     DELETE("delete"),
-    /** It stays as it is: the values of then are gone. */
+    /** Left unchanged: the earlier values are gone. */
     LOST("lost"),
-    /** It stays as it is: somebody has changed it meanwhile. */
+    /** Left unchanged: it was modified concurrently. */
     CONFLICT("conflict");
 
     private final String wire;
@@ -45,7 +45,7 @@ public record TenantRestoreAnswer(Position to, Position seen, List<Change> chang
       this.wire = wire;
     }
 
-    /** As it is sent. */
+    /** The string used in responses. */
     public String wire() {
       return wire;
     }
@@ -53,7 +53,7 @@ public record TenantRestoreAnswer(Position to, Position seen, List<Change> chang
     /** Reads {@link #wire}; throws {@link IllegalArgumentException} for any other word. */
     public static Becomes fromWire(String word) {
       return Arrays.stream(values()).filter(becomes -> becomes.wire.equals(word)).findFirst()
-          .orElseThrow(() -> new IllegalArgumentException("there is no becomes '" + word + "'"));
+          .orElseThrow(() -> new IllegalArgumentException("unknown value '" + word + "' in field 'becomes'"));
     }
   }
 }

@@ -1,13 +1,13 @@
 package io.spike.api;
 
 /**
- * Has secrets go back to what readers got of them at an earlier moment.
+ * Restores secrets to the state that readers saw at an earlier time.
  *
- * @param path of one secret, or, with a slash at its end, of all below: {@code tenants/acme/} is a tenant
- * @param to the moment, as {@link AsOf} writes it
- * @param seen a position: what somebody has changed since is left as it is; empty for now
- * @param after the {@code next} of the page before; empty for the first
- * @param dryRun whether to change nothing, and say what would be done
+ * @param path one secret, or a folder ending with a slash; {@code tenants/acme/} is a whole tenant
+ * @param to the restore point, in {@link AsOf} syntax
+ * @param seen a position; secrets changed after it are left unchanged. Empty for now
+ * @param after {@code next} of the previous page; empty for the first
+ * @param dryRun whether to report what would be done without changing anything
  */
 @Json
 public record TenantRestoreRequest(String path, String to, @OmitEmpty String seen, @OmitEmpty String after,

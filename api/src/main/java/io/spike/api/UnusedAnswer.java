@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answer to {@link UnusedRequest}.
+ * The response to an {@link UnusedRequest}.
  *
- * @param secrets that nobody read; policies that allowed nothing follow on the last page
- * @param next what the next page begins after, empty for the last; a page may be empty and not the last
+ * @param secrets the unread secrets; unused policies follow on the last page
+ * @param next the cursor for the next page, empty for the last; a page may be empty without being the last
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */
@@ -29,11 +29,11 @@ public record UnusedAnswer(List<Unused> secrets, List<Unused> policies, String n
   }
 
   /**
-   * Something that nobody used.
+   * An unused secret or policy.
    *
-   * @param name path of a secret; tenant, if it has one, and name of a policy
-   * @param written when it was written the last time
-   * @param used when it was used the last time; null for never
+   * @param name a secret's path, or a policy's tenant (if any) and name
+   * @param written when it was last written
+   * @param used when it was last used; null for never
    */
   @Json
   public record Unused(String name, Instant written, @Nullable Instant used) {}

@@ -4,16 +4,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/audit/unused}, answered by an {@link UnusedAnswer}.
+ * {@code POST /v1/audit/unused}, which returns an {@link UnusedAnswer}.
  *
- * @param since what nobody used from then on; null for what nobody ever used
- * @param after the {@code next} of the page before
+ * @param since lists what has not been used since this time; null for what was never used
+ * @param after {@code next} of the previous page
  */
 @Json
 @OmitEmpty
 public record UnusedRequest(@Nullable Instant since, String after) {
 
-  /** The same from where a page ended. */
+  /** Returns this request continued at a page's cursor. */
   public UnusedRequest after(String next) {
     return new UnusedRequest(since, next);
   }

@@ -4,7 +4,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Text as Go's JSON package treats it: what is not well-formed becomes U+FFFD, one for each offending byte or unit. */
+/** Handles text like Go's JSON package: each malformed byte or code unit becomes U+FFFD. */
 public final class Utf8 {
 
   private static final char REPLACEMENT = '\ufffd';

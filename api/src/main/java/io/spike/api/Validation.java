@@ -4,9 +4,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the server and the command both check before anything else. Each
- * method answers null when the value is acceptable, else one sentence that names the field and the limit and never repeats
- * the value.
+ * Input validation shared by the server and the CLI. Each method returns null if the value is valid, and otherwise a
+ * message that names the field and the limit without quoting the value.
  */
 public final class Validation {
 
@@ -15,12 +14,15 @@ public final class Validation {
 
   private Validation() {}
 
-  /** A secret's path: 1 to 500 bytes of text; slashes anywhere. SPIKE takes ASCII letters, digits and a few signs alone. */
+  /**
+   * A secret's path: 1 to 500 bytes of text, with slashes anywhere. SPIKE accepts only ASCII letters, digits and a few
+   * symbols.
+   */
   public static @Nullable String secretPath(String path) {
     return text("path", path, Limits.MAX_PATH_BYTES);
   }
 
-  /** The name of a key inside a secret: 1 to 250 bytes of text, as files, variables and properties are called. */
+  /** A key name within a secret: 1 to 250 bytes of text, so that file, variable and property names are valid. */
   public static @Nullable String keyName(String name) {
     return text("key name", name, Limits.MAX_NAME_BYTES);
   }
@@ -42,21 +44,21 @@ public final class Validation {
     return text("name", name, Limits.MAX_NAME_BYTES);
   }
 
-  /** The name of a zone, empty for none. The answer is a clause that goes on behind the value. */
+  /** A zone name, empty for none. The message is a clause that follows the value. */
   public static @Nullable String zone(String name) {
     return name.matches("[A-Za-z0-9._-]{0,63}")
         ? null
-        : "is no zone: at most 63 letters, digits, dots, hyphens and underscores";
+        : "is not a valid zone name: use at most 63 letters, digits, dots, hyphens and underscores";
   }
 
-  /** A policy's path pattern: 1 to 500 bytes of text; whether it compiles is not looked at. */
+  /** A policy's path pattern: 1 to 500 bytes of text. Does not check that it compiles. */
   public static @Nullable String pathPattern(String pattern) {
     return text("pathPattern", pattern, Limits.MAX_PATH_PATTERN_BYTES);
   }
 
   /**
-   * A policy's SPIFFE ID pattern: {@code spiffe://}, an authority, perhaps a path, between an optional {@code ^} and an
-   * optional {@code $}; whether it compiles is not looked at.
+   * A policy's SPIFFE ID pattern: {@code spiffe://}, an authority and an optional path, between an optional {@code ^}
+   * and an optional {@code $}. Does not check that it compiles.
    */
   public static @Nullable String spiffeIdPattern(String pattern) {
     int begin = pattern.startsWith("^") ? 1 : 0;
@@ -68,7 +70,7 @@ public final class Validation {
     int slash = rest.indexOf('/');
     String path = slash < 0 ? "" : rest.substring(slash + 1);
     if (slash == rest.length() - 1) {
-      return "spiffeidPattern must have a trust domain, and a path behind the '/' that follows it";
+      return "spiffeidPattern must have a trust domain and must not end with the '/' that follows it";
     }
     String fault = check("spiffeidPattern", slash < 0 ? rest : rest.substring(0, slash), Limits.MAX_ID_PATTERN_BYTES,
         AUTHORITY_CHARACTERS);
@@ -80,16 +82,16 @@ public final class Validation {
   /** A request id: 1 to 128 printable ASCII characters. */
   public static @Nullable String requestId(String id) {
     if (id.isEmpty() || id.length() > Limits.MAX_REQUEST_ID) {
-      return "request id must be 1 to " + Limits.MAX_REQUEST_ID + " characters long, not " + id.length();
+      return "request ID must be 1 to " + Limits.MAX_REQUEST_ID + " characters long, not " + id.length();
     }
     for (int i = 0; i < id.length(); i++) {
       if (id.charAt(i) < 0x20 || id.charAt(i) > 0x7e)
-        return "request id must be printable ASCII";
+        return "request ID must be printable ASCII";
     }
     return null;
   }
 
-  /** Any text but control characters, and halves of surrogate pairs, which no UTF-8 has. */
+  /** Any text without control characters or lone surrogates, which UTF-8 cannot encode. */
   private static @Nullable String text(String field, String value, int maxBytes) {
     if (value.isEmpty())
       return field + " must not be empty";
@@ -98,7 +100,7 @@ public final class Validation {
       if (c >= ' ' && c < 0x7f)
         continue;
       if (Character.isISOControl(c))
-        return field + " must not hold control characters such as line ends and tabs";
+        return field + " must not contain control characters such as newlines and tabs";
       if (Character.isHighSurrogate(c) && i + 1 < value.length() && Character.isLowSurrogate(value.charAt(i + 1))) {
         i++;
       } else if (Character.isSurrogate(c)) {
@@ -120,7 +122,7 @@ public final class Validation {
       char c = value.charAt(i);
       boolean allowed = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || others.indexOf(c) >= 0;
       if (!allowed) {
-        return field + " may hold only letters, digits and the characters '" + others + "'";
+        return field + " may contain only letters, digits and the characters '" + others + "'";
       }
     }
     return tooLong(field, value, maxBytes);

@@ -4,10 +4,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/bootstrap/verify}: a random text under the root key, AES-256-GCM without AAD. Arrays are not copied.
+ * {@code POST /v1/bootstrap/verify}: random text encrypted with the root key, using AES-256-GCM without AAD. Arrays are
+ * not copied.
  *
- * @param nonce 12 bytes when valid; null when absent or null
- * @param ciphertext with the tag at its end; null when absent or null
+ * @param nonce 12 bytes if valid; null if absent or null
+ * @param ciphertext ending with the tag; null if absent or null
  */
 @Json
 public record VerifyRequest(byte @Nullable [] nonce, byte @Nullable [] ciphertext) {

@@ -1,10 +1,10 @@
 package io.spike.api;
 
 /**
- * The last line of a watch that nobody is to go on with.
+ * The last line of a watch that must not be resumed.
  *
- * @param position of the entry that ended it
- * @param err why: {@link ErrorCode#ACCESS_UNAUTHORIZED} where the caller may read nothing any more of what it watched
+ * @param position the position of the entry that ended it
+ * @param err the reason: {@link ErrorCode#ACCESS_UNAUTHORIZED} if access to everything watched was revoked
  */
 @Json
 public record WatchEnd(Position position, ErrorCode err) implements WatchLine {}

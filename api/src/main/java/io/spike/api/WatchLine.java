@@ -1,8 +1,8 @@
 package io.spike.api;
 
-/** What a node tells whoever watches. */
+/** One line of a watch response. */
 public sealed interface WatchLine permits Change, WatchEnd {
 
-  /** How far the watch has come: another one that begins there goes on behind this. */
+  /** The watch's position; a watch started from here resumes after this line. */
   Position position();
 }

@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answer to {@link WhoCanRequest}.
+ * The response to a {@link WhoCanRequest}.
  *
- * @param identities those seen so far that may do it
- * @param patterns policies that admit others as well: whoever gets such an ID may do it
+ * @param identities the identities seen so far that have access
+ * @param patterns the policies that also admit any other matching ID
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */
@@ -29,23 +29,23 @@ public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nul
   }
 
   /**
-   * One that may do it.
+   * An identity that has access.
    *
-   * @param actor SPIFFE ID
+   * @param actor its SPIFFE ID
    * @param policy the role, or the policy and its version, that allows it
-   * @param grant position of the entry that brought that policy; 0.0 for a role
-   * @param seen when the log heard of the identity for the last time
+   * @param grant the position of the entry that wrote that policy; 0.0 for a role
+   * @param seen when the identity last appeared in the log
    */
   @Json
   public record Able(String actor, String policy, Position grant, Instant seen) {}
 
   /**
-   * A policy that allows it.
+   * A policy that allows the access.
    *
-   * @param tenant whose it is, empty for the system tenant
+   * @param tenant the policy's tenant; empty for the system tenant
    * @param policy its name and version
-   * @param pattern what SPIFFE IDs it matches
-   * @param grant position of the entry that brought it
+   * @param pattern its SPIFFE ID pattern
+   * @param grant the position of the entry that wrote it
    */
   @Json
   public record Admitting(String tenant, String policy, String pattern, Position grant) {}

@@ -1,9 +1,9 @@
 package io.spike.api;
 
 /**
- * {@code POST /v1/audit/who-can}, answered by a {@link WhoCanAnswer}; as of a moment when the request says so.
+ * {@code POST /v1/audit/who-can}, which returns a {@link WhoCanAnswer}. Supports point-in-time reads.
  *
- * @param path of a secret, there or not
+ * @param path a secret's path, which need not exist
  * @param action {@code read}, {@code write} or {@code list}; empty for {@code read}
  */
 @Json

@@ -5,18 +5,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why somebody was denied something; answer to {@link WhyRequest}.
+ * The explanation of a denial; the response to a {@link WhyRequest}.
  *
- * @param position of the denial's entry
- * @param time when it was denied
- * @param actor SPIFFE ID of who was denied
- * @param operation what was asked for
- * @param path about what
- * @param rule that denied it, or that there is none which allows it
- * @param count how many denials the record stands for; it tells of the last of them
- * @param near policies in force then that lacked one thing, what lacked least first
- * @param lost what took the access away; null where no policy ever gave it
- * @param allowedNow whether the same is allowed today
+ * @param position the position of the denial's entry
+ * @param time when the request was denied
+ * @param actor the denied caller's SPIFFE ID
+ * @param operation the requested operation
+ * @param path the request's subject
+ * @param rule the rule that denied it, or that no rule allowed it
+ * @param count how many denials the record stands for; it describes the last
+ * @param near the policies active then that failed on one condition, closest first
+ * @param lost the change that revoked the access; null if no policy ever granted it
+ * @param allowedNow whether the same request is allowed now
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
  */
@@ -38,14 +38,14 @@ public record WhyAnswer(Position position, Instant time, String actor, String op
   }
 
   /**
-   * A policy that would have allowed it, but for one thing.
+   * A policy that failed on only one condition.
    *
    * @param policy its name
-   * @param version that was in force
-   * @param missing a clause whose subject is the policy
-   * @param spiffeIdPattern whom it is about
-   * @param pathPattern on what
-   * @param author SPIFFE ID of who wrote that version
+   * @param version the version that was active
+   * @param missing that condition, as a clause whose subject is the policy
+   * @param spiffeIdPattern its SPIFFE ID pattern
+   * @param pathPattern its path pattern
+   * @param author the SPIFFE ID that wrote that version
    * @param position where it was written
    */
   @Json
@@ -54,14 +54,15 @@ public record WhyAnswer(Position position, Instant time, String actor, String op
       Position position) {}
 
   /**
-   * The newest change before the denial after which no policy allowed it any more.
+   * The latest change before the denial that left no policy allowing the access.
    *
-   * @param policy that had allowed it
-   * @param version that had
-   * @param change {@code deleted}, {@code replaced}, or {@code shut out} where the tenant was closed to operators and their policies
-   * @param author SPIFFE ID of who did that
-   * @param position of that entry
-   * @param time of that entry
+   * @param policy the policy that had allowed it
+   * @param version the version that had allowed it
+   * @param change {@code deleted}, {@code replaced}, or {@code shut out} if the tenant was closed to operators and
+   *     their policies
+   * @param author the SPIFFE ID that made the change
+   * @param position the position of its entry
+   * @param time the time of its entry
    */
   @Json
   public record Lost(String policy, long version, @JsonField(oneOf = {"deleted", "replaced", "shut out"}) String change,

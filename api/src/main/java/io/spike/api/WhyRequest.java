@@ -1,9 +1,9 @@
 package io.spike.api;
 
 /**
- * {@code POST /v1/audit/why}, answered by a {@link WhyAnswer}.
+ * {@code POST /v1/audit/why}, which returns a {@link WhyAnswer}.
  *
- * @param reference id of the request that was denied
+ * @param reference the ID of the denied request
  */
 @Json
 public record WhyRequest(String reference) {}

@@ -4,13 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a write made.
+ * The result of a write.
  *
- * @param version its number
- * @param lostKeys keys of the version before that this one does not have; empty for who may not read the secret
- * @param missingKeys keys that a patch was to take away and that were not there; empty for who may not read the secret
- * @param neighbours secrets that are there and whose paths differ from this one by slashes alone, as far as the caller may see
- *     them; only where this write created the secret
+ * @param version the new version number
+ * @param lostKeys keys of the previous version that the new one lacks; empty if the caller may not read the secret
+ * @param missingKeys keys that a patch was to remove but that did not exist; empty if the caller may not read the
+ *     secret
+ * @param neighbours existing, visible secrets whose paths differ only in slashes; set only if this write created the
+ *     secret
  * @param err null on success
  */
 @Json
@@ -24,7 +25,7 @@ public record WriteSecretAnswer(long version, List<String> lostKeys, @OmitEmpty 
     neighbours = List.copyOf(neighbours);
   }
 
-  /** The body of an error. */
+  /** An error response. */
   public static WriteSecretAnswer failed(ErrorCode err) {
     return new WriteSecretAnswer(0, List.of(), List.of(), List.of(), err);
   }

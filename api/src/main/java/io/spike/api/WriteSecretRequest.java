@@ -5,13 +5,13 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /v1/secrets/write}, answered by {@link WriteSecretAnswer}.
+ * {@code POST /v1/secrets/write}, which returns a {@link WriteSecretAnswer}.
  *
- * @param path as sent, not checked here
- * @param values of the new version; in a patch those to set, null for none
- * @param patch whether the keys that {@code values} does not name stay as they are
- * @param removedKeys keys that a patch takes away; empty otherwise
- * @param cas the version that must be current, 0 for none; empty: any
+ * @param path as sent, not validated here
+ * @param values the new version's values, or in a patch those to set; null for none
+ * @param patch whether to keep the keys that {@code values} does not name
+ * @param removedKeys the keys that a patch removes; otherwise empty
+ * @param cas the version that must be current, 0 for none; empty for no check
  */
 @Json(required = "path")
 public record WriteSecretRequest(String path, @Nullable SecretValues values, @OmitEmpty boolean patch,

@@ -1,4 +1,4 @@
-/** The wire contract: requests, answers, error codes, route names. */
+/** The wire contract: requests, responses, error codes and routes. */
 @NullMarked
 package io.spike.api;
 

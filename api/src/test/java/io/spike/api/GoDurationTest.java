@@ -20,6 +20,6 @@ class GoDurationTest {
   @ValueSource(strings = {"", "5", "s", "5x", "5s ", "-5s", "1s1", "0s", "24h1ns", "999999999h"})
   void anythingElseIsRefused(String text) {
     assertThatThrownBy(() -> GoDuration.parse(text)).isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("'" + text + "' is not a duration");
+        .hasMessageStartingWith("'" + text + "' is not a valid duration");
   }
 }

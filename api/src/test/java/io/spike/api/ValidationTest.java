@@ -20,10 +20,10 @@ class ValidationTest {
   @ParameterizedTest
   @ValueSource(strings = {"a\n", "a\tb", "a\u0000", "\u007f", "\u0085"})
   void aControlCharacterIsRefusedWithItsField(String text) {
-    assertThat(Validation.secretPath(text)).startsWith("path must not hold control characters");
-    assertThat(Validation.keyName(text)).startsWith("key name must not hold control characters");
-    assertThat(Validation.policyName(text)).startsWith("name must not hold control characters");
-    assertThat(Validation.pathPattern(text)).startsWith("pathPattern must not hold control characters");
+    assertThat(Validation.secretPath(text)).startsWith("path must not contain control characters");
+    assertThat(Validation.keyName(text)).startsWith("key name must not contain control characters");
+    assertThat(Validation.policyName(text)).startsWith("name must not contain control characters");
+    assertThat(Validation.pathPattern(text)).startsWith("pathPattern must not contain control characters");
   }
 
   @ParameterizedTest
@@ -96,9 +96,9 @@ class ValidationTest {
   void requestIdsAreUpTo128PrintableAsciiCharacters() {
     assertThat(Validation.requestId("x".repeat(128))).isNull();
     assertThat(Validation.requestId(" ~")).isNull();
-    assertThat(Validation.requestId("")).isEqualTo("request id must be 1 to 128 characters long, not 0");
+    assertThat(Validation.requestId("")).isEqualTo("request ID must be 1 to 128 characters long, not 0");
     assertThat(Validation.requestId("x".repeat(129))).contains("not 129");
-    assertThat(Validation.requestId("a\nb")).isEqualTo("request id must be printable ASCII");
-    assertThat(Validation.requestId("ä")).isEqualTo("request id must be printable ASCII");
+    assertThat(Validation.requestId("a\nb")).isEqualTo("request ID must be printable ASCII");
+    assertThat(Validation.requestId("ä")).isEqualTo("request ID must be printable ASCII");
   }
 }

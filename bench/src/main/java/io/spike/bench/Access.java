@@ -21,7 +21,7 @@ interface Access {
   /** Puts a new version; throws when it is not acknowledged. */
   void put(String path, SecretValues values) throws IOException, BenchException;
 
-  /** Gets the newest version: the value of {@link #NAME} as it is, perhaps with other parts of the answer around it. */
+  /** Reads the latest version. Returns the value of {@link #NAME}, possibly with the rest of the response around it. */
   byte[] get(String path) throws IOException, BenchException;
 
   /** With as little work as will do. */
@@ -39,7 +39,7 @@ interface Access {
     };
   }
 
-  /** As a Java program does that uses our client, which finds the leader and tries again by itself. */
+  /** Uses the Java client, which finds the leader and retries. */
   static Access by(Supplier<SpikeClient> clients) {
     return new Access() {
       @Override

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike bench all}: every scenario on fresh clusters, and the goals that they are held against. */
+/** {@code spike bench all}: runs every scenario on fresh clusters and checks the goals. */
 final class AllCommand extends BenchVerb {
 
   /** Nearly warm by then; later steps go on from there. */
@@ -38,20 +38,23 @@ final class AllCommand extends BenchVerb {
   @Override
   public Command command() {
     return Command.named("all", "",
-        "Measures every scenario on fresh clusters and holds the figures against the goals. Takes some 35 minutes on two cores.")
-        .with(Flag.value("N", "Measured time of a round", "--seconds").withDefault(4))
-        .with(Flag.value("N", "Rounds of what a goal rests on; the rest has one, and a shorter warm-up", "--rounds")
+        "Run every benchmark on fresh clusters and compare the results with the goals."
+            + "\nTakes about 35 minutes on two cores.")
+        .with(Flag.value("N", "duration of a round in seconds", "--seconds").withDefault(4))
+        .with(Flag
+            .value("N", "rounds for steps that have a goal; other steps run one round with a shorter warm-up",
+                "--rounds")
             .withDefault(3))
         .with(Flag.value("N",
-            "Seconds, as those of each scenario's own command, " + MAX_RANGES
-                + " times at most, and once where an earlier step ran the same code",
+            "duration of a warm-up period in seconds; repeated up to " + MAX_RANGES
+                + " times, or run once if an earlier step warmed up the same code",
             "--warm-up").withDefault(3))
-        .with(Flag.value("N", "How many secrets are many", "--many").withDefault(1000000))
-        .with(Flag.value("N", "How often the leader is killed", "--kills").withDefault(50))
-        .with(Flag.value("STEP", "Some of the steps alone; a name that there is not has them all listed", "--only")
+        .with(Flag.value("N", "number of secrets in the steps that use a large store", "--many").withDefault(1000000))
+        .with(Flag.value("N", "number of times to kill the leader", "--kills").withDefault(50))
+        .with(Flag.value("STEP", "run only these comma-separated steps; an unknown name lists the valid ones", "--only")
             .commaSeparated())
         .with(Flag.value("FILE",
-            "Write all figures to a file, too, after each step; 'spike bench compare' takes two of them", "--json"));
+            "also write the results to a JSON file after each step, for 'spike bench compare'", "--json"));
   }
 
   @Override
@@ -99,7 +102,7 @@ final class AllCommand extends BenchVerb {
       ReportJson.write(reports, goals, begun, json);
   }
 
-  /** What was measured so far, in case that the rest does not come. */
+  /** Saves the results so far, in case a later step does not finish. */
   private void save(Instant begun) {
     try {
       write(List.of(), begun);
@@ -179,7 +182,7 @@ final class AllCommand extends BenchVerb {
   /** How far a run is, and how long the rest will take if the machine goes on as it did. */
   private static final class Progress {
 
-    /** As if so much had gone by as expected: one step says little about all others. */
+    /** Smooths the time estimate, because one step says little about the others. */
     private static final double PRIOR_SECONDS = 120;
     private static final int SECONDS_PER_MINUTE = 60;
 
@@ -193,7 +196,7 @@ final class AllCommand extends BenchVerb {
     String begin(Step step) {
       int at = steps.indexOf(step);
       double pace = (gone() + PRIOR_SECONDS) / (seconds(steps.subList(0, at)) + PRIOR_SECONDS);
-      return "step %d of %d, after %s; some %d min to go".formatted(at + 1, steps.size(), this,
+      return "step %d of %d, after %s; about %d min remaining".formatted(at + 1, steps.size(), this,
           Math.max(1, Math.round(seconds(steps.subList(at, steps.size())) * pace / SECONDS_PER_MINUTE)));
     }
 

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The HTTP stack with nothing behind it, asked what our cluster is asked. Thread-safe. */
+/** The HTTP stack with a no-op handler, sent the same requests as the cluster. Thread-safe. */
 final class BareSubject implements AutoCloseable {
 
   /** Its key in reports. */
@@ -31,7 +31,7 @@ final class BareSubject implements AutoCloseable {
   /**
    * Starts the server.
    *
-   * @param connections over which it is asked
+   * @param connections number of client connections
    */
   static BareSubject start(Path directory, int valueBytes, int connections) throws BenchException {
     try {
@@ -41,7 +41,7 @@ final class BareSubject implements AutoCloseable {
     }
   }
 
-  /** What is measured; whatever is asked, the answer is a secret of the same size. */
+  /** Every request gets a secret of the same size in response. */
   Subject subject(Scenario scenario) {
     return new Subject(KEY, "bare server of our HTTP stack, mTLS", switch (scenario) {
       case CONNECT -> connect();
@@ -52,7 +52,7 @@ final class BareSubject implements AutoCloseable {
 
   private void get() throws IOException, BenchException {
     if (connections.post(Access.GET, SMALL).length < valueBytes)
-      throw new IllegalStateException("the bare server answered something else");
+      throw new IllegalStateException("the bare server sent an unexpected response");
   }
 
   private Load.Operation connect() {

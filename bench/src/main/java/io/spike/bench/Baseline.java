@@ -1,6 +1,6 @@
 package io.spike.bench;
 
-/** What of Ratis alone is measured. */
+/** The Ratis-only configurations to measure. */
 enum Baseline {
   /** One Raft entry for each proposal. */
   UNBATCHED("baseline", "unbatched Ratis, three servers in one process, no TLS"),

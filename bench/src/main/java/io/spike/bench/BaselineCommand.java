@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code spike bench baseline}: the references alone, without a cluster. */
+/** {@code spike bench baseline}: measures only the baselines, without a cluster. */
 final class BaselineCommand extends BenchVerb {
 
   private static final Duration WARM_UP = Duration.ofSeconds(10);
@@ -19,9 +19,9 @@ final class BaselineCommand extends BenchVerb {
 
   @Override
   public Command command() {
-    return Command.named("baseline", "", "Measures the disk, and parts of us, alone.")
-        .with(Flag.value("N", "Size of a proposal", "--value-bytes").withDefault(256))
-        .with(Flag.value("N", "Measured time of each", "--seconds").withDefault(5));
+    return Command.named("baseline", "", "Measure the disk and Ratis on their own, without a cluster.")
+        .with(Flag.value("N", "size of a proposal in bytes", "--value-bytes").withDefault(256))
+        .with(Flag.value("N", "duration of each measurement in seconds", "--seconds").withDefault(5));
   }
 
   @Override
@@ -33,7 +33,7 @@ final class BaselineCommand extends BenchVerb {
   @Override
   public int call() throws BenchException, CommandException, InterruptedException {
     if (seconds <= 0)
-      throw CommandException.usage("--seconds is not a positive number.");
+      throw CommandException.usage("--seconds must be positive.");
     Path directory = Bench.workDirectory();
     List<Series> references = new ArrayList<>(List.of(BenchCommand.disk(directory, seconds)));
     for (Baseline kind : Baseline.values()) {

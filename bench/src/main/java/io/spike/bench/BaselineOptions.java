@@ -8,10 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What writes are held against: Ratis alone, submitted inside the leader.
+ * The baseline for writes: plain Ratis, with proposals submitted inside the leader.
  *
- * @param isWanted whether Ratis is to be measured
- * @param goal the least that our rate is to be, in rates of unbatched Ratis; null for nothing to reach
+ * @param isWanted whether to measure Ratis
+ * @param goal the minimum ratio of our throughput to unbatched Ratis; null for none
  */
 record BaselineOptions(boolean isWanted, @Nullable Double goal) {
 
@@ -26,14 +26,16 @@ record BaselineOptions(boolean isWanted, @Nullable Double goal) {
   /** Declares the flags. */
   static Command addTo(Command command) {
     return command
-        .with(Flag.toggle("Leave out Ratis alone, which is otherwise measured in turn with writes at " + WRITERS
-            + " in flight, unbatched and batched", WITHOUT))
+        .with(Flag.toggle(
+            "skip the Ratis-only baselines (unbatched and batched), which otherwise run alternately with writes at "
+                + WRITERS + " in flight",
+            WITHOUT))
         .with(
-            Flag.value("X", "Fail when our rate at " + WRITERS + " in flight is below X times that of unbatched Ratis",
+            Flag.value("X", "fail if throughput at " + WRITERS + " in flight is below X times that of unbatched Ratis",
                 GOAL));
   }
 
-  /** What was given. */
+  /** Parses the flags. */
   static BaselineOptions of(Parsed given) throws CommandException {
     return new BaselineOptions(!given.has(WITHOUT), given.has(GOAL) ? given.decimal(GOAL) : null);
   }
@@ -43,7 +45,7 @@ record BaselineOptions(boolean isWanted, @Nullable Double goal) {
     return goal != null;
   }
 
-  /** Whether {@code report} has rounds to judge and all of them reach the goal; true where no goal is set. */
+  /** Whether {@code report} has comparable rounds and all of them reach the goal; true if no goal is set. */
   boolean isReached(Report report) {
     if (goal == null)
       return true;

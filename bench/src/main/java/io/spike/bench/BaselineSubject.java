@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bare Ratis, three servers in this process, on the disk and CPUs of the cluster that is measured. They run during its turns alone:
- * what they hold in memory would have the collector stop the load generator when others are measured.
+ * Three plain Ratis servers in this process, on the same disk and CPUs as the cluster. They run only during their own
+ * rounds, because their heap would cause GC pauses in the load generator.
  */
 final class BaselineSubject {
 
@@ -31,9 +31,9 @@ final class BaselineSubject {
   private record Running(Path logs, HeldPorts ports, UnbatchedRatis ratis, Combiner combiner) {}
 
   /**
-   * What is measured.
+   * Creates the subject.
    *
-   * @param directory on the file system of the cluster; holds the logs during its turns
+   * @param directory on the cluster's file system; holds the Raft logs during a round
    * @param bytes size of a proposal
    */
   static Subject of(Baseline kind, Path directory, int bytes) {
@@ -52,7 +52,7 @@ final class BaselineSubject {
       done = true;
       return () -> close(started);
     } catch (IOException e) {
-      throw new BenchException(kind.title() + " cannot be measured below " + directory + ": " + e.getMessage(), e);
+      throw new BenchException(kind.title() + " cannot be measured in " + directory + ": " + e.getMessage(), e);
     } finally {
       if (!done)
         ports.close();
@@ -63,7 +63,7 @@ final class BaselineSubject {
     Running now = Objects.requireNonNull(running);
     Baseline.Writer writer = kind == Baseline.BATCHED ? now.combiner : now.ratis::write;
     if (!writer.write(new byte[bytes]))
-      throw new BenchException("Ratis refused");
+      throw new BenchException("Ratis rejected the write");
   }
 
   private void close(Running started) throws BenchException {

@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.logging.LogManager;
 
 /**
- * {@code spike bench}: throughput and latency of a cluster, next to what its disk does. Ends with 0, 1 for a mistake in
- * the command line, 2 when an operation failed or nothing could be measured.
+ * {@code spike bench}: throughput and latency of a cluster and of its disk. Exits with 0, with 1 for a usage error, or
+ * with 2 if an operation failed or nothing could be measured.
  */
 public final class Bench {
 
@@ -50,7 +50,7 @@ public final class Bench {
    * @param args without the leading {@code bench}
    */
   public static void main(String[] args) {
-    // Ratis' Netty speaks through java.util.logging, and has nothing to say here.
+    // Silence Ratis' Netty, which logs through java.util.logging.
     LogManager.getLogManager().reset();
     System.exit(run(all(), List.of(args), new PrintWriter(System.out, true), new PrintWriter(System.err, true)));
   }
@@ -72,7 +72,8 @@ public final class Bench {
   /** Runs the one of {@code verbs} that the arguments name; gives the exit code. */
   static int run(List<BenchVerb> verbs, List<String> args, PrintWriter out, PrintWriter err) {
     Command bench = withHelp(Command.named("spike bench", "",
-        "Measures a cluster from outside, over mTLS HTTP, and what its parts do alone."));
+        "Benchmark a cluster over HTTP with mTLS, or its components in isolation." + "\n\nExample:"
+            + "\n  spike bench read --concurrency 64 --seconds 5"));
     Map<Command, BenchVerb> byCommand = new HashMap<>();
     for (BenchVerb verb : verbs) {
       Command command = withHelp(verb.command());
@@ -109,8 +110,8 @@ public final class Bench {
   }
 
   private static Command withHelp(Command command) {
-    return command.with(Flag.toggle("Show this help", "-h", HELP))
-        .with(Flag.toggle("Print the version", "-V", VERSION));
+    return command.with(Flag.toggle("show this help", "-h", HELP))
+        .with(Flag.toggle("print the version", "-V", VERSION));
   }
 
   private record Directories(String prefix) implements WorkDirectory {
@@ -134,7 +135,8 @@ public final class Bench {
   static Path launcher() throws BenchException {
     String launcher = System.getProperty("spike.launcher");
     if (launcher == null)
-      throw new BenchException("the system property spike.launcher does not name the spike command");
+      throw new BenchException(
+          "the system property spike.launcher is not set; run the benchmark with the spike launcher script");
     return Path.of(launcher);
   }
 

@@ -24,7 +24,7 @@ final class BenchCommand extends BenchVerb {
   /** Key of the disk's figures. */
   static final String DISK = "disk";
 
-  /** Requests under way on one connection, somewhat below what a node takes. */
+  /** Concurrent requests per connection, slightly below a node's limit. */
   private static final int MAX_TO_SHARE = 1000;
   private static final int DISK_SECONDS = 3;
   private static final int MAX_PER_SECOND = 1_000_000;
@@ -64,41 +64,49 @@ final class BenchCommand extends BenchVerb {
   @Override
   public Command command() {
     return BaselineOptions.addTo(Command.named(scenario.command(), "", scenario.description())
-        .with(Flag.value("N", "Operations in flight, one round each", "--concurrency").commaSeparated()
-            .withDefault("1,8,64,256"))
-        .with(Flag.value("N", "Measured time of a round", "--seconds").withDefault(10))
         .with(Flag
-            .value("N", "Seconds at " + FIRST_WARM_UP_CALLERS
-                + " in flight before the first round, again until compilers are quiet and the rate no longer grows, "
-                + WarmUp.MAX + " times at most; each round has a fifth of that of its own", "--warm-up")
+            .value("N", "comma-separated numbers of operations in flight; each is measured separately", "--concurrency")
+            .commaSeparated()
+            .withDefault("1,8,64,256"))
+        .with(Flag.value("N", "duration of a round in seconds", "--seconds").withDefault(10))
+        .with(Flag
+            .value("N", "duration of a warm-up period in seconds, at " + FIRST_WARM_UP_CALLERS
+                + " in flight; repeated up to " + WarmUp.MAX
+                + " times until JIT compilation and throughput settle; each round also warms up for a fifth of this time",
+                "--warm-up")
             .withDefault(10))
-        .with(Flag.value("N", "Rounds for each number in flight, their median counts", "--rounds").withDefault(1))
+        .with(Flag.value("N", "rounds per concurrency level; the median is reported", "--rounds").withDefault(1))
         .with(Flag.value("N",
-            "Start so many operations a second, due at fixed moments and timed from those, at most --concurrency at once; 0 for callers that start the next when the last has ended",
+            "start N operations per second, at most --concurrency at once, and measure latency from the "
+                + "scheduled start; 0 runs a closed loop",
             "--rate").withDefault(0))
         .with(Flag.toggle(
-            "Measure etcd, three nodes on this machine with TLS for clients, in turn with the cluster; PATH has to have it",
+            "also measure a local three-node etcd with client TLS, alternating with the cluster; requires "
+                + "etcd on PATH",
             "--etcd"))
         .with(Flag.toggle(
-            "Measure a server of our HTTP stack that answers everything at once, in turn with the cluster", "--bare"))
-        .with(Flag.value("NODES", "Which nodes are asked: leader, followers, all", "--to").withDefault("leader"))
-        .with(Flag.value("NODES", "Ask these nodes the same, in turn with those of --to: leader, followers, all",
+            "also measure a no-op server on the same HTTP stack, alternating with the cluster", "--bare"))
+        .with(Flag.value("NODES", "nodes to send requests to: leader, followers or all", "--to").withDefault("leader"))
+        .with(Flag.value("NODES", "also measure these nodes, alternating with those of --to: leader, followers or all",
             "--also").commaSeparated())
-        .with(Flag.toggle("Have a connection for each request under way; otherwise those to a node share one",
+        .with(Flag.toggle("use one connection per in-flight request instead of one shared connection per node",
             "--connection-each"))
         .with(Flag.toggle(
-            "Have SPIKE's Java client ask, which finds the leader and tries again by itself, but takes more of the processors that the servers need",
+            "use the SPIKE Java client, which finds the leader and retries but takes more CPU from the servers",
             "--our-client"))
-        .with(Flag.value("N", "Size of a value (default: 256; of list 16, of cipher 1048576)", "--value-bytes"))
-        .with(Flag.value("N", "Secrets that are there before, where the scenario needs any", "--secrets")
+        .with(Flag.value("N", "size of a value in bytes (default: 256; 16 for list; 1048576 for cipher)",
+            "--value-bytes"))
+        .with(Flag.value("N", "number of secrets to preload, if the scenario needs any", "--secrets")
             .withDefault(10000))
         .with(Flag.value("N",
-            "Policies that are there before; callers are then a workload that one of them allows to read, 0: superusers, whom none concerns",
+            "number of policies to preload; clients then read as a workload that one policy allows, or as "
+                + "superusers if 0",
             "--policies").withDefault(0))
-        .with(Flag.value("URL", "A Nexus node, any of them; may be repeated", "--addr").commaSeparated())
-        .with(Flag.toggle("Start a cluster of its own and stop it afterwards", "--own"))
-        .with(Flag.toggle("Fail when no cluster runs. Without either: a running one, or else its own", "--running"))
-        .with(Flag.value("FILE", "Write all figures to a file, too", "--json")));
+        .with(Flag.value("URL", "address of any Nexus node; repeatable", "--addr").commaSeparated())
+        .with(Flag.toggle("start a temporary cluster and stop it afterwards", "--own"))
+        .with(Flag.toggle("require a running cluster (default: use a running cluster, or else start a temporary one)",
+            "--running"))
+        .with(Flag.value("FILE", "also write the results to a JSON file", "--json")));
   }
 
   @Override
@@ -150,7 +158,7 @@ final class BenchCommand extends BenchVerb {
       return Bench.FAILED;
     if (baseline.isReached(measured))
       return Bench.OK;
-    say("the rate is below what --at-least asks for");
+    say("throughput is below the --at-least threshold");
     return Bench.MISSED;
   }
 
@@ -164,7 +172,7 @@ final class BenchCommand extends BenchVerb {
     session = common;
   }
 
-  /** What the last call measured; null before. */
+  /** The results of the last run; null before the first. */
   @Nullable
   Report report() {
     return report;
@@ -177,26 +185,27 @@ final class BenchCommand extends BenchVerb {
     positive("--value-bytes", valueBytes());
     positive("--secrets", secrets);
     if (own && running)
-      throw CommandException.usage("--own does not go with --running.");
+      throw CommandException.usage("--own cannot be used with --running.");
     if (policies < 0)
-      throw CommandException.usage("--policies is negative.");
+      throw CommandException.usage("--policies must not be negative.");
     if (policies > 0 && scenario != Scenario.READ)
-      throw CommandException.usage("--policies is for 'read' alone.");
+      throw CommandException.usage("--policies applies only to 'read'.");
     if (etcd && !scenario.hasEtcd())
-      throw CommandException.usage("--etcd has nothing like '" + scenario.command() + "'.");
+      throw CommandException.usage("--etcd does not support '" + scenario.command() + "'.");
     if (bare && !scenario.hasBare())
-      throw CommandException.usage("--bare has nothing like '" + scenario.command() + "'.");
+      throw CommandException.usage("--bare does not support '" + scenario.command() + "'.");
     if (ourClient && !scenario.hasClients())
-      throw CommandException.usage("--our-client is for 'write', 'read' and 'mix'.");
+      throw CommandException.usage("--our-client applies only to 'write', 'read' and 'mix'.");
     if (ourClient && bare)
-      throw CommandException.usage("--our-client does not go with --bare, which it does not ask.");
+      throw CommandException.usage("--our-client cannot be used with --bare.");
     if (!(rate >= 0 && rate <= MAX_PER_SECOND))
-      throw CommandException.usage("--rate is not from 0 to " + MAX_PER_SECOND + ".");
+      throw CommandException.usage("--rate must be between 0 and " + MAX_PER_SECOND + ".");
     if (baseline.hasGoal() && !(hasBaseline() && concurrency.contains(BaselineOptions.WRITERS)))
       throw CommandException
-          .usage("--at-least is for 'write' with " + BaselineOptions.WRITERS + " in flight and the baseline.");
+          .usage("--at-least requires 'write' with --concurrency " + BaselineOptions.WRITERS
+              + " and the baseline enabled.");
     if (warmUp < 0)
-      throw CommandException.usage("--warm-up is negative.");
+      throw CommandException.usage("--warm-up must not be negative.");
   }
 
   private boolean hasBaseline() {
@@ -205,7 +214,7 @@ final class BenchCommand extends BenchVerb {
 
   private static void positive(String option, int number) throws CommandException {
     if (number <= 0)
-      throw CommandException.usage(option + " is not a positive number.");
+      throw CommandException.usage(option + " must be positive.");
   }
 
   private Cluster cluster() throws BenchException, InterruptedException {
@@ -214,10 +223,10 @@ final class BenchCommand extends BenchVerb {
       if (there.isPresent())
         return there.get();
       if (running)
-        throw new BenchException("no cluster runs: SPIFFE_ENDPOINT_SOCKET is not set, and no directory above this one"
-            + " has a running development cluster");
+        throw new BenchException(
+            "no running cluster found; set SPIFFE_ENDPOINT_SOCKET, or run 'spike dev' in this directory or a parent");
       if (!addresses.isEmpty())
-        throw new BenchException("--addr is given, but SPIFFE_ENDPOINT_SOCKET does not say where our identity is");
+        throw new BenchException("--addr requires SPIFFE_ENDPOINT_SOCKET; set it to the Workload API socket");
     }
     say("starting a cluster");
     return OwnCluster.start(Bench.launcher(), Bench.workDirectory());
@@ -259,23 +268,23 @@ final class BenchCommand extends BenchVerb {
   }
 
   /**
-   * Warms all up, then measures them in turn at each number in flight.
+   * Warms up all subjects, then measures them alternately at each concurrency level.
    *
-   * @param writers those that are measured with as many as {@link BaselineOptions#WRITERS} in flight alone
-   * @return for each subject its series in the order of the numbers in flight
+   * @param writers subjects measured only at {@link BaselineOptions#WRITERS} in flight
+   * @return each subject's series, in the order of the concurrency levels
    */
   private List<Series> measure(List<Subject> subjects, List<Subject> writers)
       throws BenchException, InterruptedException {
     List<Subject> all = Stream.concat(subjects.stream(), writers.stream()).toList();
     Map<String, Round> first = new HashMap<>();
-    boolean anew = false;
+    boolean recompiled = false;
     for (Subject subject : all) {
       int stretches = session.stretches(subject);
-      anew |= stretches > 1;
+      recompiled |= stretches > 1;
       warmUp(subject, stretches, first);
     }
-    if (anew) {
-      // What came later had compilers begin again with the load generator, which all share.
+    if (recompiled) {
+      // Later subjects caused the shared load generator to be recompiled.
       for (Subject subject : all.subList(0, all.size() - 1)) {
         warmUp(subject, 1, first);
       }
@@ -316,7 +325,7 @@ final class BenchCommand extends BenchVerb {
     return 1 + callers / MAX_TO_SHARE;
   }
 
-  /** What the disk below {@code directory} does. */
+  /** Measures the disk that holds {@code directory}. */
   static Series disk(Path directory, int seconds) throws BenchException, InterruptedException {
     return Series.of(DISK, "appending 1 KiB and fsync", DiskProbe.run(directory, Duration.ofSeconds(seconds)));
   }

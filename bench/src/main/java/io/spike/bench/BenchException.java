@@ -1,17 +1,17 @@
 package io.spike.bench;
 
-/** What keeps a benchmark from running, as one sentence for the user. */
+/** A benchmark failure, with a one-sentence message for the user. */
 final class BenchException extends Exception {
 
   private static final long serialVersionUID = 1;
 
   /** One sentence that names the offender. */
-  BenchException(String sentence) {
-    super(sentence);
+  BenchException(String message) {
+    super(message);
   }
 
-  /** One sentence that names the offender, and what was behind it. */
-  BenchException(String sentence, Throwable cause) {
-    super(sentence, cause);
+  /** Creates the exception with a message and its cause. */
+  BenchException(String message, Throwable cause) {
+    super(message, cause);
   }
 }

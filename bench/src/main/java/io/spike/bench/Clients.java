@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Clients of the nodes that a run asks, one for each. Thread-safe. */
+/** One client for each target node. Thread-safe. */
 final class Clients implements AutoCloseable {
 
   private final List<SpikeClient> clients;
@@ -19,10 +19,10 @@ final class Clients implements AutoCloseable {
   }
 
   /**
-   * Of the nodes as they are now, but for the leader's, which follows the leader wherever it goes.
+   * Opens clients for the current nodes. The leader's client follows leader changes.
    *
-   * @param settings of the clients
-   * @param asker may ask for the nodes of the cluster
+   * @param settings for the new clients
+   * @param asker settings of an identity that may list the cluster's nodes
    */
   static Clients open(ClientSettings settings, ClientSettings asker, Target target) throws BenchException {
     if (target == Target.LEADER)
@@ -44,7 +44,7 @@ final class Clients implements AutoCloseable {
       case ALL -> true;
     }).map(ClusterNode::address).map(URI::create).toList();
     if (nodes.isEmpty())
-      throw new BenchException("the cluster has no " + target + " to ask");
+      throw new BenchException("the cluster has no " + target + " to send requests to");
     return nodes;
   }
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** A cluster under test. */
 interface Cluster extends AutoCloseable {
 
-  /** How to reach it; the identity rotates by itself. */
+  /** The client settings; the identity rotates automatically. */
   ClientSettings settings();
 
   /** The file of the development cluster that it is; empty where it is another. */

@@ -9,19 +9,19 @@ import io.spike.client.SpikeException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Whether all nodes of a cluster are at work. */
+/** Checks that all nodes of a cluster are healthy. */
 final class ClusterHealth {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final Duration LOOK = Duration.ofMillis(50);
-  /** Raft entries; under load nobody is ever at the same place. */
+  /** Allowed lag in Raft entries; under load, followers always lag a little. */
   private static final long NEAR = 50;
 
   private ClusterHealth() {}
 
-  /** Waits until every node leads or follows, unsealed and close behind; throws when that takes too long. */
+  /** Waits until every node is an unsealed leader or follower with little lag; throws on timeout. */
   static void await(SpikeClient client) throws BenchException, InterruptedException {
-    await("the cluster is whole", () -> isWhole(client));
+    await("all nodes are healthy", () -> isWhole(client));
   }
 
   /** Waits until {@code condition} holds; throws when that takes too long. */
@@ -29,7 +29,7 @@ final class ClusterHealth {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > end)
-        throw new BenchException("waited " + TIMEOUT.toSeconds() + " s in vain until " + what);
+        throw new BenchException("timed out after " + TIMEOUT.toSeconds() + " s waiting until " + what);
       Thread.sleep(LOOK);
     }
   }
@@ -39,7 +39,7 @@ final class ClusterHealth {
       ClusterAnswer answer = client.cluster();
       return answer.leader() != null && answer.nodes().stream().allMatch(ClusterHealth::serves);
     } catch (SpikeException _) {
-      // It says so itself soon enough.
+      // A lasting failure is reported by the timeout.
       return false;
     }
   }

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** {@code scripts/cold-start.sh} as a {@link Report}: each start of {@code spike secret get} and of an empty main is a round. */
+/**
+ * Runs {@code scripts/cold-start.sh} and returns a {@link Report}: each start of {@code spike secret get} and of an
+ * empty main class is one round.
+ */
 final class ColdStart {
 
   /** Key of the empty main in reports. */
@@ -24,13 +27,14 @@ final class ColdStart {
   private ColdStart() {}
 
   /**
-   * Starts both in turn.
+   * Starts both alternately.
    *
-   * @param launcher the {@code spike} command; the script lies in the directory beside it
-   * @param times how often each, at least 20
+   * @param launcher the {@code spike} command, next to the scripts directory
+   * @param times starts of each, at least 20
    */
   static Report run(Path launcher, Cluster cluster, int times) throws BenchException, InterruptedException {
-    DevFile dev = cluster.dev().orElseThrow(() -> new BenchException("cold starts are for a development cluster"));
+    DevFile dev = cluster.dev()
+        .orElseThrow(() -> new BenchException("measuring cold starts requires a development cluster"));
     Path script = launcher.resolveSibling("scripts").resolve("cold-start.sh");
     ProcessBuilder builder = new ProcessBuilder(script.toString(), "--data",
         Objects.requireNonNull(dev.bundle().toAbsolutePath().getParent()).toString(), "--each",
@@ -45,7 +49,7 @@ final class ColdStart {
       }
       int status = process.waitFor();
       if (status != 0 && status != ABOVE_LIMIT)
-        throw new BenchException(script + " ended with " + status);
+        throw new BenchException(script + " exited with status " + status);
       return report(cluster.description(), lines);
     } catch (IOException e) {
       throw new BenchException(script + " cannot be run: " + e.getMessage(), e);

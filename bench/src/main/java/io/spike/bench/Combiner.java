@@ -6,7 +6,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Joins what many callers write at once, so that it is written once. Thread-safe. */
+/** Combines concurrent writes into one batch. Thread-safe. */
 final class Combiner implements Baseline.Writer, AutoCloseable {
 
   private static final int MAX = 256;
@@ -32,7 +32,7 @@ final class Combiner implements Baseline.Writer, AutoCloseable {
     return mine.answer.join();
   }
 
-  /** How many writes nobody has taken yet. */
+  /** The number of queued writes. */
   int waiting() {
     return queue.size();
   }
@@ -54,7 +54,7 @@ final class Combiner implements Baseline.Writer, AutoCloseable {
     }
   }
 
-  /** All that wait, once somebody does; one thread at a time, or two would share them. */
+  /** Waits for a write, then takes all queued ones. Synchronized so that two threads do not split a batch. */
   private synchronized List<Waiting> next() throws InterruptedException {
     List<Waiting> batch = new ArrayList<>(List.of(queue.take()));
     queue.drainTo(batch, MAX - 1);
@@ -71,7 +71,7 @@ final class Combiner implements Baseline.Writer, AutoCloseable {
     return all;
   }
 
-  /** Ends its threads; nobody may be writing. */
+  /** Stops the threads. No write may be in progress. */
   @Override
   public void close() {
     threads.forEach(Thread::interrupt);

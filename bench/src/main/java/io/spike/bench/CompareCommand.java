@@ -23,7 +23,7 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** {@code spike bench compare}: two files of {@link ReportJson} side by side, like with like. */
+/** {@code spike bench compare}: shows two {@link ReportJson} files side by side. */
 final class CompareCommand extends BenchVerb {
 
   private static final JsonFactory JSON = new JsonFactory();
@@ -34,10 +34,10 @@ final class CompareCommand extends BenchVerb {
   private static final String ROW = " %9s %10s %10s %7s %17s %17s %17s%n";
   private static final int MIN_WIDTH = 10;
 
-  /** What two files must have in common, by the names of their fields. */
+  /** Fields that must be equal in both files. */
   private static final Set<String> CONDITIONS = Set.of("valueBytes", "asked", "cpus");
 
-  /** A file: under what conditions, what was measured, and of a whole run the goals in their order. */
+  /** One file: its conditions, its measurements and, for a full run, its goals. */
   private record Run(Map<String, Double> conditions, Map<String, Measured> medians, List<Measured> goals) {}
 
   /** One measured round or a goal, by the names of its fields. */
@@ -62,7 +62,7 @@ final class CompareCommand extends BenchVerb {
 
   @Override
   public Command command() {
-    return Command.named("compare", "BEFORE AFTER", "Puts the figures of two --json files side by side.");
+    return Command.named("compare", "BEFORE AFTER", "Compare the results in two --json files side by side.");
   }
 
   @Override
@@ -83,12 +83,12 @@ final class CompareCommand extends BenchVerb {
     Map<String, Measured> right = second.medians;
     List<String> common = first.medians.keySet().stream().filter(right::containsKey).toList();
     if (common.isEmpty())
-      throw new BenchException(before + " and " + after + " have nothing in common");
+      throw new BenchException(before + " and " + after + " have no measurements in common");
     int width = common.stream().mapToInt(key -> Objects.requireNonNull(right.get(key)).word(WHAT).length()).max()
         .orElse(0);
     String name = "%-" + Math.max(width, MIN_WIDTH) + "s";
-    StringBuilder out = new StringBuilder(String.format(Locale.ROOT, name + ROW, "", "in flight", "ops/s", "then",
-        "ratio", "p50 ms, then", "p99 ms, then", "servers ms, then"));
+    StringBuilder out = new StringBuilder(String.format(Locale.ROOT, name + ROW, "", "in flight", "ops/s", "after",
+        "ratio", "p50 ms, after", "p99 ms, after", "server ms, after"));
     for (String key : common) {
       Measured old = Objects.requireNonNull(first.medians.get(key));
       out.append(String.format(Locale.ROOT, name, old.word(WHAT)))
@@ -106,14 +106,14 @@ final class CompareCommand extends BenchVerb {
     second.goals.forEach(goal -> right.put(goal.word(GOAL), goal));
     List<Measured> common = first.goals.stream().filter(goal -> right.containsKey(goal.word(GOAL))).toList();
     if (!common.isEmpty())
-      out.append(String.format(Locale.ROOT, "%n" + GOALS, "goals", "", "then", ""));
+      out.append(String.format(Locale.ROOT, "%n" + GOALS, "goals", "", "after", ""));
     for (Measured goal : common) {
-      out.append(String.format(Locale.ROOT, GOALS, goal.word(GOAL), authorized(goal),
-          authorized(Objects.requireNonNull(right.get(goal.word(GOAL)))), goal.word("aim")));
+      out.append(String.format(Locale.ROOT, GOALS, goal.word(GOAL), verdict(goal),
+          verdict(Objects.requireNonNull(right.get(goal.word(GOAL)))), goal.word("aim")));
     }
   }
 
-  private static String authorized(Measured goal) {
+  private static String verdict(Measured goal) {
     String span = goal.get("lowest") < goal.get("highest")
         ? " (" + number(goal.get("lowest"), 2) + " - " + number(goal.get("highest"), 2) + ")"
         : "";
@@ -173,7 +173,7 @@ final class CompareCommand extends BenchVerb {
       throw new BenchException(file + " cannot be read: " + e.getMessage(), e);
     }
     if (found.isEmpty())
-      throw new BenchException(file + " has no figures of 'spike bench --json'");
+      throw new BenchException(file + " contains no results from 'spike bench --json'");
     return new Run(conditions, medians(found), goals);
   }
 

@@ -10,20 +10,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Processor time of the threads that compile Java code, by Linux' {@code /proc}.
+ * CPU time of the JIT compiler threads, from Linux's {@code /proc}.
  *
- * @param ticks by thread, since it began
+ * @param ticks per thread, since it started
  */
 record Compilers(Map<String, Long> ticks) {
 
   /** Names of threads end after 15 characters. */
   private static final String NAME = " CompilerThre)";
-  /** Of the fields behind the name: {@code utime} and {@code stime} (Linux, {@code man 5 proc_pid_stat}). */
+  /** Indexes of {@code utime} and {@code stime}, counted after the name field ({@code man 5 proc_pid_stat}). */
   private static final int USER = 11;
   private static final int SYSTEM = 12;
   private static final long MILLIS_PER_TICK = 10;
 
-  /** What those of these processes have taken so far; nothing where the system does not tell. */
+  /** The compiler time of these processes so far; empty if the system does not report it. */
   static Compilers of(Stream<ProcessHandle> processes) {
     Map<String, Long> ticks = new HashMap<>();
     processes.forEach(process -> {
@@ -49,7 +49,7 @@ record Compilers(Map<String, Long> ticks) {
     }
   }
 
-  /** What they have taken since {@code earlier}; of a thread that has ended meanwhile nothing is known. */
+  /** The compiler time since {@code earlier}, excluding threads that have exited. */
   Duration since(Compilers earlier) {
     return Duration.ofMillis(MILLIS_PER_TICK * ticks.entrySet().stream()
         .mapToLong(thread -> thread.getValue() - earlier.ticks.getOrDefault(thread.getKey(), 0L)).sum());

@@ -6,13 +6,13 @@ import io.spike.cli.DevFile;
 import java.io.IOException;
 import java.util.List;
 
-/** Has the processes of a development cluster stopped, killed and started. */
+/** Stops, kills and starts the processes of a development cluster. */
 record DevProcesses(DevFile dev) {
 
   private static final String NONE = "-";
   private static final int COLUMNS = 5;
 
-  /** A Nexus node, as {@code spike dev ps} tells of it; {@code pid} is 0 while it does not run. */
+  /** A Nexus node as listed by {@code spike dev ps}; {@code pid} is 0 if it is not running. */
   record Node(String name, String role, long pid) {
 
     boolean isStopped() {
@@ -20,7 +20,7 @@ record DevProcesses(DevFile dev) {
     }
   }
 
-  /** Does what {@code spike dev WHAT NAME} does, and gives the name of the node that it was done to. */
+  /** Runs {@code spike dev WHAT NAME} and returns the name of the affected node. */
   String ask(String what, String name) throws BenchException {
     return request(what, name).getFirst().getLast();
   }

@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 /**
- * What a disk does by itself: one thread appends a kilobyte and makes it durable, over and over. No log that keeps one
- * write at a time in flight can be quicker; one that groups writes can.
+ * Measures the disk alone: one thread repeatedly appends 1 KiB and syncs it. This is the upper bound for a log without
+ * group commit.
  */
 final class DiskProbe {
 
@@ -33,7 +33,7 @@ final class DiskProbe {
         Files.deleteIfExists(file);
       }
     } catch (IOException e) {
-      throw new BenchException("the disk below " + directory + " cannot be measured: " + e.getMessage(), e);
+      throw new BenchException("the disk at " + directory + " cannot be measured: " + e.getMessage(), e);
     }
   }
 

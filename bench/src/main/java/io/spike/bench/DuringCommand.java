@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** {@code spike bench during}: what those who write notice while something is done to a cluster. */
+/** {@code spike bench during}: measures write failures and stalls while a command runs. */
 final class DuringCommand extends BenchVerb {
 
   /** Enough to see a pause of some milliseconds, and no load that is felt. */
@@ -23,15 +23,16 @@ final class DuringCommand extends BenchVerb {
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int MAX_SECONDS = 600;
   private List<String> command = List.of();
-  private Duration patience = Duration.ZERO;
+  private Duration timeout = Duration.ZERO;
 
   @Override
   public Command command() {
     return Command
         .named("during", "-- CMD...",
-            "Puts secrets while CMD runs, and tells how many failed and how long none was acknowledged.",
-            "Asks the cluster of the environment, or else the development cluster of this directory. Ends with 2 when a put or CMD failed.")
-        .with(Flag.value("SECONDS", "How long a caller goes on with a put that is not acknowledged", "--patience")
+            "Write secrets while CMD runs, and report failures and the longest write stall.",
+            "Uses the cluster configured in the environment, or else the development cluster in this directory.\n"
+                + "Exits with 2 if a write or CMD fails.")
+        .with(Flag.value("SECONDS", "timeout for each write, including retries", "--patience")
             .withDefault(10));
   }
 
@@ -40,16 +41,16 @@ final class DuringCommand extends BenchVerb {
     command = given.arguments(1, Integer.MAX_VALUE);
     int seconds = given.number("--patience");
     if (seconds <= 0 || seconds > MAX_SECONDS)
-      throw CommandException.usage("--patience is not from 1 to " + MAX_SECONDS + ".");
-    patience = Duration.ofSeconds(seconds);
+      throw CommandException.usage("--patience must be between 1 and " + MAX_SECONDS + ".");
+    timeout = Duration.ofSeconds(seconds);
   }
 
   @Override
   public int call() throws BenchException, InterruptedException {
     try (Cluster cluster = RunningCluster.find(System.getenv(), Path.of(""), List.of())
-        .orElseThrow(() -> new BenchException("no cluster runs: SPIFFE_ENDPOINT_SOCKET is not set, and no directory"
-            + " above this one has a running development cluster"));
-        SpikeClient client = SpikeClient.open(cluster.settings().withDeadline(patience));
+        .orElseThrow(() -> new BenchException(
+            "no running cluster found; set SPIFFE_ENDPOINT_SOCKET, or run 'spike dev' in this directory or a parent"));
+        SpikeClient client = SpikeClient.open(cluster.settings().withDeadline(timeout));
         Puts puts = new Puts(client, CALLERS, PAUSE)) {
       puts.start();
       puts.resume();
@@ -62,18 +63,18 @@ final class DuringCommand extends BenchVerb {
       puts.close();
       List<String> errors = puts.errors();
       out().printf(Locale.ROOT,
-          "%d puts of %d callers acknowledged, %d failed; longest time without an acknowledged one: %d ms%n",
+          "%d writes by %d clients acknowledged, %d failed; longest write stall: %d ms%n",
           puts.count() - before, CALLERS, errors.size(), longest.toMillis());
       errors.stream().collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()))
           .forEach((text, count) -> out().printf(Locale.ROOT, "error, %d times: %s%n", count, text));
       out().flush();
       if (status != 0)
-        err().println("bench: '" + command.getFirst() + "' ended with " + status);
+        err().println("bench: '" + command.getFirst() + "' exited with status " + status);
       return status == 0 && errors.isEmpty() ? Bench.OK : Bench.FAILED;
     }
   }
 
-  /** The exit code of what the user wants to be done, which has our terminal. */
+  /** Runs the user's command on our terminal and returns its exit code. */
   private int run() throws BenchException, InterruptedException {
     try {
       Process process = new ProcessBuilder(command).redirectInput(ProcessBuilder.Redirect.INHERIT)

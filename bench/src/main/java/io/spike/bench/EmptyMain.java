@@ -1,6 +1,6 @@
 package io.spike.bench;
 
-/** The shortest life a JVM can have: what {@code scripts/cold-start.sh} holds a cold command against. */
+/** An empty program: the JVM start-up baseline for {@code scripts/cold-start.sh}. */
 public final class EmptyMain {
 
   private EmptyMain() {}

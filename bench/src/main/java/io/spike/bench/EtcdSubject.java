@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** etcd as something to hold our cluster against: puts to its leader, linearizable gets from there. Thread-safe. */
+/** etcd as a comparison: puts and linearizable gets on its leader. Thread-safe. */
 final class EtcdSubject implements AutoCloseable {
 
   /** Its key in reports. */
@@ -40,7 +40,7 @@ final class EtcdSubject implements AutoCloseable {
    */
   static EtcdSubject start(Path parent, int valueBytes, int connections) throws BenchException, InterruptedException {
     Path program = Etcd.program()
-        .orElseThrow(() -> new BenchException("--etcd is given, and PATH has no etcd (Debian: etcd-server)"));
+        .orElseThrow(() -> new BenchException("--etcd requires etcd on PATH (Debian package: etcd-server)"));
     try {
       Path directory = Files.createTempDirectory(parent, "etcd-");
       Etcd etcd = Etcd.start(program, directory, connections);
@@ -54,11 +54,10 @@ final class EtcdSubject implements AutoCloseable {
           etcd.close();
       }
     } catch (IOException e) {
-      throw new BenchException("etcd cannot be measured below " + parent + ": " + e.getMessage(), e);
+      throw new BenchException("etcd cannot be measured in " + parent + ": " + e.getMessage(), e);
     }
   }
 
-  /** What is measured. */
   Subject subject(Scenario scenario) {
     return switch (scenario) {
       case READ -> subject("linearizable gets from its leader", this::read);
@@ -71,7 +70,7 @@ final class EtcdSubject implements AutoCloseable {
     return new Subject(KEY, "etcd, " + what + ", TLS", operation, etcd::processes, directory).running(CODE);
   }
 
-  /** What has been put by now is what is read from now on; nobody may be putting. */
+  /** Makes the keys written so far the read set. No write may be in progress. */
   void settle() {
     readable = written.get();
   }
@@ -85,7 +84,7 @@ final class EtcdSubject implements AutoCloseable {
   void read() throws IOException {
     byte[] value = leader.get(key(ThreadLocalRandom.current().nextLong(readable)));
     if (value.length != valueBytes)
-      throw new IOException("etcd gave back another value than was put");
+      throw new IOException("etcd returned a different value than was written");
   }
 
   /** How many were put, failed attempts included. */

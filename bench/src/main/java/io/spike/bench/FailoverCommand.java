@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike bench failover}: how long nobody's put is acknowledged when the leader goes. */
+/** {@code spike bench failover}: measures how long writes stall when the leader is lost. */
 final class FailoverCommand extends BenchVerb {
 
   private int times;
@@ -26,14 +26,15 @@ final class FailoverCommand extends BenchVerb {
   public Command command() {
     return Command
         .named("failover", "",
-            "Ends the leader under load, again and again, and measures how long no put is acknowledged.")
-        .with(Flag.value("N", "How often", "--times").withDefault(20))
-        .with(Flag.toggle("Ask the leader to stop (SIGTERM), which hands over before; otherwise it is killed (kill -9)",
+            "Repeatedly kill the leader under load, and measure how long writes stall.")
+        .with(Flag.value("N", "number of failovers", "--times").withDefault(20))
+        .with(Flag.toggle(
+            "stop the leader gracefully (SIGTERM), with a leadership transfer, instead of killing it (SIGKILL)",
             "--planned"))
         .with(
-            Flag.toggle("End that of the development cluster of this directory; otherwise that of a cluster of its own",
+            Flag.toggle("use the development cluster in this directory instead of a temporary cluster",
                 "--running"))
-        .with(Flag.value("FILE", "Write all figures to a file, too", "--json"));
+        .with(Flag.value("FILE", "also write the results to a JSON file", "--json"));
   }
 
   @Override
@@ -47,7 +48,7 @@ final class FailoverCommand extends BenchVerb {
   @Override
   public int call() throws BenchException, CommandException, InterruptedException {
     if (times <= 0)
-      throw CommandException.usage("--times is not a positive number.");
+      throw CommandException.usage("--times must be positive.");
     Report measured;
     try (Cluster cluster = cluster()) {
       measured = new Report(title(), cluster.description(), Puts.VALUE_BYTES, 0,
@@ -57,7 +58,8 @@ final class FailoverCommand extends BenchVerb {
     Round round = measured.series().getFirst().median();
     PrintWriter out = out();
     out.printf(Locale.ROOT,
-        "%s, %d of %d times measured under load of %d callers; longest time without an acknowledged put, ms: median %.0f, 90 of 100 %.0f, longest %.0f; errors: %d%n",
+        "%s, %d of %d times measured under load from %d clients; write stall in ms: median %.0f, p90 "
+            + "%.0f, max %.0f; errors: %d%n",
         title(), round.completed(), times, LeaderLoss.CALLERS, round.millis(50), round.millis(90), round.millis(100),
         round.failed());
     measured.errors().forEach((text, count) -> out.printf("error, %d times: %s%n", count, text));
@@ -69,14 +71,15 @@ final class FailoverCommand extends BenchVerb {
 
   private Cluster cluster() throws BenchException, InterruptedException {
     if (running)
-      // Whatever the environment says: others cannot be told to end a node.
+      // Ignore the environment: only a development cluster can be told to stop a node.
       return RunningCluster.find(Map.of(), Path.of(""), List.of())
-          .orElseThrow(() -> new BenchException("no development cluster runs in this directory or above"));
+          .orElseThrow(() -> new BenchException(
+              "no development cluster is running in this directory or a parent; start one with 'spike dev'"));
     say("starting a cluster");
     return OwnCluster.start(Bench.launcher(), Bench.workDirectory());
   }
 
-  /** What the last call measured, the pauses as latencies; null before. */
+  /** The results of the last run, with stalls as latencies; null before the first. */
   @Nullable
   Report report() {
     return report;

@@ -6,10 +6,10 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * A number that a goal is about, and how it was spread.
+ * A measured value and its spread.
  *
- * @param value that of the rounds' medians
- * @param rounds what each round gave by itself; none where there is no such thing
+ * @param value computed from the medians of the rounds
+ * @param rounds the value of each round; empty if not applicable
  */
 record Figure(double value, List<Double> rounds) {
 
@@ -18,7 +18,7 @@ record Figure(double value, List<Double> rounds) {
     rounds = List.copyOf(rounds);
   }
 
-  /** The median of what the rounds of {@code series} gave. */
+  /** The median over the rounds of {@code series}. */
   static Figure of(Series series, ToDoubleFunction<Round> measure) {
     List<Double> rounds = series.rounds().stream().map(measure::applyAsDouble).toList();
     return new Figure(rounds.stream().sorted().toList().get((rounds.size() - 1) / 2), rounds);

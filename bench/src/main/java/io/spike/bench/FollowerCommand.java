@@ -36,11 +36,11 @@ final class FollowerCommand extends BenchVerb {
     return Command
         .named("follower", "", "Compare read latency on a follower and on the leader of a new cluster.",
             "One client reads random secrets over one connection. Reads are linearizable and audited.")
-        .with(Flag.value("N", "Duration of a round in seconds", "--seconds").withDefault(5))
-        .with(Flag.value("N", "Rounds on each node; the median is reported", "--rounds").withDefault(5))
-        .with(Flag.value("N", "Duration of a warm-up period in seconds", "--warm-up").withDefault(5))
-        .with(Flag.value("N", "Number of secrets", "--secrets").withDefault(10_000))
-        .with(Flag.value("FILE", "Also write the results to a JSON file", "--json"));
+        .with(Flag.value("N", "duration of a round in seconds", "--seconds").withDefault(5))
+        .with(Flag.value("N", "rounds on each node; the median is reported", "--rounds").withDefault(5))
+        .with(Flag.value("N", "duration of a warm-up period in seconds", "--warm-up").withDefault(5))
+        .with(Flag.value("N", "number of secrets", "--secrets").withDefault(10_000))
+        .with(Flag.value("FILE", "also write the results to a JSON file", "--json"));
   }
 
   @Override
@@ -95,7 +95,7 @@ final class FollowerCommand extends BenchVerb {
       out().printf(Locale.ROOT, "%s: %.0f/s, p50 %s ms, p99 %s ms%n", series.title(), series.median().rate(),
           Figure.of(series, P50).withRange(), Figure.of(series, P99).withRange());
     }
-    out().printf("follower against leader: p50 %s%n",
+    out().printf("ratio of follower to leader: p50 %s%n",
         Figure.of(follower, P50).over(Figure.of(leader, P50)).withRange());
     report.errors().forEach((text, times) -> out().printf("error, %d times: %s%n", times, text));
     out().flush();

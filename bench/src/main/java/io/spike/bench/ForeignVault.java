@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An OpenBao or Vault of one node with its own storage on disk, on loopback and without TLS, which it is spared.
+ * A single-node OpenBao or Vault with on-disk storage, on loopback and without TLS.
  *
- * @param server to be asked
+ * @param server its KV API
  * @param process stopped by {@link #close}
  */
 record ForeignVault(KvServer server, Process process) implements AutoCloseable {
@@ -55,9 +55,9 @@ record ForeignVault(KvServer server, Process process) implements AutoCloseable {
 
   private static KvServer opened(URI base, int valueBytes) throws IOException {
     HttpClient client = HttpClient.newHttpClient();
-    KvServer stranger = new KvServer(client, base, "none", valueBytes);
-    String keys = tried(stranger, "sys/init", "{\"secret_shares\":1,\"secret_threshold\":1}");
-    tried(stranger, "sys/unseal", "{\"key\":\"" + field(keys, "keys\":\\[") + "\"}");
+    KvServer noToken = new KvServer(client, base, "none", valueBytes);
+    String keys = tried(noToken, "sys/init", "{\"secret_shares\":1,\"secret_threshold\":1}");
+    tried(noToken, "sys/unseal", "{\"key\":\"" + field(keys, "keys\":\\[") + "\"}");
     KvServer server = new KvServer(client, base, field(keys, "root_token\":"), valueBytes);
     tried(server, "sys/mounts/secret", "{\"type\":\"kv\",\"options\":{\"version\":\"2\"}}");
     return server;
@@ -80,7 +80,7 @@ record ForeignVault(KvServer server, Process process) implements AutoCloseable {
   private static String field(String json, String before) throws IOException {
     Matcher found = Pattern.compile(before + "\"([^\"]+)\"").matcher(json);
     if (!found.find()) {
-      throw new IOException("it gives no keys");
+      throw new IOException("the init response contains no keys");
     }
     return found.group(1);
   }

@@ -14,8 +14,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Requests that each come over a TCP connection and a full mutual TLS handshake of their own, as those of Go clients do that
- * keep no transport. HTTP is spoken by hand, so that next to nothing but the connection is measured. Thread-safe.
+ * Sends each request over a new TCP connection with a full mTLS handshake, like Go clients that do not reuse a
+ * transport. HTTP is written by hand so that the connection dominates the cost. Thread-safe.
  */
 final class FreshConnections implements Poster {
 
@@ -38,7 +38,7 @@ final class FreshConnections implements Poster {
       plain.setTcpNoDelay(true);
       plain.connect(new InetSocketAddress(address.getHost(), address.getPort()), TIMEOUT_MILLIS);
       plain.setSoTimeout(TIMEOUT_MILLIS);
-      // Sessions are kept by name: none is ever taken up again. Nobody sees it, since a name without a dot is not sent.
+      // A unique peer name prevents session resumption. A name without a dot is not sent as SNI.
       String name = "fresh" + connections.getAndIncrement();
       try (SSLSocket socket = (SSLSocket) context.getSocketFactory()
           .createSocket(plain, name, address.getPort(), true)) {
@@ -56,7 +56,7 @@ final class FreshConnections implements Poster {
         byte[] answer = socket.getInputStream().readAllBytes();
         String text = new String(answer, StandardCharsets.ISO_8859_1);
         if (!text.startsWith("HTTP/1.1 200 "))
-          throw new IOException("answered '" + text.lines().findFirst().orElse("") + "'");
+          throw new IOException("unexpected response '" + text.lines().findFirst().orElse("") + "'");
         return answer;
       }
     }

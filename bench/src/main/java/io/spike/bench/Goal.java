@@ -4,13 +4,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A figure held against what it should be.
+ * A measured value and its target.
  *
- * @param what the figure, in words
- * @param figure empty where the step that should have measured it did not
- * @param bound on which side of {@code limit} it should be
- * @param failed operations that failed while it was measured
- * @param isTolerant whether the figure counts all the same
+ * @param what the description
+ * @param figure empty if the step did not produce one
+ * @param bound whether {@code limit} is a minimum or a maximum
+ * @param failed operations that failed during the measurement
+ * @param isTolerant whether the value is valid despite failures
  */
 record Goal(String what, Optional<Figure> figure, Bound bound, double limit, long failed, boolean isTolerant) {
 
@@ -32,7 +32,7 @@ record Goal(String what, Optional<Figure> figure, Bound bound, double limit, lon
     }
   }
 
-  /** Whether there is a figure that can be believed, on the right side of the limit. */
+  /** Whether there is a valid value within the limit. */
   boolean isReached() {
     return isSound() && figure.filter(some -> bound.holds(some.value(), limit)).isPresent();
   }
@@ -53,7 +53,7 @@ record Goal(String what, Optional<Figure> figure, Bound bound, double limit, lon
     return String.format(Locale.ROOT, "%s %.2f", bound.words, limit);
   }
 
-  /** A row of the table: the figure, the span of all rounds, the goal and what became of it. */
+  /** A table row: the value, its range over the rounds, the target and the verdict. */
   String line() {
     return String.format(Locale.ROOT, "%-56s %8s %19s, goal %s: %s%s", what,
         figure.map(some -> number(some.value())).orElse("-"),

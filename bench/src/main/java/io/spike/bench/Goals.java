@@ -9,10 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 
-/**
- * What the figures of {@code spike bench all} are held against, one {@link Goal} each. Those of steps that were not asked for are left out; those
- * of steps that failed are there, without a figure.
- */
+/** The goals of {@code spike bench all}. Goals of skipped steps are omitted; those of failed steps have no value. */
 final class Goals {
 
   private static final double BYTES_PER_MIB = 1 << 20;
@@ -42,10 +39,10 @@ final class Goals {
   }
 
   /**
-   * Judges.
+   * Evaluates the goals.
    *
-   * @param reports by the names of their steps
-   * @param tried the names of all steps that were to be measured
+   * @param reports by step name
+   * @param tried the names of all selected steps
    */
   static List<Goal> of(Map<String, Report> reports, Set<String> tried) {
     Goals all = new Goals(reports, tried);
@@ -80,7 +77,7 @@ final class Goals {
     atMost("memory of the process that unsealed them, MiB", 1536, first("replay", MEMORY));
     atMost("memory of a node that served them, MiB", 1536, ours("read-many", 64, MEMORY));
     atMost("memory of a node at rest, MiB", 250, first("rest", MEMORY));
-    // What a put or a restart that failed says about the others is nothing.
+    // A failed write or restart does not invalidate the other samples.
     add("leader killed, median ms", Bound.AT_MOST, 400, pauses("failover"), true);
     add("leader killed, longest ms", Bound.AT_MOST, 1500, first("failover", LONGEST), true);
     add("leader asked to stop, longest ms", Bound.AT_MOST, 300, first("transfer", LONGEST), true);
@@ -132,7 +129,7 @@ final class Goals {
     return part(step, report(step).map(report -> report.series().getFirst()), measure);
   }
 
-  /** What is 0 was not measured. */
+  /** A value of 0 means not measured. */
   private static Part part(String step, Optional<Series> series, ToDoubleFunction<Round> measure) {
     return new Part(Set.of(step), series.map(some -> Figure.of(some, measure)).filter(figure -> figure.lowest() > 0),
         series.map(Series::failed).orElse(0L));

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A server of Vault's KV version 2, asked as its clients ask. Thread-safe. */
+/** A client for a Vault KV version 2 server. Thread-safe. */
 final class KvServer {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -43,7 +43,7 @@ final class KvServer {
     call("GET", "secret/data/bench/" + ThreadLocalRandom.current().nextLong(readable.get()), "");
   }
 
-  /** What is written by now is read from now on. */
+  /** Makes the secrets written so far the read set. */
   void settle() {
     readable.set(written.get());
   }
@@ -56,7 +56,7 @@ final class KvServer {
     try {
       HttpResponse<byte[]> answer = client.send(request, BodyHandlers.ofByteArray());
       if (answer.statusCode() >= 300) {
-        throw new IOException("answered " + answer.statusCode());
+        throw new IOException("responded with status " + answer.statusCode());
       }
       return new String(answer.body(), UTF_8);
     } catch (InterruptedException e) {

@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
 /**
- * Ends the leader of a development cluster under load, again and again, and measures how long nobody's put is acknowledged.
+ * Repeatedly stops the leader of a development cluster under load, and measures how long writes stall.
  *
- * @param times how often
- * @param planned whether it is asked to stop, and so hands over before; otherwise it is killed
- * @param progress hears of each time
+ * @param times number of failovers
+ * @param planned whether to stop it gracefully, with a leadership transfer, instead of killing it
+ * @param progress notified of each failover
  */
 record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
 
@@ -44,7 +44,7 @@ record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
             });
             missed = 0;
           } catch (BenchException e) {
-            // The others still tell something.
+            // The other samples are still useful.
             errors.merge(String.valueOf(e.getMessage()), 1L, Long::sum);
             progress.accept(i + " of " + times + ": " + e.getMessage());
             missed++;
@@ -58,8 +58,8 @@ record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
   }
 
   /**
-   * Ends the leader, says how long puts stood still once they go on, and starts it again, also when they do not. Callers rest
-   * while it comes back, which takes much longer beside them.
+   * Stops the leader, reports the stall once writes resume, and always restarts the node. The load pauses during the
+   * restart, which would otherwise take much longer.
    */
   private void end(DevProcesses dev, Puts puts, Consumer<Duration> pause) throws BenchException, InterruptedException {
     puts.resume();
@@ -75,7 +75,7 @@ record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
     }
   }
 
-  /** Starts what does not run, so that the next time has a whole cluster; what fails then shows when that is waited for. */
+  /** Starts stopped nodes so that the next round has a full cluster. Failures surface in the following health check. */
   private void startStopped(DevProcesses dev) {
     try {
       for (DevProcesses.Node node : dev.nodes()) {

@@ -17,24 +17,22 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * Callers, each a virtual thread, who carry out operations, in one of two ways. In a closed loop each starts its next operation
- * when its last has ended: a slow system is asked less often, and the percentiles are those of callers who wait. At a fixed
- * rate operations are due at fixed moments, whatever became of those before, and each is timed from when it was due: what a
- * stall holds up counts in full, also when no caller was free to start it. Below what a system can do, that is: above it the
- * operations that are late pile up, and the run takes as long as they do.
+ * Generates load with one virtual thread per client. In a closed loop, each client starts its next operation when the
+ * previous one ends. At a fixed rate, latency is measured from each operation's scheduled start, which avoids
+ * coordinated omission; above the system's capacity, late operations queue up and extend the run.
  */
 final class Load {
 
   /** Enough for percentiles to within 0.1 %. */
   private static final int SIGNIFICANT_DIGITS = 3;
-  /** A caller whose operations all fail gives up, since failures can be far quicker than what they keep from happening. */
+  /** A client gives up after this many consecutive failures, which can be much faster than real operations. */
   private static final int FAILURES_IN_A_ROW = 10;
   private static final double NANOS_PER_SECOND = 1e9;
   private static final Duration WITHOUT_END = Duration.ofDays(365);
 
   private Load() {}
 
-  /** What is measured. Called by many threads. */
+  /** The operation to measure. Called by many threads. */
   @FunctionalInterface
   interface Operation {
 
@@ -55,10 +53,10 @@ final class Load {
   }
 
   /**
-   * Runs {@code operation} at a fixed rate; what counts is as in {@link #closed}, but that an operation starts when it is due.
+   * Like {@link #closed}, but starts operations at a fixed rate.
    *
-   * @param callers at most so many operations are under way; those that find none free start late, and count as late
-   * @param perSecond how many are due in a second, by all callers together
+   * @param callers maximum operations in flight; waiting for a free client counts as latency
+   * @param perSecond total rate of all clients
    */
   static Round atRate(int callers, double perSecond, Duration warmUp, Duration measured, Operation operation)
       throws InterruptedException {
@@ -69,7 +67,7 @@ final class Load {
         () -> begin + (long) (count.getAndIncrement() * interval));
   }
 
-  /** The same as {@link #closed} with no warm-up, until {@code ended}, which every caller asks before each operation. */
+  /** Like {@link #closed} without warm-up, until {@code ended}, which is checked before each operation. */
   static Round until(BooleanSupplier ended, int inFlight, Operation operation) throws InterruptedException {
     return run(inFlight, System.nanoTime(), WITHOUT_END, operation,
         () -> ended.getAsBoolean() ? Long.MAX_VALUE : System.nanoTime());
@@ -104,7 +102,7 @@ final class Load {
     try {
       return lane.get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a caller of the benchmark failed", e.getCause());
+      throw new IllegalStateException("a benchmark client failed", e.getCause());
     }
   }
 

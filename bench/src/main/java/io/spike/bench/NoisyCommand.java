@@ -22,8 +22,8 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code spike bench noisy}: what a tenant with a few requests notices of another one with as many as it can have under way. In turn
- * with it and without.
+ * {@code spike bench noisy}: measures a lightly loaded tenant alternately with and without a tenant that saturates the
+ * cluster.
  */
 final class NoisyCommand extends BenchVerb {
 
@@ -38,7 +38,7 @@ final class NoisyCommand extends BenchVerb {
   private static final int SECRETS = 1000;
   private static final int WARM_UP_CALLERS = 32;
   private static final int MAX_RANGES = 20;
-  /** What a node does differently while more than one tenant asks has begun by then. */
+  /** Time for a node to start fair queuing between tenants. */
   private static final Duration SETTLING = Duration.ofSeconds(1);
   private static final ToDoubleFunction<Round> P50 = round -> round.millis(50);
   private static final ToDoubleFunction<Round> P99 = round -> round.millis(99);
@@ -55,18 +55,20 @@ final class NoisyCommand extends BenchVerb {
   public Command command() {
     return Command
         .named("noisy", "",
-            "Measures a quiet tenant in a cluster of its own, alone and beside a noisy one, in turn.",
-            "Half of the requests of both are reads, half are writes.")
-        .with(Flag.value("N", "Measured time of a round", "--seconds").withDefault(10))
-        .with(Flag.value("N", "Rounds of each, their medians count", "--rounds").withDefault(5))
+            "Measure a quiet tenant's latency with and without a noisy neighbor.",
+            "Runs on a temporary cluster. Both tenants send half reads and half writes.")
+        .with(Flag.value("N", "duration of a round in seconds", "--seconds").withDefault(10))
+        .with(Flag.value("N", "rounds of each case; the median is reported", "--rounds").withDefault(5))
         .with(Flag.value("N",
-            "Seconds before the first round, again until compilers are quiet and the rate no longer grows, "
-                + MAX_RANGES + " times at most",
+            "duration of a warm-up period in seconds; repeated up to " + MAX_RANGES
+                + " times until JIT compilation and throughput settle",
             "--warm-up").withDefault(5))
-        .with(Flag.value("N", "Requests of the quiet tenant a second, each timed from when it was due", "--rate")
+        .with(Flag
+            .value("N", "the quiet tenant's requests per second; latency is measured from the scheduled start",
+                "--rate")
             .withDefault(100))
-        .with(Flag.value("N", "Requests that the noisy tenant has under way", "--in-flight").withDefault(512))
-        .with(Flag.value("FILE", "Write all figures to a file, too", "--json"));
+        .with(Flag.value("N", "the noisy tenant's requests in flight", "--in-flight").withDefault(512))
+        .with(Flag.value("FILE", "also write the results to a JSON file", "--json"));
   }
 
   @Override
@@ -100,7 +102,7 @@ final class NoisyCommand extends BenchVerb {
         BenchCommand.connections(callers));
   }
 
-  /** Creates a tenant with secrets; gives what its callers do. */
+  /** Creates a tenant with secrets and returns its clients' operation. */
   private Load.Operation tenant(Cluster cluster, String name, Poster poster)
       throws BenchException, InterruptedException {
     try (SpikeClient client = SpikeClient.open(cluster.settings())) {
@@ -133,7 +135,7 @@ final class NoisyCommand extends BenchVerb {
         List.of(both.getFirst(), new Series(NOISE, "the noisy tenant", noise)));
   }
 
-  /** Has the noisy tenant ask until that is closed, which adds to {@code rounds} what came of it. */
+  /** Runs the noisy tenant's load until closed, then adds its result to {@code rounds}. */
   private Subject.Open begin(Load.Operation noisy, List<Round> rounds) {
     AtomicBoolean ended = new AtomicBoolean();
     CompletableFuture<Round> noise = CompletableFuture.supplyAsync(() -> {
@@ -153,19 +155,19 @@ final class NoisyCommand extends BenchVerb {
     Series beside = measured.series().getFirst();
     Series alone = measured.references().getFirst();
     Series noise = measured.references().getLast();
-    out().printf(Locale.ROOT, "a quiet tenant, %d requests a second, half of them writes, %d rounds%n", rate, rounds);
+    out().printf(Locale.ROOT, "a quiet tenant, %d requests per second, half of them writes, %d rounds%n", rate, rounds);
     out().printf(Locale.ROOT, "alone: p50 %s ms, p99 %s ms%n", Figure.of(alone, P50).withRange(),
         Figure.of(alone, P99).withRange());
-    out().printf(Locale.ROOT, "beside a noisy one, %d in flight, %.0f/s: p50 %s ms, p99 %s ms%n", inFlight,
+    out().printf(Locale.ROOT, "with a noisy tenant, %d in flight, %.0f/s: p50 %s ms, p99 %s ms%n", inFlight,
         noise.median().rate(), Figure.of(beside, P50).withRange(), Figure.of(beside, P99).withRange());
-    out().printf(Locale.ROOT, "beside against alone: p50 %s, p99 %s%n",
+    out().printf(Locale.ROOT, "ratio of noisy to alone: p50 %s, p99 %s%n",
         Figure.of(beside, P50).over(Figure.of(alone, P50)).withRange(),
         Figure.of(beside, P99).over(Figure.of(alone, P99)).withRange());
     measured.errors().forEach((text, count) -> out().printf("error, %d times: %s%n", count, text));
     out().flush();
   }
 
-  /** What the last call measured; null before. */
+  /** The results of the last run; null before the first. */
   @Nullable
   Report report() {
     return report;

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A development cluster of our own: {@code spike dev} as a child process on an empty directory, both gone afterwards,
- * also when the benchmark is interrupted.
+ * A temporary cluster: {@code spike dev} as a child process in an empty directory. Both are removed afterwards, even if
+ * the benchmark is interrupted.
  */
 final class OwnCluster implements Cluster {
 
@@ -27,10 +27,10 @@ final class OwnCluster implements Cluster {
   /** MiB; ample, so that no scenario measures a collector that is short of room. */
   private static final String HEAP = "1024";
 
-  /** Bytes; the cipher is measured with more than the 64 KiB that a node takes unless told otherwise. */
+  /** In bytes. The cipher benchmark exceeds a node's default limit of 64 KiB. */
   private static final int MAX_PLAINTEXT = 16 << 20;
 
-  /** JVM options that are to be measured, and the mark by which CI knows what its tests started. */
+  /** The JVM options under test, and the marker by which CI finds the processes that its tests started. */
   private static final Set<String> KEPT = Set.of("SPIKE_JVM_OPTIONS", "SPIKE_CI_MARK");
 
   private final Process dev;
@@ -63,11 +63,11 @@ final class OwnCluster implements Cluster {
       own.connect(data, log.toPath());
       return own;
     } catch (IOException e) {
-      throw new BenchException("no cluster can be started below " + parent + ": " + e.getMessage(), e);
+      throw new BenchException("cannot start a cluster in " + parent + ": " + e.getMessage(), e);
     }
   }
 
-  /** Takes out of an environment what belongs to another cluster. */
+  /** Removes variables that belong to another cluster. */
   static void separate(Map<String, String> environment) {
     environment.keySet()
         .removeIf(name -> name.startsWith("SPIKE_") && !KEPT.contains(name) || name.startsWith("SPIFFE_"));
@@ -90,7 +90,7 @@ final class OwnCluster implements Cluster {
     long end = System.nanoTime() + START.toNanos();
     while (!Files.exists(file)) {
       if (dev.waitFor(LOOK.toMillis(), TimeUnit.MILLISECONDS))
-        throw new BenchException("'spike dev' ended with " + dev.exitValue() + ":\n" + Files.readString(log));
+        throw new BenchException("'spike dev' exited with status " + dev.exitValue() + ":\n" + Files.readString(log));
       if (System.nanoTime() > end)
         throw new BenchException(
             "'spike dev' is not ready after " + START.toSeconds() + " s:\n" + Files.readString(log));
@@ -110,7 +110,7 @@ final class OwnCluster implements Cluster {
 
   @Override
   public String description() {
-    return "its own at " + connected().description();
+    return "(temporary) at " + connected().description();
   }
 
   @Override

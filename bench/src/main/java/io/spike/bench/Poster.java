@@ -7,11 +7,11 @@ import java.io.IOException;
 interface Poster {
 
   /**
-   * Posts JSON and waits for the answer.
+   * Posts JSON and waits for the response.
    *
    * @param target path and query
-   * @return an answer with status 200: its body, perhaps behind its headers
-   * @throws IOException with one sentence for any other answer, and for none
+   * @return the body of a 200 response, possibly preceded by its headers
+   * @throws IOException for any other response, or none
    */
   byte[] post(String target, byte[] body) throws IOException, BenchException;
 }

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Callers who put, each a secret of its own and a short pause after it, and when they were acknowledged. The client repeats a put until its
- * deadline, as every user's does. Thread-safe.
+ * Background writers that record when each write was acknowledged. Each write goes to a new secret and is retried by
+ * the client until its deadline. Thread-safe.
  */
 final class Puts implements AutoCloseable {
 
@@ -34,10 +34,10 @@ final class Puts implements AutoCloseable {
   private volatile boolean stopping;
 
   /**
-   * Nobody puts yet.
+   * Creates the writers without starting them.
    *
-   * @param number of callers
-   * @param pause that each makes after a put
+   * @param number of writers
+   * @param pause after each write
    */
   Puts(SpikeClient client, int number, Duration pause) {
     this.number = number;
@@ -89,14 +89,14 @@ final class Puts implements AutoCloseable {
     return count.get();
   }
 
-  /** What those said that were not acknowledged before their deadline. */
+  /** The errors of writes that were not acknowledged before their deadline. */
   List<String> errors() {
     return List.copyOf(errors);
   }
 
   /** Counts pauses from the newest acknowledgement on. */
   void forget() {
-    // What is acknowledged meanwhile stays.
+    // Keep acknowledgements that arrive meanwhile.
     long now = System.nanoTime();
     Long last = null;
     for (Long at; (at = acknowledged.peek()) != null && at < now;) {

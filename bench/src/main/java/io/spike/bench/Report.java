@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Everything one run measured.
+ * The results of one run.
  *
- * @param operation what callers did, in words
- * @param cluster which one
+ * @param operation a description of the workload
+ * @param cluster a description of the cluster
  * @param valueBytes size of a value
- * @param asked operations asked for in a second, see {@link Load#atRate}; 0 for a closed loop
- * @param series one for each number of callers; empty where only references were measured
- * @param references what the same machine does without us, in the order measured
+ * @param asked target operations per second, see {@link Load#atRate}; 0 for a closed loop
+ * @param series one per concurrency level; empty if only baselines were measured
+ * @param references baselines on the same machine, in the order measured
  */
 record Report(String operation, String cluster, int valueBytes, double asked, List<Series> series,
     List<Series> references) {
@@ -58,8 +58,8 @@ record Report(String operation, String cluster, int valueBytes, double asked, Li
   }
 
   private static String head() {
-    return String.format(Locale.ROOT, ROW, "in flight", "ops/s", "of all rounds", "p50 ms", "p90 ms", "p99 ms",
-        "p99.9 ms", "max ms", "errors", "servers ms", "client ms", "KiB/op", "MiB");
+    return String.format(Locale.ROOT, ROW, "in flight", "ops/s", "range", "p50 ms", "p90 ms", "p99 ms",
+        "p99.9 ms", "max ms", "errors", "server ms", "client ms", "KiB/op", "MiB");
   }
 
   private static String row(Series some) {
@@ -82,12 +82,13 @@ record Report(String operation, String cluster, int valueBytes, double asked, Li
       text.append(String.format(Locale.ROOT, " (%s - %s)", rate(reference.lowest()), rate(reference.highest())));
     text.append(String.format(Locale.ROOT, ", p50 %s ms, p99 %s ms", millis(round, 50), millis(round, 99)));
     round.usage().ifPresent(used -> text.append(String.format(Locale.ROOT,
-        ", for each operation servers %s ms, client %s ms", cost(round, used.servers().toMillis()),
+        ", CPU per operation: server %s ms, client %s ms", cost(round, used.servers().toMillis()),
         cost(round, used.client().toMillis()))));
     round.usage().filter(used -> used.written() >= 0).ifPresent(used -> text.append(
         String.format(Locale.ROOT, ", %s KiB to disk", cost(round, used.written() / BYTES_PER_KIB))));
     if (!reference.key().equals(BenchCommand.DISK))
-      ratios(reference).forEach(ratio -> text.append(String.format(Locale.ROOT, "; ours is %.2f times that", ratio)));
+      ratios(reference)
+          .forEach(ratio -> text.append(String.format(Locale.ROOT, "; SPIKE's rate is %.2f times that", ratio)));
     return text.append(System.lineSeparator()).toString();
   }
 

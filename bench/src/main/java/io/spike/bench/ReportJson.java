@@ -11,8 +11,8 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * A {@link Report} for programs: an object for each round. Rates are per second, times in milliseconds where their name does not say
- * seconds.
+ * Writes a {@link Report} as JSON, one object per round. Rates are per second; times are in milliseconds unless the
+ * field name says seconds.
  */
 final class ReportJson {
 
@@ -22,7 +22,7 @@ final class ReportJson {
 
   private ReportJson() {}
 
-  /** What a file has. */
+  /** Writes the fields of a file. */
   @FunctionalInterface
   private interface Content {
     void write(JsonGenerator out);
@@ -42,9 +42,9 @@ final class ReportJson {
   }
 
   /**
-   * Writes those of a whole run, in the same form, and the goals: {@code what} begins with the name of the step.
+   * Writes the reports and goals of a full run; {@code what} starts with the step name.
    *
-   * @param reports by the names of their steps
+   * @param reports by step name
    */
   static void write(Map<String, Report> reports, List<Goal> goals, Instant begun, Path file) throws BenchException {
     write(begun, file, out -> {

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
 /**
- * What came of one number of callers.
+ * The result of one round at one concurrency level.
  *
- * @param inFlight how many callers there were, each with one operation under way
+ * @param inFlight number of clients, each with one operation in flight
  * @param elapsed from the end of the warm-up to the end of the last operation
- * @param latencies of the successful operations, in nanoseconds; not changed any more
- * @param errors how often each failure text was seen, warm-up included
- * @param usage what it cost; empty where that was not measured
+ * @param latencies of successful operations, in nanoseconds; not modified afterwards
+ * @param errors count per error message, including the warm-up
+ * @param usage resource usage; empty if not measured
  */
 record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Long> errors, Optional<Usage> usage) {
 
@@ -39,7 +39,7 @@ record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Lo
     return new Round(1, time, latencies, Map.of());
   }
 
-  /** Something that nobody asked anything, for {@code time}. */
+  /** A round without load that lasted {@code time}. */
   static Round idle(Duration time) {
     return new Round(0, time, new Histogram(SIGNIFICANT_DIGITS), Map.of());
   }
@@ -64,14 +64,14 @@ record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Lo
     return errors.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** The same, and what failed before it. */
+  /** A copy that includes the errors of an earlier round. */
   Round withErrorsOf(Round before) {
     Map<String, Long> all = new TreeMap<>(errors);
     before.errors.forEach((text, count) -> all.merge(text, count, Long::sum));
     return new Round(inFlight, elapsed, latencies, all, usage);
   }
 
-  /** The same, and what it cost. */
+  /** A copy with resource usage. */
   Round withUsage(Usage used) {
     return new Round(inFlight, elapsed, latencies, errors, Optional.of(used));
   }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster that somebody else started. It is found as every {@code spike} command finds one. */
+/** An already running cluster, discovered the same way as by other {@code spike} commands. */
 final class RunningCluster implements Cluster {
 
   private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(10);
@@ -53,7 +53,7 @@ final class RunningCluster implements Cluster {
     return Optional.of(ofDev(dev.get(), addresses.isEmpty() ? dev.get().addresses() : addresses));
   }
 
-  /** The development cluster behind {@code dev}, at these addresses. */
+  /** The development cluster that {@code dev} describes, at these addresses. */
   static Cluster ofDev(DevFile dev, List<String> addresses) throws BenchException {
     Roles roles = Roles.from(Map.of(Roles.TRUST_ROOT, dev.trustRoot(), Role.NEXUS.variable(), dev.trustRoot()));
     return open(dev.socket(), roles, addresses, dev.bundle().toAbsolutePath().resolveSibling(""), dev);
@@ -76,7 +76,7 @@ final class RunningCluster implements Cluster {
       if (!found.isEmpty())
         return found;
     }
-    throw new BenchException(SOCKET + " is set, but neither --addr nor SPIKE_ADDR says where the cluster is");
+    throw new BenchException(SOCKET + " is set, but the cluster address is not; use --addr or set SPIKE_ADDR");
   }
 
   private static Optional<DevFile> devFile(Path directory) throws BenchException {

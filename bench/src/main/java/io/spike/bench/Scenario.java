@@ -2,20 +2,20 @@ package io.spike.bench;
 
 import java.util.Locale;
 
-/** What callers do, {@code spike bench NAME}. */
+/** The workloads of {@code spike bench NAME}. */
 enum Scenario {
   /** New secrets. */
-  WRITE("Puts new secrets.", 256),
+  WRITE("Measure writes of new secrets.", 256),
   /** Gets. */
-  READ("Gets secrets and checks what comes back.", 256),
+  READ("Measure reads of secrets, verifying each value.", 256),
   /** Gets and puts. */
-  MIX("Gets nine secrets for each that it puts.", 256),
+  MIX("Measure a mix of 90% reads and 10% writes.", 256),
   /** Gets without keeping connections. */
-  CONNECT("Gets secrets, each over a new connection with a full handshake.", 256),
+  CONNECT("Measure reads that each use a new connection and a full TLS handshake.", 256),
   /** Lists. */
-  LIST("Lists all paths.", 16),
+  LIST("Measure listing all secret paths.", 16),
   /** Encrypts. */
-  CIPHER("Encrypts values without keeping them.", 1 << 20);
+  CIPHER("Measure encryption with the cipher API.", 1 << 20);
 
   private final String description;
   private final int valueBytes;
@@ -35,7 +35,7 @@ enum Scenario {
     return description;
   }
 
-  /** Size of a value unless told otherwise. */
+  /** The default size of a value. */
   int valueBytes() {
     return valueBytes;
   }
@@ -50,7 +50,7 @@ enum Scenario {
     return this == WRITE || this == READ || this == MIX;
   }
 
-  /** Whether the bare server is asked the like. */
+  /** Whether the bare server supports this scenario. */
   boolean hasBare() {
     return this == WRITE || this == READ || this == CONNECT;
   }

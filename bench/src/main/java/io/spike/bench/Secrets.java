@@ -14,8 +14,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The secrets of one run, {@code bench/<run>/<number>}, each with one value of printable characters. Path and content
- * are told by the number, so a reader can check what it gets; no two runs share a path. Thread-safe.
+ * The secrets of one run, {@code bench/<run>/<number>}, each with one printable value. Path and value derive from the
+ * number, so reads can be verified. No two runs share a path. Thread-safe.
  */
 final class Secrets {
 
@@ -26,7 +26,7 @@ final class Secrets {
   private final String prefix;
   private final long seed;
   private final AtomicLong written = new AtomicLong();
-  /** Numbers of which nobody knows whether they were put. */
+  /** Numbers whose write has an unknown outcome. */
   private final Set<Long> doubtful = ConcurrentHashMap.newKeySet();
   private volatile long readable;
 
@@ -56,25 +56,25 @@ final class Secrets {
     }
   }
 
-  /** The first {@code most} that were put, or all where there are fewer, are what is read from now on; nobody may be putting. */
-  void settle(int most) {
-    readable = Math.min(written.get(), (long) most + doubtful.size());
+  /** Makes up to the first {@code max} written secrets the read set. No write may be in progress. */
+  void settle(int max) {
+    readable = Math.min(written.get(), (long) max + doubtful.size());
   }
 
   /** Gets one of those that were put before {@link #settle}, any of them, and checks it; throws when the content is another. */
   void read(Access access) throws IOException, BenchException {
     long number = anyone();
-    // JSON carries its characters as they are: nobody's time is spent on decoding.
+    // The value needs no JSON escaping, so skip the cost of decoding.
     if (!new String(access.get(prefix + number), StandardCharsets.ISO_8859_1)
         .contains(new String(content(number), StandardCharsets.ISO_8859_1)))
-      throw new IllegalStateException("a secret came back with another content than was put");
+      throw new IllegalStateException("a read returned a different value than was written");
   }
 
   /** Lists all paths; throws when some of ours are missing. */
   void list(SpikeClient client) {
     List<String> paths = client.list();
     if (paths.size() < readable)
-      throw new IllegalStateException("a list of " + paths.size() + " paths lacks some of those that were put");
+      throw new IllegalStateException("a list of " + paths.size() + " paths is missing some that were written");
   }
 
   private long anyone() {

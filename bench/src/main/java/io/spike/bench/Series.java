@@ -58,7 +58,7 @@ record Series(String key, String title, List<Round> rounds) {
     return all;
   }
 
-  /** The same, and what failed before its first round. */
+  /** A copy whose first round includes the errors of an earlier round. */
   Series withErrorsOf(Round before) {
     List<Round> all = new ArrayList<>(rounds);
     all.set(0, all.getFirst().withErrorsOf(before));

@@ -5,10 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What commands share that measure the same cluster one after another: the secrets that are there, and what need not be done again. For one
- * thread.
- */
+/** State shared by consecutive benchmarks on one cluster: preloaded secrets and completed setup. Not thread-safe. */
 final class Session {
 
   /** Stretches after which a first warm-up ends in any case. */
@@ -16,7 +13,7 @@ final class Session {
   private final Map<Integer, Secrets> secrets = new HashMap<>();
   private final Set<String> done = new HashSet<>();
 
-  /** One of a cluster that nobody has measured yet. */
+  /** Creates the session of a fresh cluster. */
   Session(int maxRanges) {
     this.maxRanges = maxRanges;
   }
@@ -26,7 +23,7 @@ final class Session {
     return secrets.computeIfAbsent(valueBytes, Secrets::new);
   }
 
-  /** Whether nobody has asked for {@code thing} before. */
+  /** Whether this is the first call for {@code thing}. */
   boolean isFirst(String thing) {
     return done.add(thing);
   }

@@ -11,12 +11,12 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections that stay open between requests, a fixed number to each node; a thread keeps to one of them. Each is opened when it is first
- * needed, and anew under a new SVID and where its node ended it. Thread-safe.
+ * A fixed pool of persistent connections per node; each thread sticks to one. Connections open lazily, and reopen after
+ * an SVID rotation or when the node closes them. Thread-safe.
  */
 final class SharedConnections implements Poster, AutoCloseable {
 
-  /** Which nodes to ask, at least one. */
+  /** Supplies the target nodes, at least one. */
   @FunctionalInterface
   interface Nodes {
 
@@ -30,10 +30,10 @@ final class SharedConnections implements Poster, AutoCloseable {
   private volatile List<URI> addresses;
 
   /**
-   * Finds the nodes, and opens nothing yet.
+   * Resolves the nodes without connecting.
    *
-   * @param settings with the identity to show and the peers to believe
-   * @param each connections to each node
+   * @param settings the client identity and trusted peers
+   * @param each connections per node
    */
   SharedConnections(ClientSettings settings, Nodes nodes, int each) throws BenchException {
     this.context = Tls.client(settings.identity(), settings.isNexus());
@@ -59,7 +59,7 @@ final class SharedConnections implements Poster, AutoCloseable {
     return answer;
   }
 
-  /** Ends what is open once it has its answers. */
+  /** Closes each connection once its responses have arrived. */
   @Override
   public void close() {
     slots.forEach(Slot::close);

@@ -4,17 +4,17 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One part of {@code spike bench all}.
+ * One step of {@code spike bench all}.
  *
- * @param name as {@code --only} and the file of figures have it
- * @param title what is done
- * @param expected how long it takes on two cores, roughly
- * @param isShared whether it measures the cluster that such steps share; the others start what they need
- * @param work does it
+ * @param name as used by {@code --only} and the results file
+ * @param title a description
+ * @param expected approximate duration on two cores
+ * @param isShared whether it uses the shared cluster; other steps start their own
+ * @param work runs the step
  */
 record Step(String name, String title, Duration expected, boolean isShared, Work work) {
 
-  /** What a step does. */
+  /** Runs a step. */
   @FunctionalInterface
   interface Work {
 
@@ -26,13 +26,13 @@ record Step(String name, String title, Duration expected, boolean isShared, Work
     Outcome run(@Nullable Shared shared) throws BenchException, InterruptedException;
   }
 
-  /** A cluster, and what the steps that measure it have in common. */
+  /** The shared cluster and its session. */
   record Shared(OwnCluster cluster, Session session) {}
 
   /**
-   * What came of it.
+   * The result of a step.
    *
-   * @param report null where nothing was measured
+   * @param report null if nothing was measured
    * @param isWell whether nothing failed
    */
   record Outcome(@Nullable Report report, boolean isWell) {}

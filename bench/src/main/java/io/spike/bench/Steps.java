@@ -15,24 +15,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * The steps of {@code spike bench all}.
  *
- * @param seconds measured time of a round
- * @param rounds of what a goal rests on; the rest has one, and a shorter warm-up
+ * @param seconds duration of a round
+ * @param rounds for steps with a goal; other steps run one round with a shorter warm-up
  * @param warmUp seconds, see {@link BenchCommand}
- * @param many how many secrets are many
- * @param kills how often the leader is killed
+ * @param many number of secrets in a large store
+ * @param kills number of leader kills
  */
 record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
 
-  /** Long enough for a node to have given back what its start took. */
+  /** Long enough for a node to release its start-up memory. */
   private static final Duration REST = Duration.ofSeconds(30);
   private static final int COLD_STARTS = 25;
   private static final int TRANSFERS = 20;
 
-  /** In the order measured: what is put stays, so those that want few secrets come first. */
+  /** In execution order. Secrets accumulate, so steps that need few come first. */
   List<Step> all() {
     String much = Integer.toString(many);
     return List.of(
-        new Step("rest", "nobody asks anything for " + REST.toSeconds() + " s", REST.plusSeconds(20), true,
+        new Step("rest", "idle for " + REST.toSeconds() + " s", REST.plusSeconds(20), true,
             shared -> rest(cluster(shared))),
         new Step("cold-start", "scripts/cold-start.sh " + COLD_STARTS, Duration.ofSeconds(25), true,
             shared -> new Outcome(ColdStart.run(Bench.launcher(), cluster(shared), COLD_STARTS), true)),
@@ -50,7 +50,7 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
         once("mix", 15, 2, "mix", "--etcd", "--concurrency", "64"),
         once("write-4k", 10, 2, "write", "--etcd", "--value-bytes", "4096", "--concurrency", "64", "--no-baseline"),
         once("read-4k", 10, 1, "read", "--value-bytes", "4096", "--concurrency", "64"),
-        // The machine changes its speed, so they are measured again; what others put lies beside them.
+        // Measure again right before read-many, because machine speed drifts. Secrets of earlier steps remain.
         goal("read-few", 5, 1, "read", "--concurrency", "64"),
         goal("read-many", 35 + many / 4000, 1, "read", "--concurrency", "64", "--secrets", much),
         alone("failover", 20 + 8 * kills, "failover", "--times", Integer.toString(kills)),
@@ -74,10 +74,10 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
   }
 
   /**
-   * One of the shared cluster.
+   * A step on the shared cluster.
    *
-   * @param preparation seconds before anything is measured
-   * @param turns how many are measured in each round
+   * @param preparation expected seconds of setup
+   * @param turns number of subjects per round
    */
   private Step scenario(String name, int preparation, int turns, int times, int warm, String... command) {
     List<String> arguments = new ArrayList<>(List.of(command));
@@ -121,7 +121,7 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
     return replay.unseal().map(time -> single("unseal", "none", Round.once(time).withUsage(memory))).orElse(null);
   }
 
-  /** The memory of the largest process while nobody asks it anything. */
+  /** Measures the memory of the largest process while idle. */
   private static Outcome rest(Cluster cluster) throws InterruptedException {
     Usage.Meter meter = new Usage.Meter(cluster.processes(), cluster.directory());
     Thread.sleep(REST);

@@ -5,25 +5,25 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Something that is measured.
+ * A system under test.
  *
  * @param key its name in JSON
  * @param title its name in the table
- * @param operation what its callers do
- * @param servers the processes that serve them, as they are now; none where they are not known
- * @param directory on the disk where they keep their data
- * @param opening done before its turn, undone after it
- * @param code names what is compiled while it is measured: whoever measures the same code in the same processes finds it warm; empty where
- *     its processes are its own
+ * @param operation the operation to measure
+ * @param servers its current server processes; empty if unknown
+ * @param directory on the disk that holds their data
+ * @param opening set up before each round and closed after it
+ * @param code identifies the code paths exercised, so that later subjects on the same processes need less warm-up;
+ *     empty if it has its own processes
  */
 record Subject(String key, String title, Load.Operation operation, Supplier<Stream<ProcessHandle>> servers,
     Path directory, Opening opening, String code) {
 
-  /** Starts what would disturb the measurement of others. */
+  /** Starts resources that would disturb the measurement of other subjects. */
   @FunctionalInterface
   interface Opening {
 
-    /** What ends it again. */
+    /** Returns a handle that stops them. */
     Open open() throws BenchException;
   }
 
@@ -46,7 +46,7 @@ record Subject(String key, String title, Load.Operation operation, Supplier<Stre
     return new Subject(key, title, operation, servers, directory, opening, shared);
   }
 
-  /** Starts what it needs; to be closed after its turn. */
+  /** Starts the subject's resources; close the result after the round. */
   Open open() throws BenchException {
     return opening.open();
   }

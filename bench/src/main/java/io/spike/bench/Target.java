@@ -3,7 +3,7 @@ package io.spike.bench;
 import io.spike.cli.CommandException;
 import java.util.Locale;
 
-/** Which nodes callers ask. */
+/** The nodes that receive requests. */
 enum Target {
   /** The leader, as clients do once they know it. */
   LEADER,
@@ -18,7 +18,7 @@ enum Target {
       if (target.toString().equalsIgnoreCase(name))
         return target;
     }
-    throw CommandException.usage(flag + " is '" + name + "', not leader, followers or all.");
+    throw CommandException.usage(flag + " must be leader, followers or all, not '" + name + "'.");
   }
 
   @Override

@@ -27,8 +27,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code spike bench tenants}: what many tenants cost, each with a secret and a policy: the time of a change of leader and of a
- * restart, and memory. The same cluster without a tenant is what the memory is held against.
+ * {@code spike bench tenants}: failover time, restart time and memory with many tenants, each with one secret and one
+ * policy. Memory is relative to the same cluster without tenants.
  */
 final class TenantsCommand extends BenchVerb {
 
@@ -39,7 +39,7 @@ final class TenantsCommand extends BenchVerb {
 
   private static final int CREATORS = 64;
   private static final String SECRET = "/db/creds";
-  /** Long enough for nodes to have done what a start leaves to be done. */
+  /** Long enough for nodes to finish their background work after a start. */
   private static final Duration REST = Duration.ofSeconds(15);
   private static final double BYTES_PER_KB = 1000;
   private static final double MILLIS = 1000;
@@ -53,10 +53,10 @@ final class TenantsCommand extends BenchVerb {
   public Command command() {
     return Command
         .named("tenants", "",
-            "Creates many tenants in a cluster of its own, and measures changes of the leader, restarts and memory.")
-        .with(Flag.value("N", "How many tenants, each with a secret and a policy", "--tenants").withDefault(10000))
-        .with(Flag.value("N", "How often the leader is killed, and all nodes restarted", "--times").withDefault(5))
-        .with(Flag.value("FILE", "Write all figures to a file, too", "--json"));
+            "Measure failover time, restart time and memory with many tenants, on a temporary cluster.")
+        .with(Flag.value("N", "number of tenants, each with one secret and one policy", "--tenants").withDefault(10000))
+        .with(Flag.value("N", "number of leader kills and of full restarts", "--times").withDefault(5))
+        .with(Flag.value("FILE", "also write the results to a JSON file", "--json"));
   }
 
   @Override
@@ -65,7 +65,7 @@ final class TenantsCommand extends BenchVerb {
     times = given.number("--times");
     json = given.file("--json");
     if (tenants <= 0 || times <= 0)
-      throw CommandException.usage((tenants <= 0 ? "--tenants" : "--times") + " is not a positive number.");
+      throw CommandException.usage((tenants <= 0 ? "--tenants" : "--times") + " must be positive.");
   }
 
   @Override
@@ -102,19 +102,19 @@ final class TenantsCommand extends BenchVerb {
     Figure restart = Figure.of(measured.series().getFirst(), round -> round.millis(100) / MILLIS);
     Round leader = measured.references().getFirst().median();
     out().printf(Locale.ROOT, "%s, each with a secret and a policy%n", measured.operation());
-    out().printf(Locale.ROOT, "all nodes restarted, until all serve: median %.1f s, longest %.1f s%n", restart.value(),
+    out().printf(Locale.ROOT, "full restart until all nodes serve: median %.1f s, max %.1f s%n", restart.value(),
         restart.highest());
     out().printf(Locale.ROOT,
-        "the leader killed, longest time without an acknowledged put: median %.0f ms, longest %.0f ms%n",
+        "write stall after killing the leader: median %.0f ms, max %.0f ms%n",
         leader.millis(50), leader.millis(100));
-    out().printf(Locale.ROOT, "memory of a node for each tenant: %.1f KB%n",
+    out().printf(Locale.ROOT, "node memory per tenant: %.1f KB%n",
         measured.references().getLast().median().usage()
             .orElseThrow().resident() / BYTES_PER_KB);
     measured.errors().forEach((text, count) -> out().printf("error, %d times: %s%n", count, text));
     out().flush();
   }
 
-  /** What the last call measured; null before. */
+  /** The results of the last run; null before the first. */
   @Nullable
   Report report() {
     return report;
@@ -135,7 +135,7 @@ final class TenantsCommand extends BenchVerb {
       return "";
     }));
     double seconds = Duration.ofNanos(System.nanoTime() - begin).toMillis() / MILLIS;
-    say(String.format(Locale.ROOT, "created in %.1f s, %.0f a second", seconds, tenants / seconds));
+    say(String.format(Locale.ROOT, "created in %.1f s, %.0f per second", seconds, tenants / seconds));
   }
 
   private static void create(SpikeClient client, int number) {
@@ -150,10 +150,10 @@ final class TenantsCommand extends BenchVerb {
   }
 
   /**
-   * Stops all nodes and starts them again.
+   * Restarts all nodes.
    *
-   * @param secret what must be there then; empty for nothing
-   * @return from the first start until all nodes are unsealed and the secret was read
+   * @param secret a path that must be readable afterwards; empty for none
+   * @return the time from the first start until all nodes are unsealed and the secret was read
    */
   private Duration restart(DevProcesses processes, SpikeClient client, String secret)
       throws BenchException, InterruptedException {
@@ -165,7 +165,7 @@ final class TenantsCommand extends BenchVerb {
     if (!secret.isEmpty()) {
       try (SecretValues values = client.get(secret)) {
         if (values == null)
-          throw new BenchException("a secret is gone after a restart");
+          throw new BenchException("a secret is missing after a restart");
       }
     }
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
@@ -178,7 +178,7 @@ final class TenantsCommand extends BenchVerb {
     Thread.sleep(REST);
     List<DevProcesses.Node> nodes = processes.nodes();
     return (long) nodes.stream().flatMap(node -> ProcessHandle.of(node.pid()).stream()).mapToLong(Usage::resident)
-        .average().orElseThrow(() -> new BenchException("no node runs"));
+        .average().orElseThrow(() -> new BenchException("no node is running"));
   }
 
   /** Does all of it at once; throws when some of it fails. */

@@ -8,7 +8,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** Directories as a whole. */
+/** Operations on directory trees. */
 final class Trees {
 
   private Trees() {}

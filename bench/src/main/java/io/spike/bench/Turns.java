@@ -6,7 +6,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Several subjects measured in turn, every other time in the opposite order, so that a machine that changes its speed changes all. */
+/**
+ * Measures subjects alternately, reversing the order each round, so that drift in machine speed affects all equally.
+ */
 final class Turns {
 
   private Turns() {}

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a round cost, as Linux counts it.
+ * The resource usage of a round, as reported by Linux.
  *
- * @param servers processor time of all server processes
- * @param client processor time of this process, the load generator
- * @param written bytes that the disk wrote, whoever had it do so; -1 where that is not known. What {@code /proc} counts for each process
- *     is of no use: a small write to a file that was written ahead counts there as a megabyte
- * @param resident bytes of memory of the largest server process at the end
+ * @param servers CPU time of all server processes
+ * @param client CPU time of this process, the load generator
+ * @param written bytes written to the disk by any process; -1 if unknown. The per-process counters in {@code /proc}
+ *     count a small write to a preallocated file as a megabyte
+ * @param resident resident bytes of the largest server process at the end
  */
 record Usage(Duration servers, Duration client, long written, long resident) {
 
@@ -45,7 +45,7 @@ record Usage(Duration servers, Duration client, long written, long resident) {
       before = count().orElse(null);
     }
 
-    /** What was used since; empty where the system does not tell. */
+    /** The usage since this meter was created; empty if the system does not report it. */
     Optional<Usage> read() {
       Counters first = before;
       return first == null

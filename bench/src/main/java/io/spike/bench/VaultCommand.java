@@ -27,7 +27,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike bench vault}: writes and reads as clients of Vault ask for them, here and at an OpenBao or Vault, in turn. */
+/** {@code spike bench vault}: reads and writes through the Vault API, alternately on SPIKE and on OpenBao or Vault. */
 final class VaultCommand extends BenchVerb {
 
   private static final Duration WARM_UP = Duration.ofSeconds(5);
@@ -42,12 +42,13 @@ final class VaultCommand extends BenchVerb {
   @Override
   public Command command() {
     return Command.named("vault", "",
-        "Writes and reads a second over Vault's interface, of a cluster of its own, and of an OpenBao or Vault in turn.")
-        .with(Flag.value("N", "Operations in flight", "--concurrency").withDefault(32))
-        .with(Flag.value("N", "Measured time of a round", "--seconds").withDefault(10))
-        .with(Flag.value("N", "Rounds, their median counts", "--rounds").withDefault(3))
-        .with(Flag.value("N", "Size of a value", "--value-bytes").withDefault(256))
-        .with(Flag.value("FILE", "The program 'bao' or 'vault'; without it only ours is measured", "--against"));
+        "Measure Vault API throughput on a temporary cluster, optionally against OpenBao or Vault.")
+        .with(Flag.value("N", "number of operations in flight", "--concurrency").withDefault(32))
+        .with(Flag.value("N", "duration of a round in seconds", "--seconds").withDefault(10))
+        .with(Flag.value("N", "number of rounds; the median is reported", "--rounds").withDefault(3))
+        .with(Flag.value("N", "size of a value in bytes", "--value-bytes").withDefault(256))
+        .with(Flag.value("FILE", "path of a 'bao' or 'vault' binary to compare with (default: measure only SPIKE)",
+            "--against"));
   }
 
   @Override
@@ -77,7 +78,7 @@ final class VaultCommand extends BenchVerb {
         return report.errors().isEmpty() ? Bench.OK : Bench.FAILED;
       }
     } catch (IOException e) {
-      throw new BenchException("nothing could be measured: " + e.getMessage(), e);
+      throw new BenchException("the benchmark failed: " + e.getMessage(), e);
     }
   }
 
@@ -101,7 +102,8 @@ final class VaultCommand extends BenchVerb {
   }
 
   private KvServer ours(Cluster cluster) throws BenchException, IOException {
-    Path data = cluster.dev().orElseThrow(() -> new BenchException("the cluster is no development cluster")).bundle()
+    Path data = cluster.dev().orElseThrow(() -> new BenchException("this benchmark requires a development cluster"))
+        .bundle()
         .resolveSibling("");
     Process env = new ProcessBuilder(Bench.launcher().toString(), "dev", "env", "--data", data.toString()).start();
     Map<String, String> variables = new HashMap<>();
@@ -112,7 +114,7 @@ final class VaultCommand extends BenchVerb {
     String address = variables.get("VAULT_ADDR");
     String token = variables.get("VAULT_TOKEN");
     if (address == null || token == null)
-      throw new BenchException("'spike dev env' gives no VAULT_ADDR and VAULT_TOKEN");
+      throw new BenchException("'spike dev env' did not print VAULT_ADDR and VAULT_TOKEN");
     return new KvServer(trusting(Path.of(variables.getOrDefault("VAULT_CACERT", ""))), URI.create(address), token,
         valueBytes);
   }

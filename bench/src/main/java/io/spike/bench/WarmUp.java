@@ -8,50 +8,50 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * When code is warm: machines differ fourfold in how long they compile, so a fixed time measures the compiler on some.
- * Done when compilers take less than a twentieth of the processors and none of the last four rates was a fiftieth above the best before
- * it, or after {@link #MAX} stretches unless told otherwise. Rates alone do not tell: where four processes share two cores compilers are
- * busy for minutes, each rate is hardly above the last, and one lucky one ends it.
+ * Detects the end of JIT warm-up, which varies fourfold between machines. Warm-up ends when compilers use less than 5%
+ * of the CPU and none of the last four rates beat the previous best by 2%, or after {@link #MAX} periods by default.
+ * Rates alone are not enough: with four processes on two cores, compilation takes minutes and the rate rises only
+ * slowly.
  */
 final class WarmUp {
 
-  /** Rates after which nobody waits any longer. */
+  /** The default maximum number of warm-up periods. */
   static final int MAX = 60;
   private static final int WITHOUT_GROWTH = 4;
   private static final double GROWTH = 1.02;
   private static final double QUIET = 0.05;
 
-  private final int most;
+  private final int max;
   private double best;
   private int flat;
   private int count;
   private double compiling;
 
-  /** Done after {@code most} stretches in any case. */
-  WarmUp(int most) {
-    this.most = most;
+  /** Done after {@code max} stretches in any case. */
+  WarmUp(int max) {
+    this.max = max;
   }
 
   /**
    * Runs {@code operation} until it is warm.
    *
-   * @param stretch how long before the rate is looked at; zero: not at all
-   * @param most how many stretches at most, {@link #MAX} unless there is reason
-   * @param servers the processes that serve it, as they are now; this one is watched, too
-   * @param say is told each rate
-   * @return the last stretch, with the errors of all
+   * @param stretch duration of a period; zero skips the warm-up
+   * @param max maximum number of periods, usually {@link #MAX}
+   * @param servers the current server processes; this process is also monitored
+   * @param say receives each period's rate
+   * @return the last period, with the errors of all periods
    */
-  static Round run(int callers, Duration stretch, int most, Load.Operation operation,
+  static Round run(int callers, Duration stretch, int max, Load.Operation operation,
       Supplier<Stream<ProcessHandle>> servers, Consumer<String> say) throws InterruptedException {
     if (stretch.isZero())
       return Load.closed(1, Duration.ZERO, Duration.ofNanos(1), operation);
-    WarmUp progress = new WarmUp(most);
+    WarmUp progress = new WarmUp(max);
     Round all = null;
     while (!progress.isDone()) {
       Compilers before = compilers(servers);
       Round round = Load.closed(callers, Duration.ZERO, stretch, operation);
       double share = share(compilers(servers).since(before), stretch);
-      say.accept(String.format(Locale.ROOT, "warming up for %d s: %.0f/s, compilers take %.0f %% of the processors",
+      say.accept(String.format(Locale.ROOT, "warming up for %d s: %.0f/s, JIT compilation uses %.0f %% of the CPU",
           stretch.toSeconds(), round.rate(), 100 * share));
       progress.add(round.rate(), share);
       all = all == null ? round : round.withErrorsOf(all);
@@ -60,10 +60,10 @@ final class WarmUp {
   }
 
   /** The same for a subject, which is opened for it. */
-  static Round run(Subject subject, int callers, Duration stretch, int most, Consumer<String> say)
+  static Round run(Subject subject, int callers, Duration stretch, int max, Consumer<String> say)
       throws BenchException, InterruptedException {
     try (Subject.Open _ = subject.open()) {
-      return run(callers, stretch, most, subject.operation(), subject.servers(), say);
+      return run(callers, stretch, max, subject.operation(), subject.servers(), say);
     }
   }
 
@@ -77,10 +77,10 @@ final class WarmUp {
   }
 
   /**
-   * Takes what was measured in the next stretch of equal length.
+   * Records one period.
    *
-   * @param rate operations a second
-   * @param share of the processors that compilers took, 0 to 1
+   * @param rate operations per second
+   * @param share of the CPU used by compilers, 0 to 1
    */
   void add(double rate, double share) {
     compiling = share;
@@ -93,6 +93,6 @@ final class WarmUp {
 
   /** Whether to measure now. */
   boolean isDone() {
-    return flat >= WITHOUT_GROWTH && compiling < QUIET || count >= most;
+    return flat >= WITHOUT_GROWTH && compiling < QUIET || count >= max;
   }
 }

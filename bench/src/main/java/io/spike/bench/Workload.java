@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** What the callers of one scenario do to one cluster, and what has to be there before. Thread-safe once prepared. */
+/** The setup and operations of one scenario on one cluster. Thread-safe once prepared. */
 final class Workload implements AutoCloseable {
 
   /** Key in reports of those whom no policy concerns. */
@@ -37,7 +37,7 @@ final class Workload implements AutoCloseable {
   private static final int MANY_PREPARERS = 256;
   private static final Duration STRETCH = Duration.ofSeconds(20);
   private static final Duration SHORT = Duration.ofMillis(100);
-  /** Long enough for most of what many writes leave to be done. */
+  /** Long enough for most background work after a bulk load. */
   private static final Duration REST = Duration.ofSeconds(30);
   private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(10);
   private static final String WORKLOAD = "workload/bench-";
@@ -45,16 +45,16 @@ final class Workload implements AutoCloseable {
   private static final int MIX = 10;
 
   /**
-   * What to do.
+   * The parameters of a workload.
    *
-   * @param target whom to ask
-   * @param also whom else to ask the same, measured in turn
-   * @param connections to each node, which callers share
-   * @param connectionEach whether that is one for each request under way
-   * @param ourClient whether our Java client asks
+   * @param target the nodes that receive requests
+   * @param also other targets, measured alternately
+   * @param connections shared connections per node
+   * @param connectionEach whether each in-flight request has its own connection
+   * @param ourClient whether to use the Java client
    * @param valueBytes size of a value
-   * @param secrets how many there are before it begins, where the scenario needs any
-   * @param policies how many there are, the caller being a workload whom one of them allows to read; 0: it is a superuser
+   * @param secrets number to preload, if the scenario needs any
+   * @param policies number to preload; the client is a workload that one of them allows to read, or a superuser if 0
    */
   record Plan(Scenario scenario, Target target, List<Target> also, int connections, boolean connectionEach,
       boolean ourClient, int valueBytes, int secrets, int policies) {
@@ -68,13 +68,13 @@ final class Workload implements AutoCloseable {
       if (policies > 0)
         text.append(", ").append(policies).append(" policies");
       if (connectionEach)
-        text.append(", a connection for each request under way");
+        text.append(", one connection per in-flight request");
       if (ourClient)
-        text.append(", by our Java client");
+        text.append(", using the Java client");
       return text.append(", ").append(target).toString();
     }
 
-    /** What its callers have nodes and clients run, see {@link Subject#code}. A mix has nothing of its own. */
+    /** The code paths exercised, see {@link Subject#code}. A mix adds none of its own. */
     private String code(Target asked, boolean isWorkload) {
       return String.join(" ", (scenario == Scenario.MIX ? Scenario.WRITE : scenario).command(),
           asked == Target.LEADER ? "leader" : "others", connectionEach ? "connections" : "",
@@ -106,10 +106,10 @@ final class Workload implements AutoCloseable {
       measure(cluster, plan.scenario.command(), "our cluster", plan.code(plan.target, plan.policies > 0),
           operation(cluster, settings, secrets, plan.target));
       if (plan.policies > 0)
-        measure(cluster, SUPERUSER, "the same by a superuser, whom no policy concerns", plan.code(plan.target, false),
+        measure(cluster, SUPERUSER, "the same as a superuser, without policy evaluation", plan.code(plan.target, false),
             operation(cluster, cluster.settings(), secrets, plan.target));
       for (Target target : plan.also) {
-        measure(cluster, key(plan.scenario, target), "the same of " + target, plan.code(target, false),
+        measure(cluster, key(plan.scenario, target), "the same on " + target, plan.code(target, false),
             operation(cluster, settings, secrets, target));
       }
       done = true;
@@ -119,13 +119,13 @@ final class Workload implements AutoCloseable {
     }
   }
 
-  /** Puts there what has to be. */
+  /** Preloads the secrets and policies that the plan needs. */
   static Workload prepare(Plan plan, Cluster cluster, Session session, Consumer<String> say)
       throws BenchException, InterruptedException {
     return new Workload(plan, cluster, session, say);
   }
 
-  /** The key in reports of those that {@link Plan#also} asks for. */
+  /** The report key for a target in {@link Plan#also}. */
   static String key(Scenario scenario, Target target) {
     return scenario.command() + "-" + target;
   }
@@ -197,22 +197,22 @@ final class Workload implements AutoCloseable {
     return () -> (ThreadLocalRandom.current().nextInt(MIX) == 0 ? write : read).run();
   }
 
-  /** Runs {@code write} until {@code count} says that there is enough; throws at the first that fails. */
+  /** Runs {@code write} until {@code count} reaches {@code wanted}; throws if a write fails. */
   static void preload(int wanted, LongSupplier count, Load.Operation write, Consumer<String> say)
       throws InterruptedException, BenchException {
     long missing = wanted - count.getAsLong();
     if (missing <= 0)
       return;
-    say.accept("writing " + missing + " values to read");
+    say.accept("preloading " + missing + " values");
     for (long left; (left = wanted - count.getAsLong()) > 0;) {
-      // A tenth of a second at the least, so that what was wanted is hardly exceeded.
+      // Use short bursts near the end, to limit the overshoot.
       boolean isFar = left > MANY;
       Round round = Load.closed(isFar ? MANY_PREPARERS : PREPARERS, Duration.ZERO, isFar ? STRETCH : SHORT, write);
       for (Map.Entry<String, Long> error : round.errors().entrySet()) {
-        throw new BenchException("the values to read cannot be written: " + error.getKey());
+        throw new BenchException("cannot preload the values: " + error.getKey());
       }
       if (isFar)
-        say.accept(String.format(Locale.ROOT, "%d to write, %.0f/s", wanted - count.getAsLong(), round.rate()));
+        say.accept(String.format(Locale.ROOT, "%d left to write, %.0f/s", wanted - count.getAsLong(), round.rate()));
     }
     if (missing > MANY)
       Thread.sleep(REST);
@@ -240,7 +240,8 @@ final class Workload implements AutoCloseable {
 
   private static DevFile dev(Cluster cluster) throws BenchException {
     return cluster.dev()
-        .orElseThrow(() -> new BenchException("--policies is for a development cluster, which gives any identity"));
+        .orElseThrow(
+            () -> new BenchException("--policies requires a development cluster, which can issue any identity"));
   }
 
   /** A workload that the middle policy names. */
@@ -254,11 +255,11 @@ final class Workload implements AutoCloseable {
       ClientSettings settings = cluster.settings();
       return ClientSettings.of(settings.addresses().stream().map(URI::toString).toList(), identity, settings.isNexus());
     } catch (IOException | DevException e) {
-      throw new BenchException("no identity of a workload: " + e.getMessage(), e);
+      throw new BenchException("cannot obtain a workload identity: " + e.getMessage(), e);
     }
   }
 
-  /** What is measured, first what the plan names. */
+  /** The subjects to measure, the plan's main target first. */
   List<Subject> subjects() {
     return List.copyOf(subjects);
   }
@@ -276,7 +277,7 @@ final class Workload implements AutoCloseable {
         resource.close();
       } catch (Exception e) {
         if (first == null)
-          first = new BenchException("the benchmark cannot hang up: " + e.getMessage(), e);
+          first = new BenchException("cannot close the benchmark's connections: " + e.getMessage(), e);
       }
     }
     if (first != null)

@@ -1,5 +1,6 @@
 /**
- * Measuring from outside: {@code spike bench} drives a cluster over mTLS HTTP, in a process of its own, and puts what the disk and bare Ratis do on the same machine next to it.
+ * {@code spike bench}: drives a cluster over HTTP with mTLS from a separate process, and compares it with the disk and
+ * plain Ratis on the same machine.
  */
 @NullMarked
 package io.spike.bench;

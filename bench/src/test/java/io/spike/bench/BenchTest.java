@@ -50,7 +50,7 @@ class BenchTest {
   void aBenchmarkThatIsNotThereIsAMistakeInTheCommandLine() {
     StringWriter err = new StringWriter();
     assertThat(run(err, "micro", "Nonesuch")).isEqualTo(1);
-    assertThat(err.toString()).isEqualTo("Error: there is no benchmark in whose name 'Nonesuch' is found.\n");
+    assertThat(err.toString()).isEqualTo("Error: no benchmark name matches 'Nonesuch'.\n");
   }
 
   @Test

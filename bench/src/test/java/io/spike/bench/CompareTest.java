@@ -33,7 +33,7 @@ class CompareTest {
         round(64, 100))), Series.of("etcd", "etcd", round(64, 1)));
     assertThat(compare(before, after)).isZero();
     assertThat(out.toString().lines().map(line -> line.strip().replaceAll(" +", " "))).containsExactly(
-        "in flight ops/s then ratio p50 ms, then p99 ms, then servers ms, then",
+        "in flight ops/s after ratio p50 ms, after p99 ms, after server ms, after",
         "write 64 1000 1500 1.50 2.00 2.00 2.00 2.00 1.000 0.667");
   }
 
@@ -63,7 +63,7 @@ class CompareTest {
     Path before = write("before.json", Series.of("write", "ours", round(1, 50)));
     Path other = write("other.json", Series.of("read", "ours", round(1, 50)));
     assertThat(compare(before, other)).isEqualTo(2);
-    assertThat(err.toString()).contains("have nothing in common").hasLineCount(1);
+    assertThat(err.toString()).contains("have no measurements in common").hasLineCount(1);
     Path slow = directory.resolve("slow.json");
     ReportJson.write(
         new Report("write", "here", 256, 100, List.of(Series.of("write", "ours", round(1, 50))), List.of()),
@@ -75,7 +75,7 @@ class CompareTest {
     assertThat(err.toString()).contains(broken + " cannot be read: ");
     Path empty = Files.writeString(directory.resolve("empty.json"), "{}");
     assertThat(compare(before, empty)).isEqualTo(2);
-    assertThat(err.toString()).contains(empty + " has no figures");
+    assertThat(err.toString()).contains(empty + " contains no results");
     assertThat(compare(before, directory.resolve("none.json"))).isEqualTo(2);
     assertThat(err.toString()).contains("none.json cannot be read");
   }

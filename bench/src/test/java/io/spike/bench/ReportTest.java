@@ -26,9 +26,10 @@ class ReportTest {
         List.of(bare));
     assertThat(report.ratios(bare)).containsExactly(2.0);
     assertThat(report.table()).contains("write, over mTLS HTTP, cluster here",
-        "in flight    ops/s   of all rounds    p50 ms    p90 ms    p99 ms  p99.9 ms    max ms  errors  servers ms",
+        "in flight    ops/s           range    p50 ms    p90 ms    p99 ms  p99.9 ms    max ms  errors   server ms",
         "       64     1000      900 - 1100      2.00      2.00      2.00      2.00      2.00       2           -",
-        "bare, 64 in flight: 500/s, p50 2.00 ms, p99 2.00 ms; ours is 2.00 times that", "error, 2 times: no leader");
+        "bare, 64 in flight: 500/s, p50 2.00 ms, p99 2.00 ms; SPIKE's rate is 2.00 times that",
+        "error, 2 times: no leader");
   }
 
   @Test

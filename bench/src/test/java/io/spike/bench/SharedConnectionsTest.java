@@ -106,7 +106,7 @@ class SharedConnectionsTest {
   void whatANodeRefusesFailsWithItsWords() throws Exception {
     try (SharedConnections connections = connections(1)) {
       assertThatThrownBy(() -> connections.post("/refused", new byte[1]))
-          .hasMessage("127.0.0.1:" + server.port() + " answered with status 503: not today");
+          .hasMessage("127.0.0.1:" + server.port() + " responded with status 503: not today");
     }
   }
 
@@ -120,7 +120,7 @@ class SharedConnectionsTest {
         connections.post("/", new byte[1]);
       } catch (IOException e) {
         // One may have been under way.
-        assertThat(e).hasMessageContaining("closed the connection without an answer");
+        assertThat(e).hasMessageContaining("closed the connection without a response");
       }
       assertThat(connections.post("/", new byte[1])).hasSize(1);
     }

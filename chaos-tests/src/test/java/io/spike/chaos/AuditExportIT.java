@@ -88,7 +88,7 @@ class AuditExportIT {
     Path file = directory.resolve("audit.jsonl");
     Spike.Result sealed = export(file.toString(), "state", from);
     assertThat(sealed.status()).isEqualTo(INCOMPLETE);
-    assertThat(sealed.err()).contains("entries of tenant se from sequence");
+    assertThat(sealed.err()).contains("entries of tenant se starting at sequence");
     assertThat(Files.readString(file)).contains("\"tenantName\":\"other\"").doesNotContain("\"tenantName\":\"se\"");
 
     ProcessBuilder following = Spike.command("audit", "export", file.toString(), "--state",

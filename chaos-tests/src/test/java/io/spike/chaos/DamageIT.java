@@ -40,12 +40,12 @@ class DamageIT {
         String name = Health.follower(client.spike());
         Path data = cluster.directory().resolve(name);
 
-        Duration log = comesBack(cluster, client, load, name, "comes back empty, as generation 1",
+        Duration log = comesBack(cluster, client, load, name, "is rejoining with an empty store as generation 1",
             file -> file.getFileName().toString().startsWith("log_"), data.resolve("raft"));
         assertThat(data.resolve("raft.replaced")).isDirectory();
         assertThat(data.resolve("raft").resolve("owner")).content().contains("generation 1");
 
-        Duration store = comesBack(cluster, client, load, name, "it is rebuilt from",
+        Duration store = comesBack(cluster, client, load, name, "rebuilding the store from",
             file -> file.toString().endsWith(".sst"), data.resolve("store"));
         assertThat(data.resolve("store.damaged")).isDirectory();
         Evidence.keep(

@@ -55,7 +55,7 @@ class DevStartIT {
       try {
         Spike.Result start = cluster.spike("dev", "start", NODE);
         assertThat(start.status()).as(start.err()).isEqualTo(FAILED);
-        assertThat(start.err()).contains("port " + port + " of " + NODE + " is taken").hasLineCount(1);
+        assertThat(start.err()).contains("port " + port + " of " + NODE + " is in use").hasLineCount(1);
         assertThat(cluster.spike("dev", "ps").orFail().out()).containsPattern(NODE + " +stopped");
         assertThat(cluster.spike("dev", "start", "leader").err()).doesNotContain(NODE);
       } finally {

@@ -98,7 +98,7 @@ class DiskIT {
     long acknowledged = load.count();
     await().atMost(LIMIT).until(() -> load.count() > acknowledged + WRITES_WITHOUT_IT);
     Duration gap = load.longestGap(before);
-    assertThat(cluster.log(name)).contains("could not be written; the process ends with exit code 75")
+    assertThat(cluster.log(name)).contains("could not be written; exiting with code 75")
         .contains(cluster.directory().resolve(name).toString());
     assertThat(leader(client)).isNotEqualTo(name);
     Spike.Result full = cluster.spike("dev", "start", name);
@@ -158,7 +158,7 @@ class DiskIT {
         }
       }
       disk.makeRoom();
-      assertThat(cluster.log("nexus-1")).contains("takes no records", "No space left on device");
+      assertThat(cluster.log("nexus-1")).contains("cannot accept records", "No space left on device");
       List<String> recorded = new ArrayList<>();
       await().atMost(LIMIT).until(() -> {
         recorded.clear();

@@ -7,17 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that docs/invariants.md and the tests named after its invariants use the same numbers. */
+/** Checks that the tests which the manual relies on exist. */
 class DocumentedTestsTest {
 
   private static final Path ROOT = Path.of("..");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d+) \\|");
+  private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
   private static final Pattern TEST_FILE = Pattern.compile("Invariant(\\d+)\\w+(?:Test|IT)\\.java");
 
   @Test
@@ -25,6 +27,19 @@ class DocumentedTestsTest {
     List<Integer> documented = ROW.matcher(Files.readString(ROOT.resolve("docs/invariants.md"))).results()
         .map(row -> Integer.valueOf(row.group(1))).toList();
     assertThat(documented).isNotEmpty().containsExactlyInAnyOrderElementsOf(tested());
+  }
+
+  @Test
+  void everyTestNamedForARatisWorkaroundExists() throws IOException {
+    List<MatchResult> named = NAMED_TEST.matcher(Files.readString(ROOT.resolve("docs/ratis-workarounds.md"))).results()
+        .toList();
+    List<Path> sources;
+    try (Stream<Path> files = Files.walk(ROOT.resolve("raft/src/test/java"))) {
+      sources = files.toList();
+    }
+    assertThat(named).isNotEmpty().allSatisfy(test -> assertThat(sources)
+        .filteredOn(file -> file.endsWith(test.group(1) + ".java")).singleElement()
+        .satisfies(file -> assertThat(file).content().contains("void " + test.group(2) + "(")));
   }
 
   private static Set<Integer> tested() throws IOException {

@@ -36,8 +36,8 @@ class KeyRotationIT {
   private static final String RECOVER = "spiffe://spike.ist/spike/pilot/role/recover";
   private static final int KILLS = 10;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final String WAITS = "waits for 'spike operator recover'";
-  private static final String REWRAPS = "still to be wrapped anew";
+  private static final String WAITS = "waiting for 'spike operator recover'";
+  private static final String REWRAPS = "rewrapping the keys of";
   private static final int TENANTS = 1000;
   private static final String ENCRYPTED_ANEW = "PayloadsResealed";
   private static final String RETIRED = "TenantKeyRetired";
@@ -105,7 +105,7 @@ class KeyRotationIT {
     client.rotate(RotateRequest.root(false));
     await().atMost(TIMEOUT).until(() -> taken(cluster, "keeper-1") == taken(cluster, "keeper-2")
         && taken(cluster, "keeper-1") > taken(cluster, "keeper-3"));
-    assertThat(rotation(client)).contains("the Keepers are given their new shards");
+    assertThat(rotation(client)).contains("distributing new shards to the Keepers");
     NODES.forEach(cluster::kill);
     cluster.kill("keeper-1");
     cluster.signal("keeper-3", "CONT");
@@ -223,6 +223,6 @@ class KeyRotationIT {
 
   /** How often a Keeper said that it took a shard beside what it held. */
   private static long taken(ProcessCluster cluster, String keeper) throws Exception {
-    return cluster.log(keeper).lines().filter(line -> line.contains("took a shard from")).count();
+    return cluster.log(keeper).lines().filter(line -> line.contains("stored a shard from")).count();
   }
 }

@@ -31,7 +31,7 @@ class QuietLogIT {
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"))) {
       assertThat(saidWithout(cluster, "keeper-3", "nexus-3")).as("with a majority").hasSizeLessThan(FEW);
       assertThat(saidWithout(cluster, "nexus-2")).as("alone").hasSizeLessThan(FEW)
-          .filteredOn(line -> line.contains("no leader is there")).hasSize(1);
+          .filteredOn(line -> line.contains("no leader for an extended period")).hasSize(1);
     }
   }
 

@@ -17,7 +17,7 @@ class RestoreIT {
   void whoHasThePageAloneRestoresABackup() {
     String out = Spike.script(Map.of(), "examples/restore.sh").orFail().out();
 
-    assertThat(out).contains("Signed     all of it\n", "Its recovery shards open it: 2 of 3",
+    assertThat(out).contains("Signed     all entries\n", "Recovery shards needed to unseal it: 2 of 3",
         "SPIKE is now restored and ready to use.").endsWith("user: app\n");
   }
 }

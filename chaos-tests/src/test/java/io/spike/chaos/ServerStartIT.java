@@ -62,8 +62,8 @@ class ServerStartIT {
       Spike.Result again = cluster.spikeAs("spiffe://spike.ist/spike/bootstrap",
           with(cluster.environmentOf(NODE), "SPIKE_BANNER_ENABLED", "false"), "bootstrap");
       assertThat(again.status()).as(again.err()).isZero();
-      assertThat(again.err()).contains("spike bootstrap: already initialized, nothing changed",
-          "spike bootstrap: variable SPIKE_BANNER_ENABLED means nothing here: ",
+      assertThat(again.err()).contains("spike bootstrap: already initialized; nothing was changed",
+          "spike bootstrap: ignoring variable SPIKE_BANNER_ENABLED: ",
           "spike bootstrap: role KEEPER is spiffe://");
       assertThat(client.spike().cluster().clusterId()).isEqualTo(id);
     }

@@ -43,7 +43,7 @@ class SnapshotCatchUpIT {
       cluster.start(away);
       Health.awaitWhole(client.spike());
       Duration back = Duration.ofNanos(System.nanoTime() - from);
-      assertThat(cluster.log(away).substring(logged)).contains("took over snapshot");
+      assertThat(cluster.log(away).substring(logged)).contains("installed snapshot");
       assertThat(load.failures()).isEmpty();
       try (ProcessCluster.Client alone = cluster.client(away)) {
         load.verify(alone.spike());

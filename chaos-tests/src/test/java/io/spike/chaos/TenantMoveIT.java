@@ -17,7 +17,8 @@ class TenantMoveIT {
   void aTenantGoesBackAndThenMovesWithItsVersions() {
     String out = Spike.script(Map.of(), "examples/move-tenant.sh").orFail().out();
 
-    assertThat(out).endsWith("done\n").contains("3 of 3 went back to 1.", "All secrets are as they were at 1.")
+    assertThat(out).endsWith("done\n")
+        .contains("3 of 3 rolled back to 1.", "all secrets match their state at 1.")
         .containsPattern("tenants/acme/by-mistake +version 1 +none +deleted\n")
         .containsPattern("versions +6 +0 +0\n").containsPattern("versions +0 +6 +0\n");
   }

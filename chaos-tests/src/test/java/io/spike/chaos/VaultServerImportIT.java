@@ -68,7 +68,7 @@ class VaultServerImportIT {
           assertThat(IntStream.range(1, SECRETS))
               .allMatch(i -> client.spike().get("tenants/from-vault/web/" + i) != null);
         }
-        assertThat(result.out()).contains("another rule takes away part of 'app/*'",
+        assertThat(result.out()).contains("another rule restricts part of 'app/*'",
             "also require allowed_organizations", "also require a pinned certificate");
         assertThat(get(cluster, "web", "web/7").orFail().out()).contains("v: 7");
         assertThat(get(cluster, "app", "app/admin").status()).isEqualTo(3);

@@ -6,7 +6,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 
-/** {@code spike bootstrap}; what it does is loaded only when it runs. */
+/** {@code spike bootstrap}. The implementation is loaded only when it runs. */
 final class Bootstrap implements Verb {
 
   private static final String FORCE = "--force";
@@ -19,9 +19,12 @@ final class Bootstrap implements Verb {
   @Override
   public Command command() {
     Command command = Command.named("bootstrap", "",
-        "Initializes a cluster, once: makes the root key, deals its shards, proves it to Nexus.",
-        "A second run changes nothing and says so. The Keepers come from SPIKE_NEXUS_KEEPER_PEERS.")
-        .with(Flag.toggle("replace shards that an attempt which failed left with the Keepers", FORCE));
+        "Initialize a new cluster.",
+        "Generates the root key, distributes its shards to the Keepers listed in "
+            + "SPIKE_NEXUS_KEEPER_PEERS, and\n"
+            + "verifies the key with Nexus. Running it on an initialized cluster changes nothing." + "\n\nExample:"
+            + "\n  spike bootstrap --addr https://nexus-1:8553 --timeout 5m")
+        .with(Flag.toggle("overwrite shards that a failed bootstrap left on the Keepers", FORCE));
     return GlobalOptions.addTimeout(GlobalOptions.addAddresses(command), "30m");
   }
 

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What {@code spike bootstrap} does, in a class of its own: no other command needs what it loads. */
+/** The implementation of {@code spike bootstrap}, separate so that other commands do not load its dependencies. */
 final class BootstrapRun {
 
   private static final String PEERS = "SPIKE_NEXUS_KEEPER_PEERS";
@@ -30,7 +30,7 @@ final class BootstrapRun {
     } catch (ConfigException e) {
       throw CommandException.usage(e.getMessage() + ".");
     }
-    // Libraries speak only when something is wrong: what happens is told line by line below.
+    // Libraries log only problems; progress is printed below.
     System.setProperty("logback.configurationFile", Spike.LOGGING);
     Consumer<String> said = line -> console.err().println("spike bootstrap: " + line);
     ForeignVariables.warnings(console.environment()).forEach(said);
@@ -68,7 +68,7 @@ final class BootstrapRun {
   private static List<URI> keepers(Console console) throws CommandException {
     String peers = console.variable(PEERS);
     if (peers.isEmpty())
-      throw CommandException.usage(PEERS + " is not set: it lists the Keepers' https URLs.");
+      throw CommandException.usage(PEERS + " is not set; set it to the comma-separated https URLs of the Keepers.");
     try {
       return ClientSettings.parse(List.of(peers.split(",", -1)));
     } catch (IllegalArgumentException e) {

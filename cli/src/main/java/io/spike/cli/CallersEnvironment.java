@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What the launcher changed in the environment for this JVM alone; programs that a command starts get it as it was. */
+/** Undoes the launcher's changes to the environment, so that child processes get the caller's original one. */
 public final class CallersEnvironment {
 
-  /** Before a variable's name: what the caller has there, while the launcher gives this JVM something else or nothing. */
+  /** Prefix of the variables in which the launcher saves the caller's original values. */
   private static final String CALLERS = "SPIKE_CALLERS_";
 
   private CallersEnvironment() {}

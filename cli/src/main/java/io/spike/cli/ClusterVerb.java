@@ -8,7 +8,7 @@ import io.spike.client.SpikeException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 
-/** A command that asks the cluster something: everything is checked locally before anything is opened. */
+/** A command that calls the cluster. All input is validated before it connects. */
 public abstract class ClusterVerb implements Verb {
 
   private final boolean write;
@@ -18,7 +18,7 @@ public abstract class ClusterVerb implements Verb {
     this.write = write;
   }
 
-  /** What remains to be done once there is a client. */
+  /** The part of a command that needs a client. */
   @FunctionalInterface
   public interface Call {
 
@@ -29,10 +29,10 @@ public abstract class ClusterVerb implements Verb {
   /** Its options besides {@link GlobalOptions}, and its help. */
   protected abstract Command declare();
 
-  /** Reads and checks the command line, and standard input where that is asked for. */
+  /** Reads and validates the command line and, if needed, standard input. */
   protected abstract Call prepare(Parsed parsed, Console console) throws CommandException;
 
-  /** What its calls differ in, made from what every command has. */
+  /** Adjusts the common call options for this command. */
   protected CallOptions options(Parsed parsed, CallOptions common) throws CommandException {
     return common;
   }
@@ -62,13 +62,17 @@ public abstract class ClusterVerb implements Verb {
     }
   }
 
-  /** Within {@code spike audit replay} all is read as of then: what cannot be is refused by the server, instead of told as of now. */
+  /**
+   * Inside {@code spike audit replay}, every read is a point-in-time read. The server rejects those that it cannot
+   * serve that way.
+   */
   private CallOptions atMoment(CallOptions options, Console console) throws CommandException {
     String moment = console.variable(ReadArguments.MOMENT);
     if (moment.isEmpty())
       return options;
     if (write)
-      throw CommandException.usage("nothing can be written as of " + moment + ": leave 'spike audit replay' first.");
+      throw CommandException.usage(
+          "writes are not allowed while replaying the state as of " + moment + "; exit 'spike audit replay' first.");
     try {
       return options.withAsOf(AsOf.parse(moment));
     } catch (IllegalArgumentException e) {

@@ -3,7 +3,7 @@ package io.spike.cli;
 import io.spike.api.Printable;
 import java.util.List;
 
-/** Ends a command; the text is one sentence for standard error, without a stack trace and without any value. */
+/** Fails a command with a one-sentence message for standard error. The message never contains secret values. */
 public final class CommandException extends Exception {
 
   private static final long serialVersionUID = 1L;

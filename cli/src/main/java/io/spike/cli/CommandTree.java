@@ -18,15 +18,15 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.watch.WatchChanges;
 
 /**
- * All commands. Most calls need one of them, and building the others costs more than doing the work, so a path through
- * the tree is built alone where the arguments name a command, and the whole tree only for help, completion and mistakes.
+ * All commands. Building the whole tree costs more than most commands do, so it is built only for help, completion and
+ * usage errors.
  */
 public final class CommandTree {
 
   static final String HELP = "--help";
   static final String VERSION = "--version";
 
-  private static final CommandTable TOP = new CommandTable()
+  static final CommandTable TOP = new CommandTable()
       .group("secret", () -> SecretCommands.table())
       .group("policy", () -> PolicyCommands.table())
       .group("cipher", () -> CipherCommands.table())
@@ -84,24 +84,35 @@ public final class CommandTree {
 
   private static Command root() {
     return withHelp(
-        Command.named("spike", "", "SPIKE v" + BuildVersion.CURRENT + ", a replicated secret store whose only"
-            + " login is a SPIFFE identity.").with(Flag.toggle("print the version", VERSION)));
+        Command
+            .named("spike", "",
+                "SPIKE v" + BuildVersion.CURRENT
+                    + ", a replicated secret store that authenticates clients by SPIFFE ID.")
+            .with(Flag.toggle("print the version", VERSION)));
   }
 
   private static Command group(String name) {
     return withHelp(Command.named(name, "", switch (name) {
-      case "secret" -> "Secrets and their versions.";
-      case "policy" -> "Who may do what.";
-      case "cipher" -> "Encryption as a service.";
-      case "audit" -> "Who did what, and what proves the log to others.";
-      case "tenancy" -> "How well tenants are kept apart.";
-      case "tenant" -> "Whole tenants: their life, their limits and what they use.";
-      case "operator" -> "For those who run the cluster.";
-      case "members" -> "The nodes of the cluster that vote.";
-      case "rotate" -> "Replaces a key by another.";
-      case "raft" -> "For when a majority of the nodes is lost.";
-      case "backup" -> "All that the cluster holds, in one file.";
-      case "metadata" -> "What is known about a secret besides its values.";
+      case "secret" -> "Read, write and delete secrets." + "\n\nExamples:"
+          + "\n  spike secret put app/db user=app password=@password.txt" + "\n  spike secret get app/db password";
+      case "policy" -> "Manage access policies." + "\n\nExamples:" + "\n  spike policy apply -f policies/ --dry-run"
+          + "\n  spike policy get shop-db";
+      case "cipher" -> "Encrypt and decrypt data without storing it." + "\n\nExamples:"
+          + "\n  spike cipher encrypt -f plain.bin -o encrypted.bin"
+          + "\n  spike cipher decrypt -f encrypted.bin -o plain.bin";
+      case "audit" -> "Query, export and verify the audit log." + "\n\nExamples:" + "\n  spike audit who-read app/db"
+          + "\n  spike audit query --outcome denied --since 1d";
+      case "tenancy" -> "Check isolation between tenants.";
+      case "tenant" -> "Manage tenants and their quotas." + "\n\nExamples:"
+          + "\n  spike tenant create acme --limit secrets=500" + "\n  spike tenant usage acme";
+      case "operator" -> "Administer the cluster: members, keys, backups and recovery." + "\n\nExamples:"
+          + "\n  spike operator members list" + "\n  spike operator backup save spike.backup";
+      case "members" -> "Manage cluster membership.";
+      case "rotate" -> "Rotate encryption keys.";
+      case "raft" -> "Recover from a loss of quorum.";
+      case "backup" -> "Save, inspect and restore backups." + "\n\nExamples:"
+          + "\n  spike operator backup save spike.backup" + "\n  spike operator backup inspect spike.backup";
+      case "metadata" -> "Read secret metadata.";
       default -> throw new IllegalArgumentException("command group '" + name + "' has no summary");
     }));
   }

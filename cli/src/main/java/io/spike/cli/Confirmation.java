@@ -5,7 +5,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.io.IOException;
 
-/** SPIKE's question before something is deleted, answered on standard input or by {@code --yes}. */
+/** SPIKE's confirmation prompt, answered on standard input or skipped with {@code --yes}. */
 public final class Confirmation {
 
   private static final String YES = "--yes";
@@ -15,13 +15,13 @@ public final class Confirmation {
 
   /** Declares {@code --yes}. */
   public static Command addTo(Command command) {
-    return command.with(Flag.toggle("do not ask", YES));
+    return command.with(Flag.toggle("skip the confirmation prompt", YES));
   }
 
   /**
-   * Whether to go on; says so when not. Only {@code y} and {@code Y} are a yes, as in SPIKE.
+   * Whether to proceed; prints a message if not. As in SPIKE, only {@code y} and {@code Y} confirm.
    *
-   * @throws CommandException where nobody answers, so that no script takes it for done
+   * @throws CommandException if there is no input, so that a script does not assume success
    */
   public static boolean given(Parsed parsed, Console console, String question) throws CommandException {
     if (parsed.has(YES))
@@ -52,6 +52,6 @@ public final class Confirmation {
   private static CommandException unanswered(Console console) {
     console.out().println();
     return CommandException
-        .usage("nothing was changed: there is no answer on standard input; " + YES + " goes on without.");
+        .usage("nothing was changed: no confirmation on standard input; use " + YES + " to skip the prompt.");
   }
 }

@@ -12,11 +12,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the Workload API and the cluster are: from options, then the environment, then the development cluster that runs
- * on {@code .spike} here or above (only where {@code SPIFFE_ENDPOINT_SOCKET} is unset), then SPIKE's defaults.
+ * The addresses of the Workload API and the cluster. In order of precedence: flags, the environment, a development
+ * cluster in {@code .spike} here or in a parent directory (only if {@code SPIFFE_ENDPOINT_SOCKET} is unset), SPIKE's
+ * defaults.
  *
- * @param socket the Workload API's endpoint
- * @param roles who is who
+ * @param socket the Workload API endpoint
+ * @param roles maps SPIFFE IDs to roles
  * @param addresses of Nexus nodes
  */
 record ConnectionConfig(String socket, Roles roles, List<URI> addresses) {
@@ -26,9 +27,9 @@ record ConnectionConfig(String socket, Roles roles, List<URI> addresses) {
   private static final String DEFAULT_ADDRESS = "https://localhost:8553";
 
   /**
-   * Looks around.
+   * Resolves the configuration.
    *
-   * @param addresses of the command line; empty when none is given there
+   * @param addresses from the command line; may be empty
    */
   static ConnectionConfig of(Console console, List<String> addresses) throws CommandException {
     String socket = console.variable(SOCKET);
@@ -83,7 +84,7 @@ record ConnectionConfig(String socket, Roles roles, List<URI> addresses) {
     return addresses;
   }
 
-  /** What the environment does not say comes from the development cluster. */
+  /** Uses the development cluster's trust domain for unset variables. */
   private static Map<String, String> inTrustDomain(Console console, String trustDomain) {
     Map<String, String> environment = new HashMap<>(console.environment());
     environment.putIfAbsent(Roles.TRUST_ROOT, trustDomain);

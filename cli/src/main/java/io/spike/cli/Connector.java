@@ -2,10 +2,10 @@ package io.spike.cli;
 
 import io.spike.client.SpikeClient;
 
-/** How a command comes to a client; one implementation asks the Workload API, tests have their own. */
+/** Creates a command's client. Tests replace the Workload API implementation. */
 public interface Connector {
 
-  /** Opens a client, which the caller closes; throws with one sentence that names what is missing. */
+  /** Opens a client, which the caller closes. */
   SpikeClient connect(Console console, GlobalOptions options) throws CommandException;
 
   /** The same for a command that may outlast its identity: the client goes on with each one that follows. */

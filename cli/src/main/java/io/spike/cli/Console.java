@@ -17,21 +17,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command sees of the process it runs in: data goes to {@code out} alone, everything else to {@code err}.
+ * A command's process environment. Data goes to {@code out}, everything else to {@code err}.
  *
  * @param in standard input
  * @param out standard output, buffered, UTF-8
  * @param err standard error, UTF-8
  * @param environment the environment variables
  * @param directory the working directory
- * @param terminal whether standard error is a terminal, so that a person reads hints
+ * @param terminal whether standard error is a terminal; hints are printed only then
  * @param connector opens clients
  */
 public record Console(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment,
     Path directory, boolean terminal, Connector connector) {
 
   private static final int BUFFER = 8192;
-  /** What Linux keeps of a line that is typed, without its end. */
+  /** Linux's maximum length of a terminal input line, without the newline. */
   private static final int TERMINAL_LINE = 4095;
   private static final int MAX_UTF8 = 3;
 
@@ -50,7 +50,7 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
     return new Console(System.in, out, err, System.getenv(), Path.of(""), isTerminal(2), new WorkloadConnector());
   }
 
-  /** Linux tells by the name behind the descriptor; asking the JDK would load a terminal library. */
+  /** Checks the descriptor's target in /proc, because the JDK's check would load a terminal library. */
   private static boolean isTerminal(int descriptor) {
     try {
       String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
@@ -80,16 +80,16 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
       return Optional.empty();
     java.io.Console person = person()
         .orElseThrow(() -> CommandException
-            .usage("what is typed here could not be hidden: pipe it in, or leave standard output alone."));
+            .usage("cannot hide terminal input; pipe the input in, or do not redirect standard output."));
     char[] line = hidden(person, prompt);
     return Optional.of(line == null ? new char[0] : line);
   }
 
   /**
-   * Lines that a person types without seeing them, up to Ctrl-D, as UTF-8 with a newline behind each, for the caller to wipe; empty
-   * when standard input is no terminal or they could not be hidden.
+   * Reads lines without echo until Ctrl-D, as newline-terminated UTF-8 that the caller wipes. Empty if standard input
+   * is not a terminal or echo cannot be disabled.
    *
-   * @throws CommandException when one could not be read whole
+   * @throws CommandException if the terminal truncated a line
    */
   public Optional<byte[]> hiddenLines(String prompt) throws CommandException {
     Optional<java.io.Console> person = isTyped() ? person() : Optional.empty();
@@ -122,28 +122,28 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
     if (bytes.length < TERMINAL_LINE)
       return line;
     Arrays.fill(line, ' ');
-    throw CommandException.usage("a terminal gives the first " + TERMINAL_LINE
-        + " bytes of a line and drops the rest: put it into a file, or pipe it in.");
+    throw CommandException
+        .usage("the terminal truncates lines at " + TERMINAL_LINE + " bytes; read the input from a file or a pipe.");
   }
 
-  /** Whether standard input is what a person types. */
+  /** Whether standard input is a terminal. */
   public boolean isTyped() {
     return in == System.in && isTerminal(0);
   }
 
-  /** Gives what was printed so far to whoever reads it; throws where nobody does any more, as behind {@code | head}. */
+  /** Flushes standard output; throws if the reader has gone, as with {@code | head}. */
   public void flush() throws CommandException {
     if (out.checkError())
-      throw new CommandException(ExitCode.UNAVAILABLE, "standard output takes no more.");
+      throw new CommandException(ExitCode.UNAVAILABLE, "cannot write to standard output.");
   }
 
-  /** Says something beside the data, to a person or into a log: one line. */
+  /** Prints a one-line message on standard error. */
   public void notice(String text) {
     out.flush();
     err.println("spike: " + text);
   }
 
-  /** Says something to a person; nothing when no person reads. */
+  /** Prints a message on standard error only if it is a terminal. */
   public void hint(String text) {
     if (terminal)
       err.println("spike: " + text);

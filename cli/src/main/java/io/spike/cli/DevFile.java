@@ -20,16 +20,16 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * {@code dev.json}: how to reach the development cluster that runs on a directory. It is there from {@code ready} until
- * {@code spike dev} ends; after a kill -9 it stays, which {@link #isLive} tells. Holds nothing secret.
+ * {@code dev.json}: the endpoints of a running development cluster. It exists from {@code ready} until {@code spike
+ * dev} exits; {@link #isLive} detects one left by kill -9. Contains no secrets.
  *
- * @param pid of {@code spike dev} itself
- * @param socket the Workload API's endpoint as {@code SPIFFE_ENDPOINT_SOCKET} wants it: {@code unix:///absolute/path}
- * @param addresses base URLs of all Nexus nodes, {@code https://127.0.0.1:8553} and so on, in the order of their names
+ * @param pid the process ID of {@code spike dev}
+ * @param socket the Workload API endpoint, {@code unix:///absolute/path}
+ * @param addresses base URLs of all Nexus nodes, ordered by name
  * @param trustRoot the trust domain of every identity
- * @param bundle file with the CA certificates, PEM
+ * @param bundle the PEM file with the CA certificates
  * @param control the control socket of {@code spike dev}
- * @param vault base URL for clients of Vault, which show no certificate; empty where there is none
+ * @param vault the base URL for Vault clients without a certificate; empty if there is none
  */
 public record DevFile(long pid, String socket, List<String> addresses, String trustRoot, Path bundle, Path control,
     String vault) {
@@ -58,9 +58,9 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
   }
 
   /**
-   * The cluster that runs on a data directory; none is empty.
+   * The cluster running in a data directory, if any.
    *
-   * @throws IOException with one sentence where somebody else made it, who would get all that is meant for one's own cluster
+   * @throws IOException if it belongs to another user, who would receive the caller's secrets
    */
   public static Optional<DevFile> running(Path data) throws IOException {
     return running(data, user(Path.of("/proc/self")));
@@ -74,7 +74,7 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
     DevFile found = read(file);
     if (!found.isLive())
       return Optional.empty();
-    // Whoever has the directory can replace the file at any time.
+    // The directory's owner could replace the file at any time.
     requireOwn(data, caller);
     requireOwn(file, caller);
     return Optional.of(found);
@@ -84,7 +84,8 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
     int owner = user(file, LinkOption.NOFOLLOW_LINKS);
     if (owner != caller && owner != ROOT)
       throw new IOException(file + " belongs to " + Files.getOwner(file, LinkOption.NOFOLLOW_LINKS)
-          + ", and a development cluster is for its owner alone: work elsewhere, or set SPIFFE_ENDPOINT_SOCKET");
+          + ", and only its owner can use a development cluster; change to another directory, or set "
+          + "SPIFFE_ENDPOINT_SOCKET");
   }
 
   private static int user(Path file, LinkOption... options) throws IOException {
@@ -96,11 +97,11 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
     try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), Files.readString(file))) {
       return read(in);
     } catch (JacksonException | IllegalStateException e) {
-      throw new IOException(file + " is not a development cluster's " + NAME + ": " + e.getMessage(), e);
+      throw new IOException(file + " is not a valid " + NAME + " of a development cluster: " + e.getMessage(), e);
     }
   }
 
-  /** Whether the {@code spike dev} that wrote this still runs: its socket stays after a kill -9, and nobody listens there. */
+  /** Whether the {@code spike dev} that wrote this file is still listening on its control socket. */
   public boolean isLive() {
     try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(control))) {
       return true;
@@ -109,7 +110,7 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
     }
   }
 
-  /** Replaces the file in one step, so that nobody reads half of it. */
+  /** Replaces the file atomically. */
   public void write(Path file) throws IOException {
     Path fresh = file.resolveSibling(file.getFileName() + ".new");
     try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), Files.newOutputStream(fresh))) {
@@ -137,7 +138,7 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
     String control = null;
     String vault = "";
     if (in.nextToken() != JsonToken.START_OBJECT)
-      throw new IllegalStateException("it is not an object");
+      throw new IllegalStateException("expected a JSON object");
     for (String field; (field = in.nextName()) != null;) {
       in.nextToken();
       switch (field) {
@@ -161,7 +162,7 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
 
   private static String required(String field, @Nullable String value) {
     if (value == null)
-      throw new IllegalStateException("it has no field '" + field + "'");
+      throw new IllegalStateException("missing field '" + field + "'");
     return value;
   }
 }

@@ -26,7 +26,8 @@ public record EntryPosition(long epoch, long sequence) {
     } catch (IllegalArgumentException _) {
       // reported below
     }
-    throw CommandException.usage(name + ": '" + text + "' is not a position such as 1.42, or a sequence from 1.");
+    throw CommandException
+        .usage(name + ": '" + text + "' is not a log position such as 1.42 or a sequence number of 1 or more.");
   }
 
   /** The value of a flag; {@link #NONE} if it is not given. */
@@ -37,7 +38,7 @@ public record EntryPosition(long epoch, long sequence) {
   /** Rejects a range that ends before it begins. */
   public void requireNotAfter(EntryPosition last) throws CommandException {
     if (last.sequence > 0 && last.sequence < sequence)
-      throw CommandException.usage("the last entry, " + last.sequence + ", is before the first.");
+      throw CommandException.usage("invalid range: the last entry, " + last.sequence + ", is before the first.");
   }
 
   /** Rejects a position of another log: after a restore, the same sequence can name a different entry. */
@@ -50,7 +51,7 @@ public record EntryPosition(long epoch, long sequence) {
     if (epoch > current || (epoch < current && client.log(sequence, sequence, "").entries().stream()
         .map(LogEntry::position).anyMatch(entry -> entry.epoch() > epoch)))
       throw new CommandException(ExitCode.CONFLICT, "Position " + new Position(epoch, sequence)
-          + " is not in this log, which is in cluster epoch " + current
-          + ": it was lost in a restore, or is of another cluster.");
+          + " is not in this log (cluster epoch " + current
+          + "): it was lost in a restore, or belongs to another cluster.");
   }
 }

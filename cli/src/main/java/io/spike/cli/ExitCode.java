@@ -1,19 +1,19 @@
 package io.spike.cli;
 
-/** How {@code spike} ends. SPIKE's own command ends with 0 after most errors; this is our documented difference. */
+/** The exit codes of {@code spike}. Unlike these, SPIKE's Go CLI exits with 0 after most errors. */
 public final class ExitCode {
 
   /** Done. */
   public static final int OK = 0;
   /** A mistake in the command line or the environment, or a request that the server calls malformed. */
   public static final int USAGE = 1;
-  /** No usable answer: the network, the Workload API or the server failed. */
+  /** The network, the Workload API or the server failed. */
   public static final int UNAVAILABLE = 2;
-  /** The identity has not the right. */
+  /** Permission denied. */
   public static final int DENIED = 3;
   /** No such secret, version or key. */
   public static final int NOT_FOUND = 4;
-  /** A precondition failed, or what was asked for is gone. */
+  /** A precondition failed, or the requested data is no longer available. */
   public static final int CONFLICT = 5;
   /** Sealed, not initialized or without a leader. */
   public static final int NOT_READY = 6;

@@ -6,7 +6,7 @@ import io.spike.cli.line.Parsed;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** The forms of output, with SPIKE's names for them. */
+/** The output formats, named as in SPIKE. */
 public enum Format {
   /** For people. */
   HUMAN,
@@ -24,25 +24,26 @@ public enum Format {
     return addTo(command, "-f", OPTION);
   }
 
-  /** Declares the long flag alone, where {@code -f} is a file. */
+  /** Declares only the long flag, for commands in which {@code -f} is a file. */
   public static Command addLongTo(Command command) {
     return addTo(command, OPTION);
   }
 
   private static Command addTo(Command command, String... names) {
-    return command.with(Flag.value("FORMAT", "human, h, plain or p; json or j; yaml or y (default: human)", names)
-        .withChoices("human", "json", "yaml"));
+    return command
+        .with(Flag.value("FORMAT", "output format: human (h, plain, p), json (j) or yaml (y) (default: human)", names)
+            .withChoices("human", "json", "yaml"));
   }
 
-  /** What was asked for; throws with SPIKE's sentence. */
+  /** The requested format; throws with SPIKE's message if it is invalid. */
   public static Format of(Parsed parsed) throws CommandException {
     return named(parsed.value(OPTION, ""));
   }
 
   /**
-   * The form of this name, empty being {@link #HUMAN}; throws with SPIKE's sentence.
+   * The format with this name, or {@link #HUMAN} if empty; throws with SPIKE's message.
    *
-   * @param others what the caller takes besides, and has looked for
+   * @param others additional formats that the caller handles, for the error message
    */
   public static Format named(String name, String... others) throws CommandException {
     return switch (name) {

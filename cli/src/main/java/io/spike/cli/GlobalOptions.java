@@ -10,12 +10,12 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 
 /**
- * The options that every command which talks to a cluster takes.
+ * The options of every command that calls a cluster.
  *
- * @param addresses of {@code --addr}; empty when not given
- * @param timeout of {@code --timeout}, else of {@code SPIKE_HTTP_CLIENT_TIMEOUT}
- * @param requestId of {@code --request-id}; null when not given
- * @param zone of {@code SPIKE_ZONE}, where the command runs; empty for none
+ * @param addresses from {@code --addr}; may be empty
+ * @param timeout from {@code --timeout} or {@code SPIKE_HTTP_CLIENT_TIMEOUT}
+ * @param requestId from {@code --request-id}; null if not given
+ * @param zone the client's zone, from {@code SPIKE_ZONE}; empty for none
  */
 public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable String requestId, String zone) {
 
@@ -37,24 +37,25 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
   /** Declares all of them. */
   static Command addTo(Command command) {
     return addTimeout(addAddresses(command), "15s")
-        .with(Flag.value("ID", "the same ID again makes a repetition of a write harmless", REQUEST_ID));
+        .with(Flag.value("ID", "idempotency key: a write retried with the same ID is applied only once", REQUEST_ID));
   }
 
-  /** Declares {@code --addr} alone. */
+  /** Declares only {@code --addr}. */
   static Command addAddresses(Command command) {
     return command
-        .with(Flag.value("URL", "a Nexus node, any of them; may be repeated (SPIKE_ADDR, SPIKE_NEXUS_API_URL)", ADDR)
+        .with(Flag.value("URL", "address of any Nexus node; repeatable (env: SPIKE_ADDR, SPIKE_NEXUS_API_URL)", ADDR)
             .repeatable());
   }
 
-  /** Declares {@code --timeout} alone; {@code otherwise} is what help says about its default. */
+  /** Declares only {@code --timeout}; {@code otherwise} is the default shown in help. */
   static Command addTimeout(Command command, String otherwise) {
     return command
-        .with(Flag.value("TIME", "how long to try, such as 500ms, 10s or 1m (default: " + otherwise + ")", TIMEOUT)
+        .with(Flag
+            .value("TIME", "timeout including retries, such as 500ms, 10s or 1m (default: " + otherwise + ")", TIMEOUT)
             .orEmpty());
   }
 
-  /** What was given, checked; throws with one sentence that names the option or variable. */
+  /** Parses and validates the options; errors name the flag or variable. */
   public static GlobalOptions of(Parsed parsed, Console console) throws CommandException {
     List<String> addresses = parsed.values(ADDR);
     boolean given = parsed.has(TIMEOUT);
@@ -66,7 +67,7 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
     String zone = console.variable(ZONE_VARIABLE);
     String noZone = Validation.zone(zone);
     if (noZone != null)
-      throw CommandException.usage(ZONE_VARIABLE + " has '" + zone + "', which " + noZone + ".");
+      throw CommandException.usage(ZONE_VARIABLE + " is '" + zone + "', which " + noZone + ".");
     return new GlobalOptions(addresses,
         timeout.isEmpty() ? DEFAULT_TIMEOUT : duration(given ? TIMEOUT : TIMEOUT_VARIABLE, timeout), requestId,
         zone);

@@ -1,6 +1,6 @@
 package io.spike.cli;
 
-/** The trust domain of the cluster that commands go to. */
+/** The trust domain of the cluster that commands connect to. */
 public final class HomeDomain {
 
   private HomeDomain() {}

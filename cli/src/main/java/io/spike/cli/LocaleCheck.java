@@ -3,8 +3,8 @@ package io.spike.cli;
 import java.util.Map;
 
 /**
- * Whether Java could read what it was started with. It decodes arguments and the environment by the locale, and puts
- * U+FFFD where it cannot: what would go on as something else than was typed is refused here, without repeating it.
+ * Rejects arguments and variables that Java could not decode in the current locale and would silently replace with
+ * U+FFFD. Errors never quote the text.
  */
 final class LocaleCheck {
 
@@ -13,9 +13,9 @@ final class LocaleCheck {
   private LocaleCheck() {}
 
   /**
-   * Throws with one sentence that names the first argument, or the variable of ours, that may not be what was meant.
+   * Throws for the first argument or SPIKE or SPIFFE variable that may have been decoded wrongly.
    *
-   * @param encoding by which Java decoded them, the system property {@code sun.jnu.encoding}
+   * @param encoding the system property {@code sun.jnu.encoding}
    */
   static void check(String[] arguments, Map<String, String> environment, String encoding) throws CommandException {
     boolean utf8 = encoding.equalsIgnoreCase("UTF-8");
@@ -41,8 +41,8 @@ final class LocaleCheck {
 
   private static CommandException refusal(String what, boolean utf8) {
     return CommandException.usage(utf8
-        ? what + " is not UTF-8."
-        : what + " has characters that Java can read in a UTF-8 locale alone: set LC_ALL=C.UTF-8, or another one that"
-            + " 'locale -a' lists.");
+        ? what + " is not valid UTF-8."
+        : what + " contains non-ASCII characters, which require a UTF-8 locale; set LC_ALL=C.UTF-8 or another "
+            + "UTF-8 locale from 'locale -a'.");
   }
 }

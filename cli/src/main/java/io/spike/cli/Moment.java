@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A moment as people write it: a position, a time in any form that a command prints, a date, or how long ago. Commands cut
- * times at the second or the millisecond, so such a time means all of it: what happened then is there as of then.
+ * Parses a point in time: a log position, a timestamp as commands print it, a date or a time ago. Printed timestamps
+ * are truncated, so one covers its whole second or millisecond.
  */
 final class Moment {
 
@@ -28,15 +28,17 @@ final class Moment {
 
   private Moment() {}
 
-  /** Throws {@link IllegalArgumentException} with a clause that names the forms; {@code clock} is what "ago" counts from. */
+  /** Throws {@link IllegalArgumentException} listing the valid formats. Relative times count from {@code clock}. */
   static AsOf parse(String text, InstantSource clock) {
     if (POSITION.matcher(text).matches())
       return new AsOf.At(Position.parse(text));
     try {
       return new AsOf.When(instant(text, clock.instant()));
     } catch (DateTimeException e) {
-      throw new IllegalArgumentException("'" + text + "' is neither a position such as 1.42 nor a time such as"
-          + " 2026-01-02T03:04:05Z, '2026-01-02 03:04:05 UTC', 2026-01-02 or 2h, which is two hours ago", e);
+      throw new IllegalArgumentException(
+          "'" + text + "' is not a log position or a time; use a form such as 1.42, 2026-01-02T03:04:05Z, "
+              + "'2026-01-02 03:04:05 UTC', 2026-01-02 or 2h (two hours ago)",
+          e);
     }
   }
 
@@ -52,7 +54,7 @@ final class Moment {
   static Instant end(String text, InstantSource clock) {
     if (parse(text, clock) instanceof AsOf.When(Instant instant))
       return instant;
-    throw new IllegalArgumentException("'" + text + "' is a position, not a time");
+    throw new IllegalArgumentException("'" + text + "' is a log position, but a time is required");
   }
 
   private static Instant parsed(Matcher time) {
@@ -71,7 +73,7 @@ final class Moment {
     }
     Matcher time = TIME.matcher(text);
     if (!time.matches())
-      throw new DateTimeException("no form of a time");
+      throw new DateTimeException("unrecognized time format");
     Instant instant = parsed(time);
     String fraction = time.group(3);
     if (fraction == null)

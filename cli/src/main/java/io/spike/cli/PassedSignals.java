@@ -9,8 +9,8 @@ import sun.misc.Signal;
 import sun.misc.SignalHandler;
 
 /**
- * Signals to a command that waits for another one. Whoever ends it means the other: that gets SIGTERM, and this process lives on to tell
- * how it ended. Ctrl-C reaches both from the terminal, and what it means is the other's to say.
+ * Forwards termination to a child process as SIGTERM, and stays alive to report its exit code. The terminal sends
+ * Ctrl-C to both, so it is left to the child.
  */
 public final class PassedSignals {
 

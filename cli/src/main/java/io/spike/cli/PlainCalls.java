@@ -10,7 +10,7 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 
 /**
- * HTTP to one node of our cluster under our identity, for interfaces that the client does not speak. The caller closes it.
+ * An mTLS HTTP client for one node, for APIs that the Java client does not cover. The caller closes it.
  *
  * @param address of the node
  */
@@ -18,7 +18,7 @@ public record PlainCalls(HttpClient client, URI address, SvidSource identity) im
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The same node and identity as every command's; throws with one sentence that names what is missing. */
+  /** Connects with the same node and identity as other commands. */
   public static PlainCalls open(Console console, Parsed parsed) throws CommandException {
     ConnectionConfig around = ConnectionConfig.of(console, parsed.values(GlobalOptions.ADDR));
     try {

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import io.spike.cli.line.Command;
 
 /**
- * Commands that are programs of their own, with their own arguments: servers, the development cluster, the benchmark. They
- * are found by name, because most are above this module or not on the class path of a quick command.
+ * Commands that are separate programs: the servers, the development cluster and the benchmark. They are loaded by name,
+ * because most are not on the class path of ordinary commands.
  */
 final class Programs {
 
@@ -16,9 +16,9 @@ final class Programs {
 
   private static final List<Program> ALL = List.of(
       new Program("dev", "io.spike.dev.DevMain", "Run a development cluster on this machine."),
-      new Program("bench", "io.spike.bench.Bench", "Measures writes and reads of a cluster."),
-      new Program("nexus", "io.spike.nexus.NexusMain", "Runs a Nexus node; configured by the environment."),
-      new Program("keeper", "io.spike.keeper.KeeperMain", "Runs a Keeper; configured by the environment."));
+      new Program("bench", "io.spike.bench.Bench", "Benchmark a cluster."),
+      new Program("nexus", "io.spike.nexus.NexusMain", "Run a Nexus node, configured by environment variables."),
+      new Program("keeper", "io.spike.keeper.KeeperMain", "Run a Keeper, configured by environment variables."));
 
   private Programs() {}
 
@@ -52,7 +52,7 @@ final class Programs {
     return arguments.length > 0 && find(arguments[0]) != null;
   }
 
-  /** Runs it with the arguments behind its name; it ends the process itself, or returns when it is done. */
+  /** Runs the program with the arguments after its name. It may exit the process. */
   static void run(String[] arguments) throws CommandException {
     Program program = find(arguments[0]);
     String[] rest = Arrays.copyOfRange(arguments, 1, arguments.length);
@@ -61,7 +61,7 @@ final class Programs {
           (Object) rest);
     } catch (ClassNotFoundException | NoSuchMethodException | IllegalAccessException _) {
       throw new CommandException(ExitCode.UNAVAILABLE,
-          "'spike " + arguments[0] + "' is not part of this class path; start it by the launcher.");
+          "'spike " + arguments[0] + "' is not on the class path; run it with the spike launcher script.");
     } catch (InvocationTargetException e) {
       throw new CommandException(ExitCode.UNAVAILABLE, "'spike " + arguments[0] + "' failed: " + e.getCause() + ".");
     }

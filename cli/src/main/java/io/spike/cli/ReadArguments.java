@@ -9,7 +9,7 @@ import io.spike.client.CallOptions;
 import java.time.InstantSource;
 import java.util.function.Function;
 
-/** The flags of all commands that read: how current, and as of when. */
+/** The flags of read commands: consistency and point in time. */
 public final class ReadArguments {
 
   /** The variable that stands for {@code --as-of}, and for a refusal of all that writes: {@code spike audit replay} sets it. */
@@ -25,12 +25,14 @@ public final class ReadArguments {
     return command
         .with(
             Flag.value("MOMENT",
-                "as it was at a position such as 1.42, a time as commands print it, a date, or 2h (ago)", AS_OF))
-        .with(Flag.value("MODE", "linearizable, at-least=POSITION or local (default: linearizable)", CONSISTENCY)
+                "read the state as of a log position (1.42), a timestamp, a date or a time ago (2h)", AS_OF))
+        .with(Flag
+            .value("MODE", "read consistency: linearizable, at-least=POSITION or local (default: linearizable)",
+                CONSISTENCY)
             .withChoices("linearizable", "at-least=", "local"));
   }
 
-  /** What was asked for; throws with one sentence that names the flag. */
+  /** Applies the flags to the call options; errors name the flag. */
   public static CallOptions of(Parsed parsed, CallOptions common) throws CommandException {
     CallOptions options = common;
     if (parsed.has(AS_OF))

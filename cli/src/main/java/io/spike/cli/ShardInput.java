@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Shards that a person types without seeing them, or that come on standard input; never from the command line. */
+/** Reads shards from a hidden prompt or standard input, never from the command line. */
 public final class ShardInput {
 
   /** Of so many shards, each a line. */
@@ -22,7 +22,7 @@ public final class ShardInput {
     return typed.isPresent() ? parsed(typed.get()) : parsed(text(console));
   }
 
-  /** What a person types, for the caller to close; empty for nothing. */
+  /** Prompts for a shard, which the caller closes; empty if none is entered. */
   public static Optional<RestoreRequest> typedOrNone(Console console, String prompt) throws CommandException {
     Optional<char[]> typed = console.hidden(prompt).filter(characters -> characters.length > 0);
     return typed.isPresent() ? Optional.of(parsed(typed.get())) : Optional.empty();
@@ -61,7 +61,7 @@ public final class ShardInput {
     try {
       return console.in().readNBytes(LONGEST);
     } catch (IOException e) {
-      throw CommandException.usage("the shard cannot be read from standard input: " + e.getMessage() + ".");
+      throw CommandException.usage("cannot read the shard from standard input: " + e.getMessage() + ".");
     }
   }
 
@@ -70,7 +70,7 @@ public final class ShardInput {
     try {
       return RecoveryText.parse(text);
     } catch (IllegalArgumentException e) {
-      throw CommandException.usage("this is no recovery shard: " + e.getMessage() + ".");
+      throw CommandException.usage("invalid recovery shard: " + e.getMessage() + ".");
     } finally {
       Arrays.fill(text, (byte) 0);
     }

@@ -9,10 +9,10 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time that a question is about.
+ * The time range of an audit query.
  *
- * @param since its first instant; null for all before
- * @param until the instant behind its last; null for now
+ * @param since inclusive start; null for unbounded
+ * @param until exclusive end; null for now
  */
 public record Span(@Nullable Instant since, @Nullable Instant until) {
 
@@ -22,15 +22,15 @@ public record Span(@Nullable Instant since, @Nullable Instant until) {
   /** Declares {@code --since} and {@code --until}. */
   public static Command addTo(Command command) {
     return addSinceTo(command)
-        .with(Flag.value("TIME", "until then (default: now)", UNTIL));
+        .with(Flag.value("TIME", "end of the time range (default: now)", UNTIL));
   }
 
-  /** Declares {@code --since} alone. */
+  /** Declares only {@code --since}. */
   public static Command addSinceTo(Command command) {
-    return command.with(Flag.value("TIME", "from then on: a time as commands print it, a date, or 2h (ago)", SINCE));
+    return command.with(Flag.value("TIME", "start of the time range: a timestamp, a date or a time ago (2h)", SINCE));
   }
 
-  /** What was asked for; throws with one sentence that names the flag. */
+  /** Parses the flags; errors name the flag. */
   public static Span of(Parsed parsed) throws CommandException {
     Instant until = instant(parsed, UNTIL, Moment::end);
     return new Span(instant(parsed, SINCE, Moment::beginning), until == null ? null : until.plusNanos(1));

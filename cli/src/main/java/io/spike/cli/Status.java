@@ -21,8 +21,9 @@ final class Status extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Format.addTo(Command.named("status", "", "Shows nodes, leader, seal state and Keepers.",
-        "Ends with 6 when the cluster cannot serve: not initialized, without a leader, or with no unsealed node."));
+    return Format.addTo(Command.named("status", "", "Show the cluster's nodes, leader, seal state and Keepers.",
+        "Exits with 6 if the cluster is not initialized, has no leader or has no unsealed node." + "\n\nExample:"
+            + "\n  spike status -f json"));
   }
 
   @Override
@@ -83,7 +84,7 @@ final class Status extends ClusterVerb {
       return epoch + "; " + rootKey.rotation();
     if (rootKey.recovery() == rootKey.epoch())
       return epoch;
-    return epoch + "; nobody has its recovery shards: see 'spike operator recover'";
+    return epoch + "; its recovery shards have not been exported: run 'spike operator recover'";
   }
 
   /** Whole milliseconds below a second. */

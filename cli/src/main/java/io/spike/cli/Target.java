@@ -16,8 +16,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command writes: standard output, or a file that only its owner reads. Until the last byte is there it has another
- * name beside that file, so that what was there before stays until then.
+ * A command's output: standard output, or a file readable only by its owner. A file is written under a temporary name
+ * and renamed when complete.
  */
 public final class Target extends OutputStream {
 

@@ -11,7 +11,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Files that people wrote: UTF-8, or what Windows calls Unicode, with line ends of any kind. */
+/** Reads user-written text files: UTF-8 or UTF-16, with any line endings. */
 public final class TextFile {
 
   private static final int MAX_BYTES = 2 * Limits.MAX_VALUE_BYTES;
@@ -19,10 +19,10 @@ public final class TextFile {
   private TextFile() {}
 
   /**
-   * All of it, without a mark at the beginning.
+   * Reads the whole file, without its byte order mark.
    *
    * @param name of the file, {@code -} for standard input
-   * @throws CommandException with what is wrong with it
+   * @throws CommandException if it is unreadable, too large or not valid text
    */
   public static String read(String name, Console console) throws CommandException {
     try {
@@ -46,7 +46,7 @@ public final class TextFile {
   private static String read(InputStream in, String name) throws IOException, CommandException {
     byte[] bytes = in.readNBytes(MAX_BYTES + 1);
     if (bytes.length > MAX_BYTES)
-      throw CommandException.usage(name + ": is longer than " + MAX_BYTES + " bytes.");
+      throw CommandException.usage(name + ": is larger than the limit of " + MAX_BYTES + " bytes.");
     return decoded(name, bytes);
   }
 
@@ -54,7 +54,7 @@ public final class TextFile {
     return CommandException.usage("the file '" + name + "' cannot be read: " + e.getMessage() + ".");
   }
 
-  /** The mark at the beginning tells the encoding. Line ends of the oldest kind become newlines. */
+  /** The byte order mark selects the encoding. CR-only line endings become newlines. */
   private static String decoded(String name, byte[] bytes) throws CommandException {
     int first = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;
     Charset charset = first == 0xfffe
@@ -63,14 +63,14 @@ public final class TextFile {
     String text = new String(bytes, charset);
     if (charset.equals(StandardCharsets.UTF_8) && Utf8.repair(bytes) != bytes) {
       int bad = text.indexOf('\ufffd');
-      throw fault(name, text, bad, "is not UTF-8: save the file as UTF-8");
+      throw fault(name, text, bad, "invalid UTF-8; save the file as UTF-8");
     }
     if (text.startsWith("\ufeff"))
       text = text.substring(1);
     return text.indexOf('\n') < 0 ? text.replace('\r', '\n') : text;
   }
 
-  /** What is wrong at a position, with the number of its line. */
+  /** An error at a position, with its line number. */
   public static CommandException fault(String name, String text, int position, String reason) {
     long line = 1 + text.substring(0, Math.max(0, position)).chars().filter(c -> c == '\n').count();
     return CommandException.usage(name + ", line " + line + ": " + reason + ".");

@@ -3,18 +3,18 @@ package io.spike.cli;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 
-/** One command, such as {@code spike secret get}. Built only when it, or help, is wanted. */
+/** One command, such as {@code spike secret get}. Created only to run it or to show help. */
 public interface Verb {
 
   /** Its options and help. Positional arguments are checked by {@link #run}. */
   Command command();
 
   /**
-   * Does it.
+   * Runs the command.
    *
-   * @param parsed the part of the command line behind the command's name
-   * @return one of {@link ExitCode}
-   * @throws CommandException to end with a sentence
+   * @param parsed the command line after the command's name
+   * @return an {@link ExitCode}
+   * @throws CommandException to fail with a message
    */
   int run(Parsed parsed, Console console) throws CommandException;
 }

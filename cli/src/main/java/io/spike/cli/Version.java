@@ -9,7 +9,7 @@ final class Version implements Verb {
 
   @Override
   public Command command() {
-    return Command.named("version", "", "Prints the version.");
+    return Command.named("version", "", "Print the version.");
   }
 
   @Override

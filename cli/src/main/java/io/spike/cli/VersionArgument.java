@@ -4,7 +4,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 
-/** The flag of all commands that show one version. */
+/** The version flag of commands that show one version. */
 public final class VersionArgument {
 
   private static final String VERSION = "--version";
@@ -13,10 +13,10 @@ public final class VersionArgument {
 
   /** Declares {@code -v}. */
   public static Command addTo(Command command) {
-    return command.with(Flag.value("N", "the version (default: the current one)", "-v", VERSION));
+    return command.with(Flag.value("N", "version to read (default: the current version)", "-v", VERSION));
   }
 
-  /** Any whole number, 0 without the flag; the server knows of no negative version and says so. */
+  /** The version, or 0 without the flag. The server rejects negative versions. */
   public static long of(Parsed parsed) throws CommandException {
     String text = parsed.value(VERSION, "0");
     try {

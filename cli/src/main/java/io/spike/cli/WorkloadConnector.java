@@ -13,7 +13,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.function.Predicate;
 
-/** Asks the Workload API for our identity. Without lambdas: commands that should start fast load this class. */
+/** Connects with an identity from the Workload API. Avoids lambdas to keep start-up fast. */
 final class WorkloadConnector implements Connector {
 
   @Override
@@ -43,8 +43,8 @@ final class WorkloadConnector implements Connector {
   }
 
   /**
-   * The superuser's SVID where the Workload API offers several. Any other is as good as the first: the server judges it,
-   * and its answer says more than we could.
+   * Prefers the superuser SVID if the Workload API offers several. Otherwise uses the first and leaves authorization to
+   * the server.
    */
   private static Identity identity(String socket, Duration timeout, Roles roles) throws IdentityUnavailableException {
     Preferred preferred = new Preferred(roles);

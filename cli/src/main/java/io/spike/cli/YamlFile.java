@@ -43,17 +43,18 @@ public final class YamlFile {
           if (value instanceof Map<?, ?> fields) {
             mappings.add(new Mapping(place, fields));
           } else if (value != null) {
-            throw CommandException.usage(place + ": " + what + " must be a map of its fields.");
+            throw CommandException.usage(place + ": " + what + " must be a map of fields.");
           }
         }
       }
     } catch (MarkedYamlEngineException e) {
       throw syntaxError(file, e);
     } catch (ReaderException e) {
-      throw TextFile.fault(file, text, text.indexOf(e.getCodePoint()), "is not YAML: it has a control character");
+      throw TextFile.fault(file, text, text.indexOf(e.getCodePoint()),
+          "invalid YAML: control characters are not allowed");
     } catch (YamlEngineException e) {
       throw CommandException
-          .usage(file + ": is not YAML: " + String.valueOf(e.getMessage()).lines().findFirst().orElse("") + ".");
+          .usage(file + ": invalid YAML: " + String.valueOf(e.getMessage()).lines().findFirst().orElse("") + ".");
     }
     if (mappings.isEmpty())
       throw CommandException.usage(file + ": is empty; expected " + what + ".");
@@ -65,7 +66,7 @@ public final class YamlFile {
     int line = e.getProblemMark().map(Mark::getLine).orElse(-1);
     String start = e.getContextMark().filter(mark -> mark.getLine() != line && e.getContext() != null)
         .map(mark -> " (" + e.getContext() + " that starts on line " + (mark.getLine() + 1) + ")").orElse("");
-    return CommandException.usage(place(file, e.getProblemMark()) + ": is not YAML: " + e.getProblem() + start + ".");
+    return CommandException.usage(place(file, e.getProblemMark()) + ": invalid YAML: " + e.getProblem() + start + ".");
   }
 
   private static String place(String file, Optional<Mark> mark) {

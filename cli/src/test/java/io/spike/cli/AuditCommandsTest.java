@@ -79,7 +79,7 @@ class AuditCommandsTest {
     assertThat(verified.exitCode()).isEqualTo(ExitCode.OK);
     assertThat(verified.out().replaceAll("/[0-9a-f]{32}/", "/ID/")).isEqualTo("""
         Log        spike/ID/1
-        Entry      4, under the signed head of 8 entries
+        Entry      4, under a signed checkpoint of 8 entries
         Time       2027-01-15T08:00:00.123456003Z
         Kind       SecretWritten
         Tenant     1
@@ -97,7 +97,7 @@ class AuditCommandsTest {
     nexus.answer("/v1/audit/prove", 200, log.json(SECRET).replaceFirst("\"parts\":\\[.*?]", "\"parts\":[]"));
     Result result = online("audit prove 4");
     assertThat(result.out()).contains("\"inclusion\"");
-    assertThat(result.err()).contains("shows no actor or path");
+    assertThat(result.err()).contains("has no actor or path");
     assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
   }
 
@@ -105,7 +105,8 @@ class AuditCommandsTest {
   void aBundleThatProvesNothingEndsWithEightAndOneSentence() throws IOException {
     Path forged = file("forged.json", log.json(SECRET).replace("\"path\":\"db/creds\"", "\"path\":\"db/other\""));
     assertThat(offline.run("audit verify " + forged + " --log-key " + log.key())).isEqualTo(new Result(
-        ExitCode.VERIFICATION_FAILED, "", "Error: Not proven: the record does not say what the entry says.\n"));
+        ExitCode.VERIFICATION_FAILED, "",
+        "Error: Verification failed: the record does not match the entry.\n"));
   }
 
   private static Result consistency(String kept, String answer) throws IOException {
@@ -113,8 +114,8 @@ class AuditCommandsTest {
     return online("audit consistency " + file("kept", kept) + " --log-key " + log.key());
   }
 
-  private static Result unproven(String sentence) {
-    return new Result(ExitCode.VERIFICATION_FAILED, "", "Error: " + sentence + "\n");
+  private static Result unproven(String message) {
+    return new Result(ExitCode.VERIFICATION_FAILED, "", "Error: " + message + "\n");
   }
 
   @Test
@@ -122,23 +123,24 @@ class AuditCommandsTest {
     String first = log.checkpoints().getFirst();
     String newest = log.checkpoints().getLast();
     assertThat(consistency(first, log.consistency(6))).isEqualTo(new Result(ExitCode.OK, newest,
-        "Consistent: the log of 8 entries begins with the 6 of the older head.\n"));
+        "Consistent: the log of 8 entries extends the earlier checkpoint of 6 entries.\n"));
     assertThat(nexus.requests).contains("/v1/audit/consistency {'size':6}");
     assertThat(consistency(newest, log.consistency(8))).isEqualTo(new Result(ExitCode.OK, newest,
-        "Consistent: the log of 8 entries begins with the 8 of the older head.\n"));
+        "Consistent: the log of 8 entries extends the earlier checkpoint of 8 entries.\n"));
   }
 
   @Test
   void aLogThatWasCutBackOrForkedEndsWithEight() throws IOException {
     String first = log.checkpoints().getFirst();
     String newest = log.checkpoints().getLast();
-    assertThat(consistency(newest, answer(first))).isEqualTo(unproven("Not consistent: the log was cut back: its newest"
-        + " signed head covers 6 entries, the older one 8."));
+    assertThat(consistency(newest, answer(first)))
+        .isEqualTo(unproven("Consistency check failed: the log was truncated: its latest"
+            + " checkpoint covers 6 entries, but the older one covers 8."));
     try (Bundles fork = log.forked(directory.resolve("fork"))) {
       assertThat(fork.key()).isEqualTo(log.key());
       assertThat(consistency(first, fork.consistency(6)).exitCode()).as("the same until there").isEqualTo(ExitCode.OK);
-      String forked = "Not consistent: the log was forked: the %d entries of its newest signed head are not proven to"
-          + " begin with the 8 of the older one.";
+      String forked = "Consistency check failed: the log was forked: cannot prove that the %d entries of its latest checkpoint"
+          + " start with the 8 entries of the older one.";
       assertThat(consistency(newest, fork.consistency(8))).isEqualTo(unproven(forked.formatted(10)));
       assertThat(consistency(newest, answer(fork.checkpoints().getFirst()))).isEqualTo(unproven(forked.formatted(8)));
     }
@@ -153,22 +155,24 @@ class AuditCommandsTest {
     String newest = log.checkpoints().getLast();
     String forged = newest.replace("\n8\n", "\n9\n");
     nexus.requests.clear();
-    assertThat(consistency(forged, log.consistency(8))).isEqualTo(unproven("Not proven: in the file '"
-        + directory.resolve("kept") + "' the checkpoint is not signed by the log key."));
+    assertThat(consistency(forged, log.consistency(8))).isEqualTo(unproven("Verification failed: in the file '"
+        + directory.resolve("kept") + "', the checkpoint is not signed by the log key."));
     assertThat(nexus.requests).isEmpty();
     assertThat(consistency(newest, answer(forged)))
-        .isEqualTo(unproven("Not proven: in the cluster's answer the checkpoint is not signed by the log key."));
+        .isEqualTo(
+            unproven("Verification failed: in the cluster's response, the checkpoint is not signed by the log key."));
   }
 
   @Test
   void withoutAnOlderHeadNothingIsAskedFor() throws IOException {
     assertThat(offline.run("audit consistency /no/such")).isEqualTo(new Result(ExitCode.USAGE, "",
-        "Error: 'spike audit consistency' needs --log-key KEY or --log-key @FILE.\n"));
+        "Error: 'spike audit consistency' requires --log-key KEY or --log-key @FILE.\n"));
     assertThat(offline.run("audit consistency /no/such --log-key " + log.key())).isEqualTo(
         new Result(ExitCode.USAGE, "", "Error: the file '/no/such' does not exist.\n"));
     Path empty = file("empty", "");
     assertThat(offline.run("audit consistency " + empty + " --log-key " + log.key())).isEqualTo(
-        new Result(ExitCode.USAGE, "", "Error: the file '" + empty + "' holds no checkpoint.\n"));
+        new Result(ExitCode.USAGE, "",
+            "Error: the file '" + empty + "' is not a checkpoint; save one with 'spike audit checkpoint'.\n"));
     assertThat(offline.connections).hasValue(0);
   }
 
@@ -183,13 +187,14 @@ class AuditCommandsTest {
   void aMistakeIsOneSentenceThatNamesIt() throws IOException {
     Path bundle = file("bundle", log.json(SECRET));
     assertThat(offline.run("audit verify " + bundle)).isEqualTo(new Result(ExitCode.USAGE, "",
-        "Error: 'spike audit verify' needs --log-key KEY or --log-key @FILE.\n"));
+        "Error: 'spike audit verify' requires --log-key KEY or --log-key @FILE.\n"));
     assertThat(offline.run("audit verify " + bundle + " --log-key x")).isEqualTo(new Result(ExitCode.USAGE, "",
         "Error: --log-key: the log key is not of the form <name>+<hash>+<key>.\n"));
     assertThat(offline.run("audit verify /no/such --log-key " + log.key())).isEqualTo(
         new Result(ExitCode.USAGE, "", "Error: the file '/no/such' does not exist.\n"));
     assertThat(offline.run("audit prove 0")).isEqualTo(
-        new Result(ExitCode.USAGE, "", "Error: position: '0' is not a position such as 1.42, or a sequence from 1.\n"));
+        new Result(ExitCode.USAGE, "",
+            "Error: position: '0' is not a log position such as 1.42 or a sequence number of 1 or more.\n"));
     nexus.answer("/v1/audit/prove", 404, "{'err':'api_not_found'}");
     assertThat(online("audit prove 99").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
   }

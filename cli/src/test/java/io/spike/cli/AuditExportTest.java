@@ -91,8 +91,8 @@ class AuditExportTest {
     nexus.answer(LOG, 410, "{'err':'position_lost'}").answer(LOG + " {'from':2,'to':2,'kind':''}", 200, page(2, 2, 3))
         .answer(LOG + " {'from':3,'to':3,'kind':''}", 410, "{'err':'position_lost'}");
     Path file = directory.resolve("audit.jsonl");
-    assertThat(export(file.toString())).isEqualTo(new Result(ExitCode.OK, "", "spike: the log has gone on from a backup"
-        + " that ended at 1.2: all behind it comes, under positions of its own\n"));
+    assertThat(export(file.toString())).isEqualTo(new Result(ExitCode.OK, "",
+        "spike: the cluster was restored from a backup that ends at 1.2; sending all later entries, which have new positions\n"));
     assertThat(Files.readAllLines(file)).hasSize(1).first().asString().startsWith("{\"position\":\"1.3\"");
   }
 
@@ -116,12 +116,14 @@ class AuditExportTest {
     for (int run = 0; run < 2; run++) {
       Result result = export(file.toString());
       assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
-      assertThat(result.err()).endsWith("entries of tenant t7 from sequence 1 on are pending until it is unsealed.\n");
+      assertThat(result.err())
+          .endsWith("entries of tenant t7 starting at sequence 1 are pending until it is unsealed.\n");
       assertThat(Files.readAllLines(file)).singleElement().asString().startsWith("{\"position\":\"1.2\"");
       assertThat(Files.readString(directory.resolve("state"))).isEqualTo("1.3\npending 7 1\n");
     }
     shell.unread = true;
-    assertThat(shell.run("audit tail --from 1.0").err()).startsWith("spike: tenant t7 is sealed: its entries from 1.1");
+    assertThat(shell.run("audit tail --from 1.0").err())
+        .startsWith("spike: tenant t7 is sealed: its entries starting at 1.1");
     shell.unread = false;
 
     answer(1, 1, 2, entry(1, 7, true, true));
@@ -168,8 +170,8 @@ class AuditExportTest {
     try {
       Result result = export("http://127.0.0.1:" + server.getAddress().getPort() + "/in");
       assertThat(result.err()).isEqualTo("""
-          spike: the sink does not accept entries from 1.1 on: it responded with status 500
-          spike: the sink accepts entries again
+          spike: cannot send entries starting at 1.1 to the sink: the endpoint responded with status 500
+          spike: the sink is accepting entries again
           """);
     } finally {
       server.stop(0);
@@ -223,15 +225,15 @@ class AuditExportTest {
   void tailEndsOnceNobodyReadsIt() {
     shell.unread = true;
     assertThat(shell.run("audit tail --from 1.0")).isEqualTo(
-        new Result(ExitCode.UNAVAILABLE, "", "Error: standard output takes no more.\n"));
+        new Result(ExitCode.UNAVAILABLE, "", "Error: cannot write to standard output.\n"));
     assertThat(shell.run("operator log --from 1 --follow").exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
   }
 
   @Test
   void mistakesAreNamed() {
-    assertThat(shell.run("audit export x").err()).isEqualTo("Error: --state is missing.\n");
+    assertThat(shell.run("audit export x").err()).isEqualTo("Error: --state is required.\n");
     assertThat(export("ftp://a/b").err())
-        .isEqualTo("Error: a sink is a file, syslog+tls://... or https://..., not ftp://a/b.\n");
+        .isEqualTo("Error: unsupported sink ftp://a/b; use a file name, syslog+tls://... or https://...\n");
     assertThat(shell.run("audit tail --from x").err()).startsWith("Error: --from: position 'x'");
   }
 }

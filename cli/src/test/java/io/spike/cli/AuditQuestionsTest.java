@@ -74,7 +74,7 @@ class AuditQuestionsTest {
             + "\"outcome\":\"done\",\"actor\":\"spiffe://a/b\",\"policy\":\"policy p version 1\",\"position\":\"1.9\","
             + "\"last\":\"2026-01-02T03:04:06Z\",\"tenant\":\"acme\",\"node\":\"nexus-1\",\"request\":\"r\",\"address\":\"10.0.0.1\","
             + "\"presenter\":\"\"}\n",
-        "spike: these are the newest 1; --limit 0 prints all\n"));
+        "spike: showing the newest 1 records; use --limit 0 to show all\n"));
     assertThat(shell.run("audit query --limit 0 --csv").out()).startsWith("time,operation,").contains(
         "\r\n2026-01-02T03:04:05Z,secret get,\"tenants/acme/=x,y\",3,2,done,").hasLineCount(3);
   }
@@ -96,13 +96,13 @@ class AuditQuestionsTest {
   void whereNothingIsFoundAPersonIsToldSo() {
     shell.terminal = true;
     nexus.answer(QUERY, 200, "{'records':[],'next':''}").answer(USES, 200, "{'uses':[],'next':''}");
-    assertThat(shell.run("audit query").err()).isEqualTo("spike: nothing like that is on record\n");
-    assertThat(shell.run("audit who-read a").err()).isEqualTo("spike: nobody is on record to have read it\n");
-    assertThat(shell.run("audit rotation-debt").err()).isEqualTo("spike: no secret has to be rotated\n");
+    assertThat(shell.run("audit query").err()).isEqualTo("spike: no matching records\n");
+    assertThat(shell.run("audit who-read a").err()).isEqualTo("spike: no reads of this secret are recorded\n");
+    assertThat(shell.run("audit rotation-debt").err()).isEqualTo("spike: no secrets need rotation\n");
     shell.terminal = false;
     assertThat(shell.run("audit who-read a").err()).isEmpty();
     assertThat(shell.run("audit blast-radius spiffe://a/b").err())
-        .isEqualTo("spike: nothing that spiffe://a/b asked for is on record\nspike: nothing has to be rotated\n");
+        .isEqualTo("spike: no requests by spiffe://a/b are recorded\nspike: no secrets need rotation\n");
   }
 
   @Test
@@ -116,8 +116,8 @@ class AuditQuestionsTest {
         "{\"path\":\"tenants/acme/\",\"version\":0,\"state\":\"current\",\"how\":\"exported\",");
     assertThat(radius.err()).isEqualTo(
         """
-            spike: all that it asked for: tenant export 1
-            spike: it exported tenants/acme/, last at 2026-01-02T03:04:05Z: all secrets there that still hold a value of that time must be rotated
+            spike: requests by this identity: tenant export 1
+            spike: this identity exported tenants/acme/, most recently at 2026-01-02T03:04:05Z; rotate every secret there that still has a value from that time
             """);
   }
 
@@ -135,8 +135,9 @@ class AuditQuestionsTest {
     shell.terminal = true;
     Result result = shell.run(command);
     assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
-    assertThat(result.err()).containsOnlyOnce("spike: incomplete: shut is sealed\n").doesNotContain("nothing", "nobody",
-        "no secret", "everything");
+    assertThat(result.err()).containsOnlyOnce("spike: incomplete: shut is sealed\n").doesNotContain("no matching",
+        "no reads",
+        "no secret", "no requests", "no identity", "no unused", "no changes", "no recorded");
     assertThat(result.out()).containsIgnoringCase("incomplete").contains("shut");
     if (command.endsWith("json"))
       assertThat(result.out())
@@ -178,20 +179,20 @@ class AuditQuestionsTest {
   void aTenantThatIsNotThereIsNamed() {
     nexus.answer(QUERY, 404, "{'err':'api_not_found'}");
     assertThat(shell.run("audit query --tenant nosuch"))
-        .isEqualTo(new Result(ExitCode.NOT_FOUND, "", "Error: There is no tenant 'nosuch'.\n"));
+        .isEqualTo(new Result(ExitCode.NOT_FOUND, "", "Error: Tenant 'nosuch' does not exist.\n"));
   }
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       audit query --limit -1       | --limit must be 0 or more.
-      audit query --actor web      | this is not a SPIFFE ID: 'web' does not begin with spiffe://.
-      audit blast-radius web       | this is not a SPIFFE ID: 'web' does not begin with spiffe://.
-      audit query --from x         | --from: 'x' is not a position such as 1.42, or a sequence from 1.
-      audit query --from 9 --to 8  | the last entry, 8, is before the first.
-      audit query --count --limit 5 | --limit does not go with --count or --group-by, which count all records.
-      audit query --csv -f json    | --csv does not go with another format.
+      audit query --actor web      | invalid SPIFFE ID: 'web' does not begin with spiffe://.
+      audit blast-radius web       | invalid SPIFFE ID: 'web' does not begin with spiffe://.
+      audit query --from x         | --from: 'x' is not a log position such as 1.42 or a sequence number of 1 or more.
+      audit query --from 9 --to 8  | invalid range: the last entry, 8, is before the first.
+      audit query --count --limit 5 | --limit cannot be used with --count or --group-by, which count all records.
+      audit query --csv -f json    | --csv cannot be used with another output format.
       """)
-  void aMistakeIsOneSentence(String command, String sentence) {
-    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + sentence + "\n"));
+  void aMistakeIsOneSentence(String command, String message) {
+    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
   }
 }

@@ -94,8 +94,8 @@ class AuditReportsTest {
   void aReferenceThatNoDenialHasIsSaidToBeOne() {
     nexus.answer("/v1/audit/why", 404, "{'err':'api_not_found'}").answer("/v1/audit/query", 200, "{}");
     assertThat(shell.run("why x"))
-        .isEqualTo(new Result(ExitCode.NOT_FOUND, "", "Error: No denial with the reference 'x' is"
-            + " on record by itself: above ten a second from one caller, most lose their request ID.\n"));
+        .isEqualTo(new Result(ExitCode.NOT_FOUND, "",
+            "Error: No denial with the reference 'x' was found. Above ten denials per second from one caller, most are recorded without their request ID.\n"));
   }
 
   @Test
@@ -108,7 +108,7 @@ class AuditReportsTest {
     shell.run("policy simulate --without readers --since 2026-01-02");
     assertThat(nexus.requests.getLast()).contains("'since':'2026-01-02T00:00:00Z'");
     assertThat(shell.run("policy simulate --without readers --since 1.2").err())
-        .isEqualTo("Error: --since: '1.2' is a position, not a time.\n");
+        .isEqualTo("Error: --since: '1.2' is a log position, but a time is required.\n");
   }
 
   @Test
@@ -118,7 +118,8 @@ class AuditReportsTest {
     shell.run("policy list");
     assertThat(nexus.modes).containsExactly("1.7 null");
     assertThat(shell.run("policy delete readers --yes").err())
-        .isEqualTo("Error: nothing can be written as of 1.7: leave 'spike audit replay' first.\n");
+        .isEqualTo(
+            "Error: writes are not allowed while replaying the state as of 1.7; exit 'spike audit replay' first.\n");
     assertThat(nexus.requests).hasSize(1);
   }
 
@@ -138,12 +139,12 @@ class AuditReportsTest {
         + "'path':'x','rule':'policy readers version 1','count':3,'last':'2026-01-02T03:04:05Z'}],'accesses':9}")
         .answer("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
         .answer("/v1/acl/policy?action=list", 200, "{'policies':[]}");
-    String lost = "- spiffe://a/c loses secret get of x by policy readers version 1; asked for 3 times, last 2026-01-02T03:04:05Z\n";
+    String lost = "- spiffe://a/c loses secret get of x by policy readers version 1; requested 3 times, last 2026-01-02T03:04:05Z\n";
     assertThat(shell.run("policy", "simulate", "--file", file)).isEqualTo(new Result(ExitCode.CHANGES, lost, ""));
     assertThat(shell.run("policy", "simulate", "-f", file, "--format", "json").out()).startsWith("{\"gains\":false,");
     shell.input = "n\n".getBytes(UTF_8);
     Result refused = shell.run("policy", "apply", "--file", file, "--simulate");
-    assertThat(refused.out()).isEqualTo(lost + "Apply all the same? (y/N): Operation canceled.\n");
+    assertThat(refused.out()).isEqualTo(lost + "Apply anyway? (y/N): Operation canceled.\n");
     assertThat(nexus.requests).noneMatch(request -> request.startsWith("/v1/acl/policy {"));
     nexus.answer("/v1/acl/simulate", 200, "{'effects':[],'accesses':9}");
     assertThat(shell.run("policy", "simulate", "--without", "readers").exitCode()).isZero();
@@ -151,12 +152,12 @@ class AuditReportsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      audit diff               | --from is missing.
-      audit diff --from 1 -f y | differences are not available as YAML; -f json gives one object a line.
-      audit replay             | --to is missing.
-      audit replay --to 1.7 ls | the program stands behind --: spike audit replay --to 2h -- spike policy list
+      audit diff               | --from is required.
+      audit diff --from 1 -f y | this command does not support YAML; use -f json for one object per line.
+      audit replay             | --to is required.
+      audit replay --to 1.7 ls | put the program after --, for example: spike audit replay --to 2h -- spike policy list
       """)
-  void aMistakeIsOneSentence(String command, String sentence) {
-    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + sentence + "\n"));
+  void aMistakeIsOneSentence(String command, String message) {
+    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
   }
 }

@@ -111,7 +111,7 @@ class AwkwardValuesTest {
     same("env in a shell", name, value, inShell());
     Result docker = shell.run("secret", "get", path, "-f", "docker-env", "--env-names");
     if (value.contains("\n") || value.length() > DOCKER_LINE) {
-      assertThat(docker.err()).startsWith("Error: the value of '" + name + "' of " + path).contains("-f env");
+      assertThat(docker.err()).startsWith("Error: the value of '" + name + "' in " + path).contains("-f env");
     } else {
       same("docker-env", name, value + "\n", docker.out().split("=", 2)[1]);
     }

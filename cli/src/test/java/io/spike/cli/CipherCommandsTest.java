@@ -99,7 +99,7 @@ class CipherCommandsTest {
     Result result = shell.run("cipher decrypt -f old.blob -o out");
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.out()).isEmpty();
-    assertThat(result.err()).startsWith("Error: Invalid request: ").endsWith(" answered: it does not open.\n");
+    assertThat(result.err()).startsWith("Error: Invalid request: ").endsWith(" responded: it does not open.\n");
     assertThat(directory).isDirectoryContaining("glob:**/old.blob").isDirectoryNotContaining("glob:**/*out*");
     assertThat(shell.run("cipher decrypt -f old.blob -o old.blob").exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(directory.resolve("old.blob")).as("what was there is kept").isNotEmptyFile();
@@ -128,14 +128,14 @@ class CipherCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"cipher encrypt --plaintext %,--plaintext is not base64.",
-      "cipher encrypt --plaintext AA== -f in,--file does not go with --plaintext.",
-      "cipher decrypt --nonce AA== -f in,--file does not go with --nonce.",
-      "cipher decrypt --out=,flag '--out' of 'spike cipher decrypt' has an empty value; is a variable of your shell not set?",
+  @CsvSource({"cipher encrypt --plaintext %,--plaintext is not valid base64.",
+      "cipher encrypt --plaintext AA== -f in,--file cannot be used with --plaintext.",
+      "cipher decrypt --nonce AA== -f in,--file cannot be used with --nonce.",
+      "cipher decrypt --out=,flag '--out' of 'spike cipher decrypt' has an empty value; is a shell variable unset?",
       "cipher decrypt --version 256,--version: '256' is not a number from 0 to 255.",
       "cipher decrypt --version x,--version: 'x' is not a number from 0 to 255."})
-  void whatIsWrongOnTheCommandLineIsSaidBeforeAnythingIsOpened(String command, String sentence) {
-    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + sentence + "\n"));
+  void whatIsWrongOnTheCommandLineIsSaidBeforeAnythingIsOpened(String command, String message) {
+    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
     assertThat(shell.connections).hasValue(0);
   }
 
@@ -153,7 +153,7 @@ class CipherCommandsTest {
       sparse.setLength((1L << 30) + 30);
     }
     assertThat(shell.run("cipher encrypt -f huge").err()).isEqualTo(
-        "Error: the input is longer than 1073741824 bytes, which is more than any server takes at a time.\n");
+        "Error: the input is larger than the limit of 1073741824 bytes per request; split it.\n");
     assertThat(shell.run("cipher decrypt -f ../" + directory.getFileName() + "/none").exitCode())
         .isEqualTo(ExitCode.USAGE);
   }
@@ -190,7 +190,7 @@ class CipherCommandsTest {
       assertThat(nexus.requests.getLast()).isEqualTo(IMPORT + SENT);
     }
     nexus.answer(IMPORT, 200, "{'imported':false}");
-    assertDone(shell.run("operator import-cipher-key --tenant pepsi"), "The key was imported before.\n");
+    assertDone(shell.run("operator import-cipher-key --tenant pepsi"), "The key was already imported.\n");
     assertThat(nexus.requests.getLast()).startsWith(IMPORT + " {'tenant':'pepsi',");
   }
 
@@ -200,11 +200,11 @@ class CipherCommandsTest {
     for (String text : new String[]{SHARD_1, SHARD_1 + foreign, KEY.replace('1', '2')}) {
       shell.input = text.getBytes(UTF_8);
       assertThat(shell.run("operator import-cipher-key --check old.blob")).isEqualTo(new Result(
-          ExitCode.VERIFICATION_FAILED, "", "Error: the key does not open 'old.blob'; nothing was sent.\n"));
+          ExitCode.VERIFICATION_FAILED, "", "Error: the key does not decrypt 'old.blob'; nothing was imported.\n"));
     }
     shell.input = (SHARD_1 + SHARD_3).getBytes(UTF_8);
     assertThat(shell.run("operator import-cipher-key").err())
-        .startsWith("Error: shards do not say whether they belong together");
+        .startsWith("Error: a key combined from shards must be verified");
     assertThat(shell.connections).hasValue(0);
   }
 
@@ -214,7 +214,8 @@ class CipherCommandsTest {
     shell.input = text.getBytes(UTF_8);
     Result result = shell.run("operator import-cipher-key");
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(result.err()).startsWith("Error: the ").doesNotContain("0102", "af23");
+    assertThat(result.err()).containsPattern("^Error: (invalid key|the shards cannot be combined): ")
+        .doesNotContain("0102", "af23");
     assertThat(shell.connections).hasValue(0);
   }
 

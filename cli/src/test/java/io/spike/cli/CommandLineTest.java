@@ -17,24 +17,24 @@ class CommandLineTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      bogus                  | unknown command "bogus" for "spike"; 'spike help' lists what there is.
-      secret bogus           | unknown command "bogus" for "spike secret"; 'spike help secret' lists what there is.
-      secret metadata bogus  | unknown command "bogus" for "spike secret metadata"; 'spike help secret metadata' lists what there is.
+      bogus                  | unknown command "bogus" for "spike"; run 'spike help' for usage.
+      secret bogus           | unknown command "bogus" for "spike secret"; run 'spike help secret' for usage.
+      secret metadata bogus  | unknown command "bogus" for "spike secret metadata"; run 'spike help secret metadata' for usage.
       get a                  | unknown command "get" for "spike"; did you mean 'spike secret get' or 'spike secret metadata get' or 'spike policy get'?
       secret gte a           | unknown command "gte" for "spike secret"; did you mean 'spike secret get'?
       Status                 | unknown command "Status" for "spike"; did you mean 'spike status'?
-      help bogus             | unknown command "bogus" for "spike"; 'spike help' lists what there is.
-      --bogus                | unknown flag '--bogus' for 'spike'; 'spike help' lists what there is.
-      secret get a --bogus=secret | unknown flag '--bogus' for 'spike secret get'; 'spike help secret get' lists what there is.
-      secret get a --bogus   | unknown flag '--bogus' for 'spike secret get'; 'spike help secret get' lists what there is.
-      secret get a -v        | flag '--version' of 'spike secret get' needs a value.
-      status --addr          | flag '--addr' of 'spike status' needs a value.
-      status extra           | 'spike status' takes no argument 'extra'.
-      completion tcsh        | unknown shell 'tcsh'; there is bash, zsh and fish.
-      completion             | `'spike completion' takes bash|zsh|fish, not 0 arguments.`
+      help bogus             | unknown command "bogus" for "spike"; run 'spike help' for usage.
+      --bogus                | unknown flag '--bogus' for 'spike'; run 'spike help' for usage.
+      secret get a --bogus=secret | unknown flag '--bogus' for 'spike secret get'; run 'spike help secret get' for usage.
+      secret get a --bogus   | unknown flag '--bogus' for 'spike secret get'; run 'spike help secret get' for usage.
+      secret get a -v        | flag '--version' of 'spike secret get' requires a value.
+      status --addr          | flag '--addr' of 'spike status' requires a value.
+      status extra           | unexpected argument 'extra' for 'spike status'.
+      completion tcsh        | unknown shell 'tcsh'; use bash, zsh or fish.
+      completion             | `'spike completion' expects bash|zsh|fish, but got 0 arguments.`
       """)
-  void aMistakeIsOneSentenceThatNamesIt(String command, String sentence) {
-    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + sentence + "\n"));
+  void aMistakeIsOneSentenceThatNamesIt(String command, String message) {
+    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
   }
 
   @ParameterizedTest

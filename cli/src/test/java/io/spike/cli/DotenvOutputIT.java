@@ -54,7 +54,7 @@ class DotenvOutputIT {
         Result refused = shell.run("secret get a -f dotenv");
         assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(refused.out()).isEmpty();
-        assertThat(refused.err()).startsWith("Error: the value of 'K' of a cannot").doesNotContain("canary");
+        assertThat(refused.err()).startsWith("Error: the value of 'K' in a has quotes").doesNotContain("canary");
       }
     }
   }
@@ -106,7 +106,7 @@ class DotenvOutputIT {
         file.append(new String(variables.forDotenv(), StandardCharsets.UTF_8));
         written.put(key, value);
       } catch (CommandException e) {
-        assertThat(e).hasMessageContaining("cannot be written");
+        assertThat(e).hasMessageContaining("dotenv libraries parse differently");
       }
     }
     Files.writeString(directory.resolve(".env"), file);

@@ -110,7 +110,7 @@ class EnvFileTest {
   void backticksQuoteLiteralText() throws CommandException {
     assertThat(read("K=`it's \"${x}\" \\n # 1\n2` # comment\nJ=``\n"))
         .isEqualTo(Map.of("K", "it's \"${x}\" \\n # 1\n2", "J", ""));
-    assertThatThrownBy(() -> read("A=1\nK=`canary\n")).hasMessage("-, line 2: has a quote that does not end.");
+    assertThatThrownBy(() -> read("A=1\nK=`canary\n")).hasMessage("-, line 2: missing closing quote.");
   }
 
   @Test
@@ -121,19 +121,19 @@ class EnvFileTest {
         .containsEntry("B", "x").containsEntry("C", "").containsEntry("D", "localhost");
     assertThat(err.toString(UTF_8)).isEmpty();
     assertThat(read("K=1\nJ=2\nK=3\n")).isEqualTo(Map.of("K", "3", "J", "2"));
-    assertThat(err.toString(UTF_8)).isEqualTo("spike: -: line 3 replaces the value that line 1 gives K\n");
+    assertThat(err.toString(UTF_8)).isEqualTo("spike: -: line 3 overrides the value from line 1 for K\n");
   }
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      K=${canary}           | refers by ${...} to what no line before it gives; in single quotes it is taken as it is
-      K="$(canary)"         | has what a shell would run as a command; in single quotes it is taken as it is
-      K="canary" x          | has text behind the closing quote
-      K="canary             | has a quote that does not end
-      K=“canary”            | begins with a typographic quote; write ' or "
-      K=-----BEGIN KEY----- | a value of several lines needs quotes around it
-      canary                | is not of the form KEY=value
-      my canary=v           | is not of the form KEY=value
+      K=${canary}           | ${...} refers to a key that no earlier line defines; use single quotes for a literal value
+      K="$(canary)"         | command substitution is not supported; use single quotes for a literal value
+      K="canary" x          | unexpected text after the closing quote
+      K="canary             | missing closing quote
+      K=“canary”            | the value starts with a typographic quote; use ' or "
+      K=-----BEGIN KEY----- | a multi-line value must be quoted
+      canary                | expected KEY=value
+      my canary=v           | expected KEY=value
       """)
   void whatToolsReadDifferentlyIsRefusedWithItsLineAndWithoutItsText(String line, String reason) {
     assertThatThrownBy(() -> read("# first\n\n" + line + "\n")).isInstanceOf(CommandException.class)
@@ -143,12 +143,12 @@ class EnvFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "\n\n", "# nothing\n"})
   void aFileWithoutValuesIsRefused(String file) {
-    assertThatThrownBy(() -> read(file)).hasMessage("-: has no line of the form KEY=value.");
+    assertThatThrownBy(() -> read(file)).hasMessage("-: contains no KEY=value lines.");
   }
 
   @Test
   void whatIsNotUtf8IsNamedByItsLine() {
     assertThatThrownBy(() -> read("A=b\nK=schlüssel\n".getBytes(StandardCharsets.ISO_8859_1)))
-        .hasMessage("-, line 2: is not UTF-8: save the file as UTF-8.");
+        .hasMessage("-, line 2: invalid UTF-8; save the file as UTF-8.");
   }
 }

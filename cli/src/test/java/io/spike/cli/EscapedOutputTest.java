@@ -47,7 +47,7 @@ class EscapedOutputTest {
   @Test
   void anErrorIsOneEscapedLine() {
     assertThat(Shell.real().run("status", HOSTILE).err())
-        .isEqualTo("Error: 'spike status' takes no argument '" + ESCAPED + "'.\n");
+        .isEqualTo("Error: unexpected argument '" + ESCAPED + "' for 'spike status'.\n");
   }
 
   @Test

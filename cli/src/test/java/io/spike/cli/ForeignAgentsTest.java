@@ -39,8 +39,9 @@ class ForeignAgentsTest {
   @ValueSource(strings = {"nexus", "keeper", "bootstrap", "dev --port 1024 --data data"})
   void whoeverHoldsKeysRefusesAnAgentOfTheEnvironment(String command) throws Exception {
     assertThat(said(List.of(), Map.of("JAVA_TOOL_OPTIONS", agent() + "=token=canary"), command)).containsOnlyOnce(
-        "JAVA_TOOL_OPTIONS lets a foreign agent into a process that holds keys (" + agent() + "); take it out, or set"
-            + " SPIKE_ALLOW_AGENTS=true if it is wanted")
+        "JAVA_TOOL_OPTIONS loads an external agent into a process that holds keys (" + agent()
+            + "); remove the option, or set"
+            + " SPIKE_ALLOW_AGENTS=true to allow it")
         .hasLineCount(2);
   }
 
@@ -48,16 +49,16 @@ class ForeignAgentsTest {
   void anAgentInAFileOfOptionsIsSeenToo() throws Exception {
     Path options = Files.writeString(directory.resolve("options"), agent());
     assertThat(said(List.of(), Map.of("JDK_JAVA_OPTIONS", "@" + options), "keeper"))
-        .contains("JDK_JAVA_OPTIONS lets a foreign agent");
+        .contains("JDK_JAVA_OPTIONS loads an external agent");
   }
 
   /** It then goes as far as the Workload API, which is none. */
   @Test
   void anAgentThatIsWantedIsLetIn() throws Exception {
     assertThat(said(List.of(), Map.of("JAVA_TOOL_OPTIONS", agent(), "SPIKE_ALLOW_AGENTS", "true"), "keeper"))
-        .contains("no Workload API").doesNotContain("foreign");
+        .contains("no Workload API").doesNotContain("external agent");
     assertThat(said(List.of(agent()), Map.of("JAVA_TOOL_OPTIONS", "-Dany=thing"), "keeper"))
-        .contains("no Workload API").doesNotContain("foreign");
+        .contains("no Workload API").doesNotContain("external agent");
   }
 
   private String agent() throws IOException {

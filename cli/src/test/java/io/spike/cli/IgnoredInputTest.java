@@ -33,7 +33,7 @@ class IgnoredInputTest {
         String name = flag.names().getLast();
         String[] words = (command.pathBelowTop() + " " + name + " a " + name + " b").split(" ");
         if (flag.repetition() == Flag.Repetition.SINGLE) {
-          assertThat(flag.description()).as(command.path() + " " + name).doesNotContain("be repeated", "given again");
+          assertThat(flag.description()).as(command.path() + " " + name).doesNotContain("repeatable", "be repeated");
           assertThatThrownBy(() -> Parser.parse(CommandTree.whole(), words)).hasMessageContaining("more than once");
         } else {
           assertThat(Parser.parse(CommandTree.whole(), words).list(name)).containsExactly("a", "b");
@@ -49,14 +49,14 @@ class IgnoredInputTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       secret put a k=1 k=2                                  | the key 'k' is given more than once
-      secret get a --env-names                              | --env-names needs -f env
-      policy get a --name b                                 | name different policies
-      policy create --name a --tenant b                     | --tenant needs --template
+      secret get a --env-names                              | --env-names requires -f env
+      policy get a --name b                                 | specify different policies
+      policy create --name a --tenant b                     | --tenant requires --template
       tenant create a --label k=1 --label k=2               | --label sets 'k' more than once
       tenant update a --limit secrets=1 --limit secrets=2   | --limit sets 'secrets' more than once
       tenant spire-entries a --as yaml --parent spiffe://a/b | --parent has no effect
-      operator import --from https://a --mount kv           | --mount needs --from-vault
-      operator import --from https://a --from-vault http://b | --from-vault does not go with --from
+      operator import --from https://a --mount kv           | --mount requires --from-vault
+      operator import --from https://a --from-vault http://b | --from-vault cannot be used with --from
       --version status                                      | '--version' has no effect on 'spike status'
       """)
   void inputWithoutEffectIsRejectedBeforeAnyRequest(String command, String message) {
@@ -81,7 +81,7 @@ class IgnoredInputTest {
     for (String broken : new String[]{"{\"a\": 1,\n\"k\": canary}", "{}\n{\"k\": \"canary\"}"}) {
       shell.input = broken.getBytes(UTF_8);
       assertThat(shell.run("secret put a -").err())
-          .isEqualTo("Error: -, line 2: is no JSON object of keys and values.\n");
+          .isEqualTo("Error: -, line 2: expected a JSON object of keys and values.\n");
     }
   }
 }

@@ -91,12 +91,12 @@ class ImportCommandTest {
   void liveVersionsArriveWithTheirNumbersAndTimesAndADeletedOneIsToldAsNotCarried() {
     twoVersionsAndADeletedOne();
     assertThat(run("")).isEqualTo(new Result(ExitCode.CONFLICT, """
-                  CARRIED  ALREADY THERE  NOT CARRIED
-        versions  2        0              1
-        policies  0        0              0
+                  IMPORTED  ALREADY PRESENT  NOT IMPORTED
+        versions  2         0                1
+        policies  0         0                0
 
-        NOT CARRIED           WHY
-        secret a/b version 2  it is deleted there, and SPIKE gives nothing of deleted versions
+        NOT IMPORTED          REASON
+        secret a/b version 2  it is deleted in the source, and SPIKE does not return deleted versions
         """, ""));
     assertThat(imports()).containsExactly(sent("a/b", 1, "2026-01-01T00:00:00Z", false),
         sent("a/b", 3, "2026-01-03T00:00:00.5Z", false));
@@ -122,9 +122,9 @@ class ImportCommandTest {
     here.answer(LINT, 200, "{'findings':[],'unchecked':0}");
     Result result = run(" --dry-run");
     assertThat(result.out()).startsWith("""
-                  WOULD BE CARRIED  ALREADY THERE  NOT CARRIED
-        versions  2                 0              1
-        policies  1                 0              0
+                  TO IMPORT  ALREADY PRESENT  NOT IMPORTED
+        versions  2          0                1
+        policies  1          0                0
         """);
     assertThat(imports()).hasSize(2).allSatisfy(request -> assertThat(request).endsWith("'dryRun':true}"));
     assertThat(here.requests).noneMatch(request -> request.startsWith(PUT_POLICY + " "));
@@ -143,7 +143,7 @@ class ImportCommandTest {
     Result result = run("");
     assertThat(imports()).containsExactly(sent("a", 2, "2026-01-02T00:00:00.2Z", false),
         sent("a", 3, "2026-01-03T00:00:00.3Z", false));
-    assertThat(result.out()).contains("versions  2        0              1\n").contains("secret a version 1  it is");
+    assertThat(result.out()).contains("versions  2         0                1\n").contains("secret a version 1  it is");
   }
 
   @Test
@@ -156,7 +156,8 @@ class ImportCommandTest {
         sent("a", 2, "2026-01-01T00:00:00Z", false));
     assertThat(result.exitCode()).isEqualTo(ExitCode.CONFLICT);
     assertThat(result.out())
-        .contains("secret a     when its versions were written does not come out; they have the time of the secret\n");
+        .contains(
+            "secret a      the source does not report when its versions were written; they get the secret's timestamp\n");
   }
 
   @Test
@@ -168,7 +169,7 @@ class ImportCommandTest {
             + "{'name':'q','spiffiedPattern':'x','pathPattern':'y','permissions':['list','read']},"
             + "{'name':'r','spiffiedPattern':'x','pathPattern':'y','permissions':['read']}]}");
     here.answer(sent("a/b", 1, "2026-01-01T00:00:00Z", false), 409, "{'err':'entity_exists'}", "X-Spike-Message",
-        "version 1 is here with other values")
+        "version 1 already exists with different values")
         .answer(PUT_POLICY, 400, "{'err':'api_bad_request'}", "X-Spike-Message", "permissions must not be empty")
         .answer(POLICIES, 200, "{'policies':[{'name':'q','spiffiedPattern':'x','pathPattern':'y',"
             + "'permissions':['read','list']},{'name':'r','spiffiedPattern':'z','pathPattern':'y','permissions':[]}]}");
@@ -176,17 +177,17 @@ class ImportCommandTest {
     assertThat(result.exitCode()).isEqualTo(ExitCode.CONFLICT);
     String node = here.address().getAuthority();
     assertThat(result.out()).isEqualTo("""
-                  CARRIED  ALREADY THERE  NOT CARRIED
-        versions  1        0              2
-        policies  0        1              2
+                  IMPORTED  ALREADY PRESENT  NOT IMPORTED
+        versions  1         0                2
+        policies  0         1                2
 
-        NOT CARRIED           WHY
-        secret a/b version 2  it is deleted there, and SPIKE gives nothing of deleted versions
-        secret a/b version 1  here: NODE answered: version 1 is here with other values
-        secret gone           no version of it is live, and SPIKE gives nothing of deleted ones
-        secret no             the source denies it
-        policy p              here: NODE answered: permissions must not be empty
-        policy r              another policy of this name is in force here
+        NOT IMPORTED          REASON
+        secret a/b version 2  it is deleted in the source, and SPIKE does not return deleted versions
+        secret a/b version 1  rejected by this cluster: NODE responded: version 1 already exists with different values
+        secret gone           it has no live version, and SPIKE does not return deleted versions
+        secret no             the source denied access
+        policy p              rejected by this cluster: NODE responded: permissions must not be empty
+        policy r              a different policy with this name already exists in this cluster
         """.replace("NODE", node));
   }
 
@@ -195,7 +196,7 @@ class ImportCommandTest {
     twoVersionsAndADeletedOne();
     source.answer(GET + asked("a/b", 1), 500, "{'err':'api_internal_error'}");
     assertThat(run("").out()).contains("secret a/b version 1  the source: ")
-        .contains("; later versions of it were left as well\n");
+        .contains("; later versions were also skipped\n");
     assertThat(imports()).isEmpty();
   }
 
@@ -212,7 +213,7 @@ class ImportCommandTest {
     source.answer(LIST, 401, "{'err':'access_unauthorized'}");
     result = run("");
     assertThat(result.exitCode()).isEqualTo(ExitCode.DENIED);
-    assertThat(result.out()).endsWith("\nThe import did not come to its end: the source stopped it.\n");
+    assertThat(result.out()).endsWith("\nThe import did not finish: the source returned an error.\n");
   }
 
   @Test
@@ -220,18 +221,18 @@ class ImportCommandTest {
     source.answer(LIST, 200, "{'keys':['a']}").answer(METADATA, 200, metadata(2, 1, 1,
         version(1, "2026-01-01T00:00:00Z", "null"), version(2, "2026-01-02T00:00:00Z", "null")))
         .answer(GET + asked("a", 2), 200, "{'data':null}");
-    assertThat(run("").out()).contains("secret a version 1  the secret keeps 1 versions\n");
+    assertThat(run("").out()).contains("secret a version 1  the secret keeps at most 1 versions\n");
     assertThat(imports()).singleElement().asString().contains("'version':2,'values':null,");
   }
 
   @Test
   void aSourceMustBeNamedAndARequestIdMeansNothing() {
     assertThat(shell.run("operator import").exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(run(" --request-id x").err()).contains("can be repeated as it is");
+    assertThat(run(" --request-id x").err()).contains("already safe to retry");
     assertThat(run("").out()).isEqualTo("""
-                  CARRIED  ALREADY THERE  NOT CARRIED
-        versions  0        0              0
-        policies  0        0              0
+                  IMPORTED  ALREADY PRESENT  NOT IMPORTED
+        versions  0         0                0
+        policies  0         0                0
         """);
   }
 }

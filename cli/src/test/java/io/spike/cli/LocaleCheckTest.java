@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What is typed arrives as it is, or nothing is done: {@code spike} as a process, without its launcher. */
 class LocaleCheckTest {
 
-  private static final String NO_LOCALE = " has characters that Java can read in a UTF-8 locale alone: set LC_ALL=C.UTF-8,"
-      + " or another one that 'locale -a' lists.\n";
+  private static final String NO_LOCALE = " contains non-ASCII characters, which require a UTF-8 locale;"
+      + " set LC_ALL=C.UTF-8 or another UTF-8 locale from 'locale -a'.\n";
 
   private static final String NONE = "UNUSED=";
 
@@ -30,7 +30,8 @@ class LocaleCheckTest {
 
   @Test
   void bytesThatAreNotUtf8AreRefusedInAnyLocale() throws Exception {
-    assertThat(said(Map.of("LC_ALL", "C.UTF-8"), "p\\344ss", NONE)).isEqualTo("Error: argument 4 is not UTF-8.\n");
+    assertThat(said(Map.of("LC_ALL", "C.UTF-8"), "p\\344ss", NONE))
+        .isEqualTo("Error: argument 4 is not valid UTF-8.\n");
   }
 
   @Test

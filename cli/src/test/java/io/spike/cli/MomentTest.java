@@ -40,7 +40,8 @@ class MomentTest {
       "2026-12-23 10:12:61 UTC", "2026-12-23T10:12:15 CET"})
   void anythingElseIsToldTheForms(String text) {
     assertThatThrownBy(() -> Moment.parse(text, NOON)).isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("'" + text + "' is neither").hasMessageContainingAll("1.42", "2026-01-02T03:04:05Z",
+        .hasMessageStartingWith("'" + text + "' is not a log position or a time").hasMessageContainingAll("1.42",
+            "2026-01-02T03:04:05Z",
             "'2026-01-02 03:04:05 UTC'", "2026-01-02 or 2h");
   }
 

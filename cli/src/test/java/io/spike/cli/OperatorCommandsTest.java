@@ -82,7 +82,7 @@ class OperatorCommandsTest {
     Files.writeString(shards.resolve("notes"), "kept");
     Result refused = shell.run("operator recover");
     assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(refused.err()).contains(shards + " is not empty; with --force");
+    assertThat(refused.err()).contains(shards + " is not empty; use --force");
     assertThat(nexus.requests).as("nobody is asked for shards that nobody could keep").isEmpty();
 
     nexus.answer(RECOVER, 401, "{'shards':null,'err':'access_unauthorized'}");
@@ -107,8 +107,8 @@ class OperatorCommandsTest {
     assertThat(partial.out()).contains("Shards collected:  1\n", "Shards remaining:  1\n");
     assertThat(nexus.requests).containsExactly(RESTORE + " {'id':2,'shard':" + numbers(171) + "}");
 
-    nexus.answer(RESTORE, 200, "{'collected':1,'remaining':1,'restored':false,'note':'shard 2 was given before'}");
-    assertThat(shell.run("operator restore").err()).isEqualTo("spike: shard 2 was given before\n");
+    nexus.answer(RESTORE, 200, "{'collected':1,'remaining':1,'restored':false,'note':'shard 2 was already submitted'}");
+    assertThat(shell.run("operator restore").err()).isEqualTo("spike: shard 2 was already submitted\n");
     nexus.answer(RESTORE, 200, "{'collected':2,'remaining':0,'restored':true}");
     assertThat(shell.run("operator restore").out()).contains("SPIKE is now restored and ready to use.");
   }
@@ -118,15 +118,15 @@ class OperatorCommandsTest {
     shell.input = "spike:2:secret".getBytes(UTF_8);
     Result malformed = shell.run("operator restore");
     assertThat(malformed.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(malformed.err()).contains("this is no recovery shard").doesNotContain("secret");
+    assertThat(malformed.err()).contains("invalid recovery shard").doesNotContain("secret");
     assertThat(nexus.requests).isEmpty();
 
     shell.input = text(2, "ab").getBytes(UTF_8);
     nexus.answer(RESTORE, 400, "{'collected':0,'remaining':0,'restored':false,'err':'api_bad_request'}",
-        "X-Spike-Message", "shard 2 is not of the deal of root epoch 1");
+        "X-Spike-Message", "shard 2 is not valid for root epoch 1");
     Result wrong = shell.run("operator restore");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(wrong.err()).contains("shard 2 is not of the deal of root epoch 1").doesNotContain("abab");
+    assertThat(wrong.err()).contains("shard 2 is not valid for root epoch 1").doesNotContain("abab");
     assertThat(shell.run("operator restore " + text(2, "ab")).exitCode()).as("never on the command line")
         .isEqualTo(ExitCode.USAGE);
   }
@@ -135,11 +135,11 @@ class OperatorCommandsTest {
   void rotateRootSaysWhichEpochIsCurrentAndWhatTheRotationWaitsFor() {
     nexus.answer(ROTATE, 200, "{'epoch':2,'rotation':'waits for something'}");
     Result rotated = shell.run("operator rotate root");
-    assertThat(rotated.out()).isEqualTo("The root key of epoch 2 is current: waits for something.\n");
-    assertThat(rotated.err()).contains("existing backups open only with the old recovery shards");
+    assertThat(rotated.out()).isEqualTo("The root key is now at epoch 2: waits for something.\n");
+    assertThat(rotated.err()).contains("existing backups can be decrypted only with the old recovery shards");
     nexus.answer(ROTATE, 200, "{'epoch':3}");
     assertThat(shell.run("operator rotate root --drop-old-recovery").out())
-        .isEqualTo("The root key of epoch 3 is current.\n");
+        .isEqualTo("The root key is now at epoch 3.\n");
     assertThat(nexus.requests).containsExactly(ROTATE + " {'key':'root','tenant':'','dropOldRecovery':false}",
         ROTATE + " {'key':'root','tenant':'','dropOldRecovery':true}");
     nexus.answer(ROTATE, 409, "{'epoch':0,'err':'entity_exists'}", "X-Spike-Message", "it is being rotated already");
@@ -181,7 +181,7 @@ class OperatorCommandsTest {
     shell.input = new byte[0];
     Result unanswered = shell.run("operator seal");
     assertThat(unanswered.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(unanswered.err()).contains("there is no answer on standard input; --yes goes on without.");
+    assertThat(unanswered.err()).contains("no confirmation on standard input; use --yes to skip the prompt.");
     assertThat(nexus.requests).isEmpty();
     assertThat(shell.run("operator seal --yes").out()).isEqualTo("The cluster is sealed.\n");
     assertThat(shell.run("operator unseal").out()).isEqualTo("The cluster is unsealed.\n");
@@ -201,16 +201,17 @@ class OperatorCommandsTest {
         + member("nexus-2", "joining", "it has 3 of 7 entries") + "," + member("nexus-3", "asking", "let it join")
         + "]}");
     Result votes = shell.run("operator members promote nexus-1");
-    assertThat(votes.out()).isEqualTo("Node nexus-1 votes.\n");
+    assertThat(votes.out()).isEqualTo("Node nexus-1 is a voter.\n");
     assertThat(votes.exitCode()).isEqualTo(ExitCode.OK);
     Result joins = shell.run("operator members promote nexus-2");
-    assertThat(joins.err()).contains("nexus-2 gets its vote by itself", "it has 3 of 7 entries").hasLineCount(1);
+    assertThat(joins.err()).contains("nexus-2 will become a voter automatically", "it has 3 of 7 entries")
+        .hasLineCount(1);
     assertThat(joins.exitCode()).isEqualTo(ExitCode.CONFLICT);
     Result asks = shell.run("operator members promote nexus-3");
-    assertThat(asks.err()).contains("nexus-3 has no vote: let it join").hasLineCount(1);
+    assertThat(asks.err()).contains("nexus-3 is not a voter: let it join").hasLineCount(1);
     assertThat(asks.exitCode()).isEqualTo(ExitCode.CONFLICT);
     Result unknown = shell.run("operator members promote nexus-9");
-    assertThat(unknown.err()).contains("no member 'nexus-9'").hasLineCount(1);
+    assertThat(unknown.err()).contains("'nexus-9' is not a member").hasLineCount(1);
     assertThat(unknown.exitCode()).isEqualTo(ExitCode.CONFLICT);
   }
 }

@@ -113,18 +113,18 @@ class OperatorLogTest {
     thread.interrupt();
     Result result = following.get(10, TimeUnit.SECONDS);
     assertThat(result.out()).contains("SecretWritten").hasLineCount(1);
-    assertThat(result.err()).startsWith("spike: the log is not there, and is asked for again: ");
+    assertThat(result.err()).startsWith("spike: the log is unavailable, retrying: ");
   }
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      operator log --from 0        | --from: '0' is not a position such as 1.42, or a sequence from 1.
-      operator log --to x          | --to: 'x' is not a position such as 1.42, or a sequence from 1.
-      operator log -f yaml         | the log is not available as YAML; -f json gives one object a line.
-      operator log --follow --to 3 | --follow does not go with --to.
+      operator log --from 0        | --from: '0' is not a log position such as 1.42 or a sequence number of 1 or more.
+      operator log --to x          | --to: 'x' is not a log position such as 1.42 or a sequence number of 1 or more.
+      operator log -f yaml         | this command does not support YAML; use -f json for one object per line.
+      operator log --follow --to 3 | --follow cannot be used with --to.
       """)
-  void aMistakeIsOneSentence(String command, String sentence) {
-    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + sentence + "\n"));
+  void aMistakeIsOneSentence(String command, String message) {
+    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
     assertThat(shell.connections).hasValue(0);
   }
 }

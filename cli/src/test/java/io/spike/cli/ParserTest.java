@@ -47,7 +47,7 @@ class ParserTest {
     assertThat(Parser.parse(run, new String[]{"--tenant", ""}).value("--tenant", "x")).isEmpty();
     for (String[] words : new String[][]{{"--number="}, {"--number", ""}, {"-n", ""}}) {
       assertThatThrownBy(() -> Parser.parse(run, words))
-          .hasMessage("flag '--number' of 'run' has an empty value; is a variable of your shell not set?");
+          .hasMessage("flag '--number' of 'run' has an empty value; is a shell variable unset?");
     }
   }
 
@@ -75,15 +75,15 @@ class ParserTest {
       bogus            | unknown command "bogus" for "top"
       get -x           | unknown flag '-x' for 'top get'
       get --secret=val | unknown flag '--secret' for 'top get'
-      get -v           | flag '--version' of 'top get' needs a value.
+      get -v           | flag '--version' of 'top get' requires a value.
       get --quiet=yes  | flag '--quiet' of 'top get' takes no value.
       get -qv          | flag '--quiet' of 'top get' takes no value.
       get -v 1 -v 2    | flag '--version' of 'top get' is given more than once with different values
       --help get       | flag '--help' has no effect on 'top get'
       --version        | unknown flag '--version' for 'top'
       """)
-  void whatIsWrongIsNamed(String line, String sentence) {
-    assertThatThrownBy(() -> parse(line)).isInstanceOf(CommandException.class).hasMessageStartingWith(sentence)
+  void whatIsWrongIsNamed(String line, String message) {
+    assertThatThrownBy(() -> parse(line)).isInstanceOf(CommandException.class).hasMessageStartingWith(message)
         .hasMessageNotContaining("val;");
   }
 
@@ -99,6 +99,6 @@ class ParserTest {
     Parsed given = Parser.parse(run, new String[]{"--n=4,5", "--n", "6", "--x", "y", "--file", "f"});
     assertThat(given.numbers("--n")).containsExactly(4, 5, 6);
     assertThat(given.file("--file")).isEqualTo(Path.of("f"));
-    assertThatThrownBy(() -> given.number("--x")).hasMessage("--x is 'y', not a whole number.");
+    assertThatThrownBy(() -> given.number("--x")).hasMessage("--x must be a whole number, not 'y'.");
   }
 }

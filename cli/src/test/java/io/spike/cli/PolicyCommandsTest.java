@@ -99,7 +99,7 @@ class PolicyCommandsTest {
         + "'spiffeidPattern':'^spiffe://example\\\\.org/tenant/coca/admin$','pathPattern':'^tenants/coca/.*$',"
         + "'permissions':['read','list'],'cas':0}");
     assertThat(shell.run("policy create --template tenant-admin").err())
-        .isEqualTo("Error: --tenant must name a tenant: 1 to 63 small letters, digits and hyphens.\n");
+        .isEqualTo("Error: --tenant must be a tenant name: 1 to 63 lowercase letters, digits and hyphens.\n");
     assertThat(shell.run("policy create --template tenant-king --tenant coca").err())
         .isEqualTo("Error: --template must be one of tenant-workload-read, tenant-workload-write, tenant-admin.\n");
   }
@@ -113,12 +113,12 @@ class PolicyCommandsTest {
         "Error: [access_invalid_permission] invalid permission: 'x'. valid permissions: 'read, write, list, execute, super'\n");
     assertThat(shell.run("policy create --name " + "p".repeat(251) + rest + "read").err())
         .isEqualTo("Error: name must be at most 250 bytes long, not 251.\n");
-    assertThat(shell.run("policy get").err()).isEqualTo("Error: Invalid input provided: name the policy.\n");
+    assertThat(shell.run("policy get").err()).isEqualTo("Error: Invalid input provided: a policy name is required.\n");
     assertThat(shell.run("policy list --path-pattern a --spiffeid-pattern b").exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(shell.run("policy apply --prune" + " --name p1" + rest + "read").err())
-        .isEqualTo("Error: --prune needs --file.\n");
+        .isEqualTo("Error: --prune requires --file.\n");
     assertThat(shell.run("policy apply -f x --request-id 7").err())
-        .isEqualTo("Error: --request-id does not go with --file, which can be repeated as it is.\n");
+        .isEqualTo("Error: --request-id cannot be used with --file, which is already safe to retry.\n");
     assertThat(shell.connections).hasValue(0);
   }
 
@@ -165,7 +165,7 @@ class PolicyCommandsTest {
     nexus.answer(history + " {'name':'p1','from':9}", 200,
         "{'changes':[{'version':11,'deleted':false,'position':'1.9'," + admin + "]}");
     assertDone(shell.run("policy history p1"), """
-        VERSION  WHAT     POSITION  TIME                  BY
+        VERSION  CHANGE   POSITION  TIME                  BY
         12       deleted  1.57      2026-01-02T03:05:00Z  spiffe://a/admin
         12       written  1.42      2026-01-02T03:05:00Z  spiffe://a/admin
         11       written  1.9       2026-01-02T03:05:00Z  spiffe://a/admin
@@ -184,7 +184,8 @@ class PolicyCommandsTest {
         """);
     nexus.answer(history + " {'name':'p2','from':0}", 404, "{'err':'api_not_found'}");
     assertThat(shell.run("policy history p2").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
-    assertThat(shell.run("policy history").err()).isEqualTo("Error: Invalid input provided: name the policy.\n");
+    assertThat(shell.run("policy history").err())
+        .isEqualTo("Error: Invalid input provided: a policy name is required.\n");
   }
 
   @Test
@@ -261,7 +262,7 @@ class PolicyCommandsTest {
     assertDone(shell.run("policy apply -f p1.yaml --prune --dry-run"), "  p1\n" + shown);
     shell.input = "n\n".getBytes(UTF_8);
     assertDone(shell.run("policy apply -f p1.yaml --prune"),
-        shown + "Delete 1 policy that no file names? (y/N): Operation canceled.\n");
+        shown + "Delete 1 policy that is not in the files? (y/N): Operation canceled.\n");
     assertThat(nexus.requests).noneMatch(request -> request.startsWith(DELETE));
     assertDone(shell.run("policy apply -f p1.yaml --prune --yes"),
         shown + "Policy 'p1' applied successfully\nPolicy 'p2' deleted\n");
@@ -279,10 +280,10 @@ class PolicyCommandsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      name: p~name: q~           | -, line 2: is not YAML: found duplicate key name
+      name: p~name: q~           | -, line 2: invalid YAML: found duplicate key name
       name: p~pathPattern: 'x~~  | that starts on line 2
-      {"name": "p",~"a" "b"}     | -, line 2: is not YAML
-      name: p~x: \1y~            | -, line 2: is not YAML: it has a control character
+      {"name": "p",~"a" "b"}     | -, line 2: invalid YAML
+      name: p~x: \1y~            | -, line 2: invalid YAML: control characters are not allowed
       ~~name: p~effect: deny~    | -, line 3: unknown field 'effect'
       []                         | -: is empty; expected a policy
       """)
@@ -296,23 +297,23 @@ class PolicyCommandsTest {
   void aBadFileIsNamedAndNothingIsSent() throws IOException {
     file("p.yaml", "name: p\nspiffeidPattern: \"^spiffe://a\\.b$\"\n");
     assertThat(shell.run("policy apply -f p.yaml").err())
-        .startsWith("Error: " + directory.resolve("p.yaml") + ", line 2: is not YAML: ");
+        .startsWith("Error: " + directory.resolve("p.yaml") + ", line 2: invalid YAML: ");
     file("p.yaml", "name: p\nspiffeidPattern: ^spiffe://a$\npathPattern: ^x$\n");
     assertThat(shell.run("policy apply -f p.yaml").err())
-        .isEqualTo("Error: " + directory.resolve("p.yaml") + ", line 1: permissions must be a list, and not empty.\n");
+        .isEqualTo("Error: " + directory.resolve("p.yaml") + ", line 1: permissions must be a non-empty list.\n");
     file("p.yaml", "- p\n");
     assertThat(shell.run("policy apply -f p.yaml").err())
-        .isEqualTo("Error: " + directory.resolve("p.yaml") + ", line 1: a policy must be a map of its fields.\n");
+        .isEqualTo("Error: " + directory.resolve("p.yaml") + ", line 1: a policy must be a map of fields.\n");
     Files.write(directory.resolve("p.yaml"), "name: pässe\n".getBytes(StandardCharsets.ISO_8859_1));
     assertThat(shell.run("policy apply -f p.yaml").err())
-        .isEqualTo("Error: " + directory.resolve("p.yaml") + ", line 1: is not UTF-8: save the file as UTF-8.\n");
+        .isEqualTo("Error: " + directory.resolve("p.yaml") + ", line 1: invalid UTF-8; save the file as UTF-8.\n");
     assertThat(shell.run("policy apply --file none.yaml").err())
         .isEqualTo("Error: Error reading policy file: [fs_file_open_failed] file none.yaml does not exist\n");
     String sound = "name: p\nspiffeidPattern: ^spiffe://a$\npathPattern: ^x$\npermissions: [read]\n";
     file("d/1.yaml", sound);
     file("d/2.yaml", sound);
     assertThat(shell.run("policy apply -f d").err())
-        .isEqualTo("Error: " + directory.resolve("d/2.yaml") + ", line 1: policy 'p' is there a second time.\n");
+        .isEqualTo("Error: " + directory.resolve("d/2.yaml") + ", line 1: policy 'p' is defined more than once.\n");
     assertThat(shell.connections).hasValue(0);
   }
 
@@ -327,10 +328,10 @@ class PolicyCommandsTest {
     assertDone(shell.run(ask + " -f yaml"), "allowed: true\nreason: policy p1 version 3\npolicy:\n  name: p1\n"
         + "  version: 3\n  position: \"1.42\"\nnear: []\n");
     nexus.answer(explain, 200, "{'allowed':false,'reason':'no policy allows read','policy':null,'near':["
-        + "{'name':'p2','version':1,'position':'1.40','missing':'does not permit it'}]}");
+        + "{'name':'p2','version':1,'position':'1.40','missing':'does not grant this permission'}]}");
     Result denied = shell.run(ask);
     assertThat(denied.out()).isEqualTo(
-        "Denied: no policy allows read\n  policy p2 version 1, written at 1.40, does not permit it\n");
+        "Denied: no policy allows read\n  policy p2 version 1, written at 1.40, does not grant this permission\n");
     assertThat(denied.exitCode()).isEqualTo(ExitCode.DENIED);
     assertThat(shell.run(ask + " --format json").out()).isEqualTo("""
         {
@@ -342,12 +343,12 @@ class PolicyCommandsTest {
               "name": "p2",
               "version": 1,
               "position": "1.40",
-              "missing": "does not permit it"
+              "missing": "does not grant this permission"
             }
           ]
         }
         """);
-    assertThat(shell.run("policy explain --path db --action read").err()).isEqualTo("Error: --spiffeid is missing.\n");
+    assertThat(shell.run("policy explain --path db --action read").err()).isEqualTo("Error: --spiffeid is required.\n");
     assertThat(shell.run("policy explain --spiffeid a --path db --action get").err())
         .startsWith("Error: [access_invalid_permission] invalid permission: 'get'");
   }
@@ -377,7 +378,7 @@ class PolicyCommandsTest {
         "{'findings':[{'policy':'p1','rule':'unescaped-dot','text':'a dot'}],'unchecked':0}");
     String said = "spike: p1: unescaped-dot: a dot\n";
     assertThat(shell.run("policy apply -f p1.yaml --strict")).isEqualTo(new Result(ExitCode.USAGE, "",
-        said + "Error: nothing was changed: --strict refuses what is probably not meant.\n"));
+        said + "Error: nothing was changed: there are lint findings and --strict is set.\n"));
     assertThat(nexus.requests).hasSize(1);
     assertThat(shell.run("policy apply -f p1.yaml"))
         .isEqualTo(new Result(ExitCode.OK, "Policy 'p1' applied successfully\n", said));

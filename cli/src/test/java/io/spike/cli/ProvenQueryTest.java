@@ -100,8 +100,8 @@ class ProvenQueryTest {
 
     String query = "--path 'db/creds' --from 4 --to " + answers;
     assertThat(verify().out()).contains("Query      " + query + "\n",
-        "Found      2, marked * among all that the log tells there\n",
-        "Entries    4 to " + answers + ", all of them", "\n6 *        ", "\n4          ")
+        "Found      2, marked * among all records in the range\n",
+        "Entries    4 to " + answers + ", complete", "\n6 *        ", "\n4          ")
         .containsPattern("\n" + answers + " +[^*\n]* db/other ")
         .containsPattern("\n" + answers + " \\* +[^\n]* db/creds ");
     assertThat(python()).startsWith("0 proven").contains("found: 2, by \"" + query + "\"");
@@ -113,7 +113,7 @@ class ProvenQueryTest {
     }
     assertThat(python()).startsWith("8 not proven");
     without(whole, (int) (answers - 4), 0);
-    assertThat(verify().err()).contains("tells of other answers: one is missing, or was changed");
+    assertThat(verify().err()).contains("the access records do not match entry", ": one is missing or was modified");
     assertThat(python()).startsWith("8 not proven").contains("an answer is missing");
   }
 
@@ -130,7 +130,7 @@ class ProvenQueryTest {
         .startsWith("Error: The result cannot be proven: record 0 of entry 4 matches the query");
     assertThat(Path.of(file)).hasContent("earlier");
     assertThat(shell.run("audit", "query", "--from", "4", "--until", "2026-01-01", "--prove", file).err())
-        .contains("spike: what a node answered right before --until may be on record behind the entries in the file");
+        .contains("spike: accesses just before --until may be recorded after the entries in the file");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(Path.of(file)))).isEqualTo("rw-------");
     assertThat(verify().exitCode()).isEqualTo(ExitCode.OK);
   }
@@ -150,9 +150,10 @@ class ProvenQueryTest {
     long answers = log.answered();
     log.expire(answers);
     Files.writeString(Path.of(file), log.span(answers, answers));
-    assertThat(verify()).isEqualTo(new Result(ExitCode.VERIFICATION_FAILED, "", "Error: Not proven: the span lacks "
-        + "what is told by 1 of its entries; retention or the erasure of a tenant removed that. --removed accepts it.\n"));
-    assertThat(verify("--removed").out()).contains("Closed     1 of them are without what they tell\n");
+    assertThat(verify())
+        .isEqualTo(new Result(ExitCode.VERIFICATION_FAILED, "", "Error: Verification failed: the span lacks "
+            + "the records of 1 of its entries, which were removed by retention or tenant erasure. Use --removed to accept this.\n"));
+    assertThat(verify("--removed").out()).contains("Closed     1 of them had their records removed\n");
     assertThat(python()).startsWith("8 not proven").contains("lacks what is told by 1 of its entries");
     assertThat(python("--removed")).startsWith("0 proven");
   }
@@ -164,7 +165,7 @@ class ProvenQueryTest {
     for (AuditFindings.Found wrong : List.of(new AuditFindings.Found(2, 0), new AuditFindings.Found(answers + 1, 0),
         new AuditFindings.Found(4, 1), new AuditFindings.Found(4, -1), new AuditFindings.Found(answers, 2))) {
       write(List.of(new AuditFindings.Found(answers, 1), wrong), span);
-      assertThat(verify().err()).contains("which is said to be found");
+      assertThat(verify().err()).contains("which does not match the query");
       assertThat(python()).startsWith("8 not proven");
     }
     AuditFindings.Found last = new AuditFindings.Found(answers, 1);
@@ -172,7 +173,7 @@ class ProvenQueryTest {
     assertThat(verify().out()).contains("Found      1, ");
     assertThat(python()).startsWith("0 proven");
     write(List.of(last, last), span);
-    assertThat(verify().err()).contains("is said to be found twice");
+    assertThat(verify().err()).contains("is listed twice in the results");
     assertThat(python()).startsWith("8 not proven");
   }
 
@@ -186,10 +187,10 @@ class ProvenQueryTest {
   void aQueryOverTooManyEntriesIsRefusedWithTheWayToNarrowIt() {
     nexus.answer(QUERY, 200, page("", "n", 7, 1007));
     assertThat(shell.run("audit", "query", "--prove", file)).isEqualTo(new Result(ExitCode.USAGE, "",
-        "Error: the query covers 1001 entries of the log, 7 to 1007, and a file proves 1000 at most: narrow it with --since"
+        "Error: the query covers 1001 log entries (7 to 1007), but a proof is limited to 1000; narrow it with --since"
             + " and --until, or with --from and --to.\n"));
     assertThat(Path.of(file)).doesNotExist();
     assertThat(shell.run("audit", "query", "--count", "--prove", file).err()).isEqualTo(
-        "Error: --prove is for all records: it does not go with --limit, --count or --group-by.\n");
+        "Error: --prove covers all matching records and cannot be used with --limit, --count or --group-by.\n");
   }
 }

@@ -103,7 +103,7 @@ class SecretCommandsTest {
                 + "Max Versions    : 10\nLast Read       : 2026-01-02 03:04:07 UTC\n" + rule + "\n\nSecret Versions:\n"
                 + rule + "\nVersion 1:\n"
                 + "  Created: 2026-01-02 03:04:05 UTC\n  Deleted: 2026-01-02 03:05:00 UTC\n"
-                + "  State:   deleted, undelete -v 1 brings it back\n  Writer:  spiffe://a/b\n  Keys:    k, x y\n"
+                + "  State:   deleted, undelete -v 1 restores it\n  Writer:  spiffe://a/b\n  Keys:    k, x y\n"
                 + rule
                 + "\nVersion 2:\n  Created: 2026-01-02 03:04:06 UTC\n  State:   live\n  Writer:  spiffe://a/b\n"
                 + "  Keys:    k\n" + rule + "\n",
@@ -174,7 +174,7 @@ class SecretCommandsTest {
     assertThat(result.exitCode()).isEqualTo(ExitCode.OK);
     assertThat(result.out()).isEqualTo(out);
     assertThat(result.err())
-        .isEqualTo(answer.startsWith("{'currentVersion'") ? "spike: readers get no version from now on\n" : "");
+        .isEqualTo(answer.startsWith("{'currentVersion'") ? "spike: the secret now has no current version\n" : "");
     assertThat(nexus.requests).containsExactly(target + " " + body);
   }
 
@@ -205,25 +205,25 @@ class SecretCommandsTest {
       secret get a -v -1 | 404 | {'data':null,'err':'api_not_found'}    | 4 | Resource not found.
       """)
   void aFailureHasSpikesSentenceAndOurExitCode(String command, int status, String answer, int exitCode,
-      String sentence) {
+      String message) {
     nexus.answer(GET, status, answer);
     Result result = shell.run(command);
     assertThat(result.exitCode()).isEqualTo(exitCode);
     assertThat(result.out()).isEmpty();
-    assertThat(result.err()).startsWith("Error: " + sentence).hasLineCount(1);
+    assertThat(result.err()).startsWith("Error: " + message).hasLineCount(1);
   }
 
   @ParameterizedTest(name = "status {0} ends with {1}")
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      400 | 1 | Error: Invalid request: 127.0.0.1:PORT answered with status 400.
-      409 | 5 | Error: The resource has changed or exists already: 127.0.0.1:PORT answered with status 409.
-      429 | 7 | Error: A quota is exhausted: 127.0.0.1:PORT answered with status 429.
-      500 | 2 | Error: Failed to connect to SPIKE Nexus: 127.0.0.1:PORT answered with status 500.
+      400 | 1 | Error: Invalid request: 127.0.0.1:PORT responded with status 400.
+      409 | 5 | Error: The resource has changed or already exists: 127.0.0.1:PORT responded with status 409.
+      429 | 7 | Error: Quota exceeded: 127.0.0.1:PORT responded with status 429.
+      500 | 2 | Error: Failed to connect to SPIKE Nexus: 127.0.0.1:PORT responded with status 500.
       """)
-  void otherRefusalsNameTheNodeAndTheStatus(int status, int exitCode, String sentence) {
+  void otherRefusalsNameTheNodeAndTheStatus(int status, int exitCode, String message) {
     nexus.answer(WRITE, status, "{'err':'x'}");
     assertThat(shell.run("secret put a k=v")).isEqualTo(
-        new Result(exitCode, "", sentence.replace("PORT", Integer.toString(nexus.address().getPort())) + "\n"));
+        new Result(exitCode, "", message.replace("PORT", Integer.toString(nexus.address().getPort())) + "\n"));
   }
 
   @ParameterizedTest
@@ -240,9 +240,9 @@ class SecretCommandsTest {
   void aWriteWhoseOutcomeIsUnknownSaysHowToRepeatItSafely() {
     nexus.answer(WRITE, 503, "{'err':'state_not_ready'}", "X-Spike-Reason", "timeout");
     assertThat(shell.run("secret put a k=v --timeout 1s --request-id again").err())
-        .contains("it may have taken effect: repeat it with --request-id again to be sure");
+        .contains("the write may have been applied: retry it safely with --request-id again");
     nexus.answer(GET, 503, "{'err':'state_not_ready'}", "X-Spike-Reason", "timeout");
-    assertThat(shell.run("secret get a --timeout 1s").err()).doesNotContain("taken effect");
+    assertThat(shell.run("secret get a --timeout 1s").err()).doesNotContain("may have been applied");
   }
 
   @Test
@@ -270,13 +270,13 @@ class SecretCommandsTest {
   void anErasedValueIsSaidToBeGoneAndNotToBeUnknown() {
     nexus.answer(GET, 410, "{'data':null,'err':'value_erased'}", "X-Spike-Message", "its value was erased since");
     assertThat(shell.run("secret get a --as-of 1.7")).isEqualTo(new Result(ExitCode.CONFLICT, "",
-        "Error: What was asked for is gone: 127.0.0.1:" + nexus.address().getPort()
-            + " answered: its value was erased since.\n"));
+        "Error: The requested data is no longer available: 127.0.0.1:" + nexus.address().getPort()
+            + " responded: its value was erased since.\n"));
   }
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      secret get a\u0007b           | Invalid secret path: path must not hold control characters such as line ends and tabs.
+      secret get a\u0007b           | Invalid secret path: path must not contain control characters such as newlines and tabs.
       secret get a -v abc            | Invalid version number: abc
       secret delete a -v 1,abc       | Invalid version number: abc
       secret delete a -v -1          | Negative version number: -1
@@ -285,44 +285,44 @@ class SecretCommandsTest {
       secret list -f JSON            | invalid format 'JSON'. Valid formats are: human/h/plain/p, json/j, yaml/y
       secret put a novalue           | Invalid key-value pair: argument 1 has no '='.
       secret put a k=v novalue       | Invalid key-value pair: argument 2 has no '='.
-      secret destroy a               | --versions is missing: name the versions that shall be gone for good, or give --all.
+      secret destroy a               | specify the versions to destroy permanently with --versions, or use --all.
       secret put a =v                | Invalid key-value pair: argument 1: key name must not be empty.
-      secret put a                   | 'spike secret put' takes <path> <key=value>..., not 1 argument.
-      secret get                     | 'spike secret get' takes <path> [key], not 0 arguments.
-      secret get a b c               | 'spike secret get' takes <path> [key], not 3 arguments.
-      secret metadata get            | 'spike secret metadata get' takes <path>, not 0 arguments.
-      secret list a b                | 'spike secret list' takes [folder], not 2 arguments.
-      secret get a --timeout 5  | --timeout: '5' is not a duration such as 500ms, 30s or 1h30m, at most 24h.
-      secret put a k=v --timeout 15m1s | --timeout: the deadline is above 15 minutes: a write repeated for longer could take effect twice.
-      secret get a --timeout 0s | --timeout: '0s' is not a duration such as 500ms, 30s or 1h30m, at most 24h.
-      secret get a --request-id ä    | --request-id: request id must be printable ASCII.
-      secret get a --as-of yesterday | --as-of: 'yesterday' is neither a position such as 1.42 nor a time such as 2026-01-02T03:04:05Z, '2026-01-02 03:04:05 UTC', 2026-01-02 or 2h, which is two hours ago.
-      secret get a --raw             | --raw is for one value: name its key behind the path.
-      secret get a -o b              | --out is for one value: name its key behind the path.
-      secret get a k --out=          | flag '--out' of 'spike secret get' has an empty value; is a variable of your shell not set?
-      secret destroy a --versions=   | flag '--versions' of 'spike secret destroy' has an empty value; is a variable of your shell not set?
-      secret get a k --raw -f json   | --raw does not go with another format.
-      secret get a k --raw -f env    | --raw does not go with another format.
-      secret get a k --base64 -f docker-env | --base64 does not go with another format.
-      secret get a --consistency x   | --consistency: consistency 'x' is not linearizable, at-least=<position> or local.
-      secret put a k=- j=-           | standard input can give one value, not those of 'k' and 'j'; --literal takes a dash as the value itself.
-      secret put a k=@/no/such/file  | the file '/no/such/file' with the value of 'k' does not exist; --literal takes a value that begins with @ as it is.
-      secret put a k=- -             | standard input can give one value, not those of 'k' and '-'; --literal takes a dash as the value itself.
+      secret put a                   | 'spike secret put' expects <path> <key=value>..., but got 1 argument.
+      secret get                     | 'spike secret get' expects <path> [key], but got 0 arguments.
+      secret get a b c               | 'spike secret get' expects <path> [key], but got 3 arguments.
+      secret metadata get            | 'spike secret metadata get' expects <path>, but got 0 arguments.
+      secret list a b                | 'spike secret list' expects [folder], but got 2 arguments.
+      secret get a --timeout 5  | --timeout: '5' is not a valid duration: expected a value such as 500ms, 30s or 1h30m, at most 24h.
+      secret put a k=v --timeout 15m1s | --timeout: the deadline must be at most 15 minutes: a write retried for longer could be applied twice.
+      secret get a --timeout 0s | --timeout: '0s' is not a valid duration: expected a value such as 500ms, 30s or 1h30m, at most 24h.
+      secret get a --request-id ä    | --request-id: request ID must be printable ASCII.
+      secret get a --as-of yesterday | --as-of: 'yesterday' is not a log position or a time; use a form such as 1.42, 2026-01-02T03:04:05Z, '2026-01-02 03:04:05 UTC', 2026-01-02 or 2h (two hours ago).
+      secret get a --raw             | --raw applies to a single value; specify its key after the path.
+      secret get a -o b              | --out applies to a single value; specify its key after the path.
+      secret get a k --out=          | flag '--out' of 'spike secret get' has an empty value; is a shell variable unset?
+      secret destroy a --versions=   | flag '--versions' of 'spike secret destroy' has an empty value; is a shell variable unset?
+      secret get a k --raw -f json   | --raw cannot be used with another output format.
+      secret get a k --raw -f env    | --raw cannot be used with another output format.
+      secret get a k --base64 -f docker-env | --base64 cannot be used with another output format.
+      secret get a --consistency x   | --consistency: invalid consistency 'x': expected linearizable, at-least=<position> or local.
+      secret put a k=- j=-           | 'k' and 'j' cannot both be read from standard input; use --literal to store a dash.
+      secret put a k=@/no/such/file  | the file '/no/such/file' for key 'k' does not exist; use --literal to store a value that starts with @.
+      secret put a k=- -             | 'k' and '-' cannot both be read from standard input; use --literal to store a dash.
       secret put a @/no/such/file    | the file '/no/such/file' does not exist.
       secret put a --literal @file   | Invalid key-value pair: argument 1 has no '='.
-      secret put a -                 | -: is no JSON object of keys and values.
+      secret put a -                 | -: expected a JSON object of keys and values.
       secret put a k=v --cas x       | Invalid version number: x
-      secret patch a                 | nothing is to be changed: give key=value, --env-file or --remove KEY.
-      secret patch a k=v --remove k  | 'k' is given a value and removed at once.
-      secret destroy a --all -v 1    | --all does not go with --versions.
-      secret get a b c --paths --raw | --raw is for one value, and --paths for several secrets.
-      secret get a k -k j            | --key does not go with a key behind the path.
+      secret patch a                 | nothing to change; specify key=value, --env-file or --remove KEY.
+      secret patch a k=v --remove k  | the key 'k' cannot be both set and removed.
+      secret destroy a --all -v 1    | --all cannot be used with --versions.
+      secret get a b c --paths --raw | --raw applies to a single value and cannot be used with --paths.
+      secret get a k -k j            | --key cannot be used with a key argument.
       secret put a --env-file /no/such/file | the file '/no/such/file' does not exist.
-      run a                          | name secrets, then the program behind --: spike run app/db -- ./server --port 80
-      run -- a                       | name secrets, then the program behind --: spike run app/db -- ./server --port 80
+      run a                          | specify secret paths, then -- and the program, for example: spike run app/db -- ./server --port 80
+      run -- a                       | specify secret paths, then -- and the program, for example: spike run app/db -- ./server --port 80
       """)
-  void aMistakeIsOneSentenceAndNothingIsSent(String command, String sentence) {
-    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + sentence + "\n"));
+  void aMistakeIsOneSentenceAndNothingIsSent(String command, String message) {
+    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
     assertThat(shell.connections).hasValue(0);
   }
 
@@ -374,7 +374,7 @@ class SecretCommandsTest {
     for (String value : List.of("{\"c\":1}", "[1]", "null")) {
       shell.input = ("{\"data\": " + value + "}").getBytes(UTF_8);
       assertThat(shell.run("secret put a -").err()).isEqualTo(
-          "Error: -: the value of 'data' is no text; key=@FILE puts a whole file under one key.\n");
+          "Error: -: the value of 'data' is not a string, number or boolean; use key=@FILE to store a whole file under one key.\n");
     }
   }
 
@@ -390,8 +390,8 @@ class SecretCommandsTest {
   void bytesThatAreNotTextAreRefused() {
     shell.input = new byte[]{(byte) 0xff, (byte) 0xfe};
     assertThat(shell.run("secret put a k=-").err())
-        .isEqualTo("Error: the value of 'k' is not UTF-8; k=@base64:FILE stores a file of any bytes,"
-            + " and 'spike secret get --base64' gives it back.\n");
+        .isEqualTo("Error: the value of 'k' is not valid UTF-8; store binary files with k=@base64:FILE"
+            + " and read them with 'spike secret get --base64'.\n");
   }
 
   @Test
@@ -408,7 +408,7 @@ class SecretCommandsTest {
     shell.terminal = true;
     assertThat(shell.run("secret put a k=canary").err()).contains("command line").doesNotContain("canary");
     assertThat(shell.run("secret put a k=-").err()).isEqualTo(
-        "spike: standard input was empty, and so is 'k'; --literal takes the dash itself\n");
+        "spike: standard input was empty, so 'k' is empty; use --literal to store a dash\n");
     shell.input = "canary".getBytes(UTF_8);
     assertThat(shell.run("secret put a k=-").err()).isEmpty();
   }
@@ -443,7 +443,8 @@ class SecretCommandsTest {
   @Test
   void spikesVariableIsTheTimeoutWhereNoFlagGivesOne() {
     shell.environment.put("SPIKE_HTTP_CLIENT_TIMEOUT", "soon");
-    assertThat(shell.run("secret list").err()).startsWith("Error: SPIKE_HTTP_CLIENT_TIMEOUT: 'soon' is not a duration");
+    assertThat(shell.run("secret list").err())
+        .startsWith("Error: SPIKE_HTTP_CLIENT_TIMEOUT: 'soon' is not a valid duration");
     nexus.answer(NAMES, 200, TWO_NAMES);
     assertThat(shell.run("secret list --timeout 5s").exitCode()).isEqualTo(ExitCode.OK);
   }
@@ -451,18 +452,19 @@ class SecretCommandsTest {
   @Test
   void putSaysWhatTheNewVersionLacksAndWhichSecretItMayHaveMeant() {
     nexus.answer(WRITE, 200, "{'version':3,'lostKeys':['host','user'],'neighbours':['/a','a/']}");
-    assertThat(shell.run("secret put a k=v")).isEqualTo(new Result(ExitCode.OK, "OK\n", """
-        spike: version 3 does not have these keys of the version before: host, user ('spike secret patch' keeps them)
-        spike: there is another secret whose path differs by slashes alone: /a
-        spike: there is another secret whose path differs by slashes alone: a/
-        """));
+    assertThat(shell.run("secret put a k=v")).isEqualTo(new Result(ExitCode.OK, "OK\n",
+        """
+            spike: version 3 drops these keys of the previous version: host, user (use 'spike secret patch' to keep other keys)
+            spike: another secret has a path that differs only in slashes: /a
+            spike: another secret has a path that differs only in slashes: a/
+            """));
   }
 
   @Test
   void patchSaysWhichKeysWereNotThereToBeRemoved() {
     nexus.answer(WRITE, 200, "{'version':3,'lostKeys':[],'missingKeys':['pasword'],'neighbours':[]}");
     assertThat(shell.run("secret patch a --remove pasword")).isEqualTo(new Result(ExitCode.OK, "OK\n",
-        "spike: there was nothing to remove under pasword\n"));
+        "spike: keys to remove were not found: pasword\n"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -477,21 +479,21 @@ class SecretCommandsTest {
   void whoLosesACheckAndSetLearnsTheNumberThatIsCurrent(String command, String target, String body) {
     nexus.answer(target, 409, "{'err':'entity_exists'}", "X-Spike-Current-Version", "7");
     assertThat(shell.run(command))
-        .isEqualTo(new Result(ExitCode.CONFLICT, "", "Error: Not changed: version 7 is current.\n"));
+        .isEqualTo(new Result(ExitCode.CONFLICT, "", "Error: Check-and-set failed: the current version is 7.\n"));
     assertThat(nexus.requests).containsExactly(target + " " + body);
   }
 
   @Test
   void deleteSaysWhatReadersGetFromNowOn() {
     nexus.answer(DELETE, 200, "{'currentVersion':1}").answer(DESTROY, 200, "{'currentVersion':0}");
-    assertThat(shell.run("secret delete a").err()).isEqualTo("spike: readers get version 1 from now on\n");
-    assertThat(shell.run("secret destroy a --all").err()).isEqualTo("spike: readers get no version from now on\n");
+    assertThat(shell.run("secret delete a").err()).isEqualTo("spike: the current version is now 1\n");
+    assertThat(shell.run("secret destroy a --all").err()).isEqualTo("spike: the secret now has no current version\n");
   }
 
   @Test
   void aSecretThatIsNotThereNamesItsNeighbour() {
     nexus.answer(GET, 404, "{'data':null,'err':'api_not_found'}", "X-Spike-Neighbour", "%2Fa%2Fb%C3%A4");
-    assertThat(shell.run("secret get a/bä").err()).isEqualTo("Error: Resource not found; there is one at '/a/bä'.\n");
+    assertThat(shell.run("secret get a/bä").err()).isEqualTo("Error: Resource not found; did you mean '/a/bä'?\n");
   }
 
   @Test
@@ -516,7 +518,7 @@ class SecretCommandsTest {
             + "'2026-01-02T03:04:05Z','updatedTime':'2026-01-02T03:04:06Z','maxVersions':1000}}");
     Result result = shell.run("secret metadata get a -v 5");
     assertThat(result.out()).contains("Oldest Version  : 5\n");
-    assertThat(result.err()).isEqualTo("spike: these are the newest 100 versions\n");
+    assertThat(result.err()).isEqualTo("spike: showing only the newest 100 versions\n");
     assertThat(shell.run("secret metadata get a -v 4").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
   }
 
@@ -556,7 +558,7 @@ class SecretCommandsTest {
     assertThat(shell.run("secret list -f yaml").out()).isEqualTo("[]\n");
     nexus.answer(LIST, 401, "{'keys':null,'err':'access_unauthorized'}");
     assertThat(shell.run("secret list --request-id my-id")).isEqualTo(new Result(ExitCode.DENIED, "",
-        "Error: Unauthorized access. Why, an administrator learns from: spike why my-id\n"));
+        "Error: Unauthorized access. For the reason, an administrator can run: spike why my-id\n"));
   }
 
   @Test

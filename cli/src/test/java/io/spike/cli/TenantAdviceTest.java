@@ -68,10 +68,10 @@ class TenantAdviceTest {
 
   /** Every way through the tree of questions. */
   @ParameterizedTest
-  @CsvSource({"--isolation yes --external yes, A deployment for each tenant",
-      "--isolation yes --external no, 'One deployment, a scoped pilot for each tenant'",
-      "--isolation no --operator yes, 'One deployment, tenants kept apart by policies'",
-      "--isolation no --operator no, 'One deployment, a scoped pilot for each tenant'"})
+  @CsvSource({"--isolation yes --external yes, Use one deployment per tenant",
+      "--isolation yes --external no, 'Use one deployment with a scoped pilot per tenant'",
+      "--isolation no --operator yes, 'Use one deployment and isolate tenants with policies'",
+      "--isolation no --operator no, 'Use one deployment with a scoped pilot per tenant'"})
   void theAdviceFollowsFromTheAnswers(String answers, String advice) {
     assertThat(shell.run("tenant advise " + answers).out()).startsWith(advice);
   }
@@ -79,7 +79,7 @@ class TenantAdviceTest {
   @Test
   void aQuestionThatNobodyIsThereToAnswerNamesItsFlag() {
     assertThat(shell.run("tenant advise --isolation yes").err())
-        .isEqualTo("Error: Are they external customers or competitors? Say --external yes or --external no.\n");
+        .isEqualTo("Error: Are they external customers or competitors? Specify --external yes or --external no.\n");
     assertThat(shell.connections).hasValue(0);
   }
 }

@@ -61,15 +61,15 @@ class TenantCommandsTest {
         Class:   enterprise
         Labels:  team=a
 
-        WHAT      USE  LIMIT
-        secrets   4    10
+        RESOURCE  USED  LIMIT
+        secrets   4     10
         versions  5
         bytes     640
         policies  0
         """);
     assertDone(shell.run("tenant usage"), """
-        TENANT  WHAT      USE  LIMIT
-        acme    secrets   4    10
+        TENANT  RESOURCE  USED  LIMIT
+        acme    secrets   4     10
         acme    versions  5
         acme    bytes     640
         acme    policies  0
@@ -106,11 +106,11 @@ class TenantCommandsTest {
     nexus.answer("/v1/tenants/parts?action=update", 200, parts).answer("/v1/tenants/parts?action=list", 200, parts)
         .answer("/v1/tenants?action=get", 200, ACME);
     String table = """
-        PART    WHAT         USE  LIMIT
-        team-a  secrets      4    10
+        SCOPE   RESOURCE     USED  LIMIT
+        team-a  secrets      4     10
         team-a  versions     5
         team-a  bytes        640
-        team-a  value-bytes       99
+        team-a  value-bytes        99
         """;
     assertDone(shell.run("tenant update acme --part team-a --limit secrets=10"), table);
     assertThat(nexus.requests).singleElement().asString()
@@ -149,22 +149,22 @@ class TenantCommandsTest {
     assertThat(nexus.requests).singleElement().asString().contains("'class':'acme-like'", "{'bytes':5}");
     Files.writeString(directory.resolve("own.yaml"), "quotas: {bytes: 5}\n");
     assertThat(shell.run("tenant create acme --template own.yaml").err())
-        .isEqualTo("Error: own.yaml: there is no field 'quotas' in a template.\n");
-    assertThat(shell.run("tenant create acme --template none").err()).startsWith("Error: there is no template 'none'");
+        .isEqualTo("Error: own.yaml: unknown field 'quotas'; a template has class, labels, limits and policies.\n");
+    assertThat(shell.run("tenant create acme --template none").err()).startsWith("Error: template 'none'");
   }
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      tenant create acme --limit wishes=3   | there is no limit 'wishes', but secrets, versions, bytes, policies, value-bytes, requests.
-      tenant create acme --limit secrets=-1 | limit secrets is '-1', not a whole number from 0 on.
+      tenant create acme --limit wishes=3   | unknown limit 'wishes': expected one of secrets, versions, bytes, policies, value-bytes, requests.
+      tenant create acme --limit secrets=-1 | limit secrets must be a whole number of 0 or more, not '-1'.
       tenant update acme --limit secrets    | --limit takes NAME=VALUE.
-      tenant update acme --part team-a      | --part takes one --limit at least, and nothing else of a tenant.
-      tenant update acme --part team-a --limit bytes=1 --class x | --part takes one --limit at least, and nothing else of a tenant.
-      tenant usage --parts                  | --parts takes the name of a tenant.
-      tenant show                           | 'spike tenant show' takes <name>, not 0 arguments.
+      tenant update acme --part team-a      | --part requires at least one --limit and cannot be used with other tenant settings.
+      tenant update acme --part team-a --limit bytes=1 --class x | --part requires at least one --limit and cannot be used with other tenant settings.
+      tenant usage --parts                  | --parts requires a tenant name.
+      tenant show                           | 'spike tenant show' expects <name>, but got 0 arguments.
       """)
-  void aMistakeIsNamedBeforeAServerIsAsked(String command, String sentence) {
-    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + sentence + "\n"));
+  void aMistakeIsNamedBeforeAServerIsAsked(String command, String message) {
+    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
     assertThat(nexus.requests).isEmpty();
   }
 
@@ -235,10 +235,10 @@ class TenantCommandsTest {
     Result held = shell.run("tenant hold-key acme --shards 3 --threshold 2");
     assertThat(held.exitCode()).isEqualTo(ExitCode.OK);
     assertThat(held.out()).matches("spike:1:[0-9a-f]{64}\nspike:2:[0-9a-f]{64}\nspike:3:[0-9a-f]{64}\n");
-    assertThat(held.err()).startsWith("spike: any 2 of these 3 shards open tenant acme.").doesNotContain("spike:1:");
+    assertThat(held.err()).startsWith("spike: any 2 of these 3 shards unseal tenant acme.").doesNotContain("spike:1:");
     assertThat(nexus.requests).singleElement().asString().contains("'name':'acme','threshold':2,'shards':{'1':[");
     assertThat(shell.run("tenant hold-key acme --shards 2").err())
-        .isEqualTo("Error: --threshold is 3, more than the 2 shards there are.\n");
+        .isEqualTo("Error: --threshold 3 exceeds the number of shards, 2.\n");
   }
 
   @Test
@@ -247,14 +247,14 @@ class TenantCommandsTest {
     Result unknown = shell.run("tenant hold-key acme --shards 3 --threshold 2 --timeout 200ms");
     assertThat(unknown.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
     assertThat(unknown.out()).hasLineCount(3);
-    assertThat(unknown.err()).contains("keep both, and run 'spike tenant hold-key' again until it succeeds")
+    assertThat(unknown.err()).contains("Keep both, and run 'spike tenant hold-key' again until it succeeds")
         .doesNotContain("--request-id");
     nexus.answer("/v1/tenants/key", 401, "{'err':'access_unauthorized'}");
-    assertThat(shell.run("tenant hold-key acme").err()).contains("these shards open nothing")
-        .doesNotContain("keep both");
+    assertThat(shell.run("tenant hold-key acme").err()).contains("these shards are not valid")
+        .doesNotContain("Keep both");
     assertThat(shell.run("tenant hold-key acme --request-id a"))
         .isEqualTo(new Result(ExitCode.USAGE, "",
-            "Error: --request-id does not go with hold-key, which makes other shards each time.\n"));
+            "Error: --request-id cannot be used with hold-key, which creates new shards each time.\n"));
   }
 
   @Test
@@ -266,11 +266,11 @@ class TenantCommandsTest {
     shell.input = ("spike:2:" + "0a".repeat(32) + "\n").getBytes(UTF_8);
     assertDone(shell.run("tenant unseal acme"), "Tenant acme is sealed. Shards still needed: 2.\n");
     assertThat(nexus.requests.getLast()).contains("'shards':{'2':[10,10,");
-    assertThat(shell.run("tenant show acme").out()).contains("Key:     of its holders, 3 of 5 shards\n");
+    assertThat(shell.run("tenant show acme").out()).contains("Key:     tenant-held, 3 of 5 shards\n");
     shell.input = "0a0a".getBytes(UTF_8);
     Result none = shell.run("tenant unseal acme");
     assertThat(none.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(none.err()).startsWith("Error: this is no recovery shard").doesNotContain("0a0a");
+    assertThat(none.err()).startsWith("Error: invalid recovery shard").doesNotContain("0a0a");
   }
 
   @Test
@@ -281,11 +281,12 @@ class TenantCommandsTest {
         "the tenant is suspended");
     Result suspended = shell.run("secret get tenants/acme/a");
     assertThat(suspended.exitCode()).isEqualTo(ExitCode.NOT_READY);
-    assertThat(suspended.err()).startsWith("Error: The tenant does not serve").contains("the tenant is suspended");
+    assertThat(suspended.err()).startsWith("Error: The tenant is unavailable").contains("the tenant is suspended");
     nexus.answer("/v1/secrets/write", 507, "{'err':'tenant_limit_reached'}", "X-Spike-Message",
-        "this tenant's limit of secrets is 1, and it has 1");
+        "the tenant has reached its limit on secrets: the limit is 1 and current usage is 1");
     Result full = shell.run("secret put tenants/acme/a b=c");
     assertThat(full.exitCode()).isEqualTo(ExitCode.QUOTA);
-    assertThat(full.err()).contains("this tenant's limit of secrets is 1, and it has 1");
+    assertThat(full.err())
+        .contains("the tenant has reached its limit on secrets: the limit is 1 and current usage is 1");
   }
 }

@@ -84,12 +84,12 @@ class TenantHistoryTest {
 
   @Test
   void whoWroteWhatAndEachTextOfAPolicyIsProvenAndNoValueIsTold() throws Exception {
-    for (int most : List.of(1, MAX, 1000)) {
-      write(log.history(most));
+    for (int max : List.of(1, MAX, 1000)) {
+      write(log.history(max));
       assertThat(Files.readString(file)).doesNotContain("canary");
       Shell.Result proven = verify();
       assertThat(proven.err()).isEmpty();
-      assertThat(proven.out()).contains("all its 5 entries, under the signed head of " + log.size() + " entries")
+      assertThat(proven.out()).contains("all 5 entries, under a signed checkpoint of " + log.size() + " entries")
           .containsPattern("SecretWritten  db/creds  v1  spiffe://spike.ist/spike/pilot/role/superuser")
           .containsPattern("SecretWritten  db/creds  v2  spiffe://spike.ist/spike/pilot/role/superuser")
           .contains("readers  v1  lets ^spiffe://spike.ist/app$ read, list at ^tenants/pepsi/old/",
@@ -105,10 +105,10 @@ class TenantHistoryTest {
     for (int page = 0; page < pages.size(); page++) {
       AuditHistory whole = pages.get(page);
       refused(replaced(pages, page, List.of()),
-          page == pages.size() - 1 ? "ends before its signed head does" : "a page is missing");
+          page == pages.size() - 1 ? "ends before its checkpoint" : "a page of the history is missing");
       for (int entry = 0; entry < whole.entries().size(); entry++) {
         refused(replaced(pages, page, List.of(with(whole, replaced(whole.entries(), entry, List.of())))),
-            "the tenant has other entries: one is missing");
+            "do not match the tenant's signed history: one is missing");
       }
     }
   }
@@ -119,7 +119,7 @@ class TenantHistoryTest {
       refused(log.history(MAX).stream()
           .map(page -> new AuditHistory(page.format(), page.logKey(), page.checkpoint(), page.tenant() + more,
               page.first(), page.last(), page.beside(), page.entries(), page.signature()))
-          .toList(), "which cannot be a tenant's number");
+          .toList(), "has an invalid tenant number");
     }
   }
 
@@ -132,7 +132,7 @@ class TenantHistoryTest {
     Shell.Result result = Shell.real().run("audit", "verify", pipe.toString(), "--log-key", log.key());
     writer.waitFor();
     assertThat(result).isEqualTo(new Shell.Result(ExitCode.USAGE, "",
-        "Error: a history is read twice, so it must be in a regular file, and '" + pipe + "' is none.\n"));
+        "Error: '" + pipe + "' is not a regular file; save the history to a file first, because it is read twice.\n"));
   }
 
   @Test
@@ -147,8 +147,8 @@ class TenantHistoryTest {
       AuditSpan.Entry changed = new AuditSpan.Entry(policy.entry(), parts, policy.seed(), policy.answers());
       refused(List.of(with(whole, replaced(whole.entries(), at, List.of(changed)))),
           parts.size() == 2
-              ? "the text is not what the entry committed to"
-              : "nothing in the file shows that the log removed them");
+              ? "the text does not match the entry's commitment"
+              : "the file has no evidence that the log removed them");
     }
   }
 }

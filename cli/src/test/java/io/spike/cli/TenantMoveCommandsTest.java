@@ -22,7 +22,7 @@ class TenantMoveCommandsTest {
       + "{'path':'tenants/acme/a','now':3,'then':1,'becomes':'write'},"
       + "{'path':'tenants/acme/b','now':1,'then':0,'becomes':'delete'}]}";
   private static final String TABLE = """
-      SECRET          NOW        THEN       BECOMES
+      SECRET          CURRENT    TARGET     RESULT
       tenants/acme/a  version 3  version 1  a new version with the values of version 1
       tenants/acme/b  version 1  none       deleted
       """;
@@ -60,11 +60,11 @@ class TenantMoveCommandsTest {
         .isEqualTo(new Result(ExitCode.CHANGES, TABLE, ""));
     shell.input = "n\n".getBytes(UTF_8);
     assertThat(shell.run("tenant restore acme --as-of 1.42").out())
-        .isEqualTo(TABLE + "Have 2 secrets go back to 1.42? (y/N): Operation canceled.\n");
+        .isEqualTo(TABLE + "Roll back 2 secrets to 1.42? (y/N): Operation canceled.\n");
     assertThat(nexus.requests).hasSize(2)
         .allSatisfy(request -> assertThat(request).contains("'path':'tenants/acme/'", "'dryRun':true"));
     shell.input = "y\n".getBytes(UTF_8);
-    assertThat(shell.run("tenant restore tenants/acme/a --as-of 1.42").out()).endsWith("2 of 2 went back to 1.42.\n");
+    assertThat(shell.run("tenant restore tenants/acme/a --as-of 1.42").out()).endsWith("2 of 2 rolled back to 1.42.\n");
     assertThat(nexus.requests.getLast()).contains("'path':'tenants/acme/a','to':'1.42','seen':'1.50'")
         .doesNotContain("dryRun");
   }
@@ -75,11 +75,11 @@ class TenantMoveCommandsTest {
         + "'becomes':'lost','why':'its values were destroyed'}]}");
     Result lost = shell.run("tenant restore acme --as-of 1.42 --yes");
     assertThat(lost.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    assertThat(lost.out()).endsWith("stays: its values were destroyed\n");
+    assertThat(lost.out()).endsWith("unchanged: its values were destroyed\n");
     nexus.answer(RESTORE, 200, "{'to':'1.42','seen':'1.50','changes':[]}");
     assertThat(shell.run("tenant restore acme --as-of 1.42"))
-        .isEqualTo(new Result(ExitCode.OK, "All secrets are as they were at 1.42.\n", ""));
-    assertThat(shell.run("tenant restore acme").err()).isEqualTo("Error: --as-of is missing.\n");
+        .isEqualTo(new Result(ExitCode.OK, "Nothing to roll back: all secrets match their state at 1.42.\n", ""));
+    assertThat(shell.run("tenant restore acme").err()).isEqualTo("Error: --as-of is required.\n");
   }
 
   @Test
@@ -93,7 +93,7 @@ class TenantMoveCommandsTest {
     assertThat(nexus.requests.getLast()).contains("'path':'tenants/acme/team-a/'").doesNotContain("dryRun");
     nexus.answer(folder, 200, same);
     assertThat(shell.run("tenant restore tenants/acme/team-a --as-of 1.42"))
-        .isEqualTo(new Result(ExitCode.NOT_FOUND, "", "Error: There is no secret in tenants/acme/team-a/.\n"));
+        .isEqualTo(new Result(ExitCode.NOT_FOUND, "", "Error: No secrets found in tenants/acme/team-a/.\n"));
   }
 
   @Test
@@ -107,8 +107,8 @@ class TenantMoveCommandsTest {
     nexus.answer("/v1/tenants/import", 200, TAKEN);
     Result without = shell.run("tenant import acme.tenant --history other");
     assertThat(without.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    assertThat(without.out()).contains("versions  4 ", "history      the tenant's file has none")
-        .doesNotContain("did not come to its end");
+    assertThat(without.out()).contains("versions  4 ", "history       the export file contains no history")
+        .doesNotContain("did not finish");
     assertThat(directory.resolve("other")).doesNotExist();
   }
 
@@ -132,12 +132,12 @@ class TenantMoveCommandsTest {
     assertThat(shell.run("tenant import-key").out()).isEqualTo("key-of-b\n");
     Files.writeString(directory.resolve("b.key"), "key-of-b\n");
     assertThat(shell.run("tenant export acme --for @b.key -o acme.tenant"))
-        .isEqualTo(new Result(ExitCode.OK, "Tenant acme is in acme.tenant: 3 secrets with 5 versions.\n", ""));
+        .isEqualTo(new Result(ExitCode.OK, "Exported tenant acme to acme.tenant: 3 secrets with 5 versions.\n", ""));
     Result taken = shell.run("tenant import acme.tenant --log-key k");
     assertThat(taken).isEqualTo(new Result(ExitCode.OK, """
-                  CARRIED  ALREADY THERE  NOT CARRIED
-        versions  4        1              0
-        policies  2        0              0
+                  IMPORTED  ALREADY PRESENT  NOT IMPORTED
+        versions  4         1                0
+        policies  2         0                0
         """, "spike: tenant acme as of 1.42, 2026-01-02T03:04:05Z, signed by spike/ab/1+cd+ef\n"
         + "spike: an export never contains cipher keys, tokens, break-glass grants, a suspension or system policies\n"));
     assertThat(nexus.requests.getLast()).isEqualTo("/v1/tenants/import {'part':'AAEC','logKey':'k'}");
@@ -146,11 +146,11 @@ class TenantMoveCommandsTest {
     Files.write(directory.resolve("cut"), Arrays.copyOf(file, file.length - 1));
     Result cut = shell.run("tenant import cut");
     assertThat(cut.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(cut.err()).isEqualTo("Error: the file 'cut' cannot be taken: it ends too early.\n");
+    assertThat(cut.err()).isEqualTo("Error: the file 'cut' cannot be imported: the file is truncated.\n");
     nexus.answer("/v1/tenants/import-key", 200, "key-of-c\n");
     assertThat(shell.run("tenant import acme.tenant").err()).endsWith(
-        "cannot be taken: it is encrypted for key-of-b, and the key of this cluster is key-of-c.\n");
-    assertThat(shell.run("tenant export acme --for k").err()).isEqualTo("Error: --out is missing.\n");
+        "cannot be imported: the file is encrypted for import key key-of-b, but this cluster's import key is key-of-c.\n");
+    assertThat(shell.run("tenant export acme --for k").err()).isEqualTo("Error: --out is required.\n");
   }
 
   @Test

@@ -90,7 +90,8 @@ class TerminalTest {
       assertThat(
           typed(nexus, SUPERUSER, "Value of 'k'", "x".repeat(5000) + "\n" + CTRL_D, ExitCode.USAGE, "secret", "put",
               "a/b", "k=-"))
-          .contains("a terminal gives the first 4095 bytes of a line and drops the rest").doesNotContain("xx");
+          .contains("the terminal truncates lines at 4095 bytes; read the input from a file or a pipe")
+          .doesNotContain("xx");
       assertThat(nexus.requests).isEmpty();
     }
   }

@@ -52,7 +52,7 @@ class WatchCommandTest {
     nexus.answer("/v1/watch?include=metadata,expiry", 200, CHANGES);
     shell.unread = true;
     assertThat(shell.run("watch")).isEqualTo(
-        new Result(ExitCode.UNAVAILABLE, "", "Error: standard output takes no more.\n"));
+        new Result(ExitCode.UNAVAILABLE, "", "Error: cannot write to standard output.\n"));
   }
 
   @Test
@@ -62,8 +62,9 @@ class WatchCommandTest {
     Result ended = shell.run("watch --request-id my-id");
     assertThat(ended.exitCode()).isEqualTo(ExitCode.DENIED);
     assertThat(ended.out()).endsWith("v3\n");
-    assertThat(ended.err()).isEqualTo("Error: You may not read anything of this any more. Why, an administrator learns "
-        + "from: spike why my-id\n");
+    assertThat(ended.err())
+        .isEqualTo("Error: Permission denied: read access was revoked. For the reason, an administrator "
+            + "can run: spike why my-id\n");
     nexus.answer("/v1/watch?include=metadata,expiry", 401, "{'err':'access_unauthorized'}");
     assertThat(shell.run("watch --request-id my-id").err()).startsWith("Error: Unauthorized access.");
   }
@@ -80,11 +81,11 @@ class WatchCommandTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      watch --from 7   | --from: position '7' is not <epoch>.<sequence>.
-      watch -f yaml    | changes are not available as YAML; -f json gives one object a line.
-      watch --exec=    | flag '--exec' of 'spike watch' has an empty value; is a variable of your shell not set?
+      watch --from 7   | --from: position '7' is not of the form <epoch>.<sequence>.
+      watch -f yaml    | this command does not support YAML; use -f json for one object per line.
+      watch --exec=    | flag '--exec' of 'spike watch' has an empty value; is a shell variable unset?
       """)
-  void aMistakeIsOneSentence(String command, String sentence) {
-    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + sentence + "\n"));
+  void aMistakeIsOneSentence(String command, String message) {
+    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
   }
 }

@@ -79,8 +79,7 @@ class WitnessTest {
 
     nexus.answer(CHECKPOINT, 200, first);
     assertThat(signed("audit checkpoint")).isEqualTo(new Result(ExitCode.VERIFICATION_FAILED, "",
-        "Error: Not signed: the witness witness.example.org/w1 has signed a head of 8 entries, the cluster's newest covers 6: the log"
-            + " was cut back.\n"));
+        "Error: Cosigning failed: the witness witness.example.org/w1 has signed a checkpoint of 8 entries, but the cluster's latest has 6: the log was truncated.\n"));
   }
 
   @Test
@@ -91,8 +90,8 @@ class WitnessTest {
       for (String head : fork.checkpoints()) {
         nexus.answer(CHECKPOINT, 200, head).answer("/v1/audit/consistency", 200, fork.consistency(8));
         assertThat(signed("audit checkpoint").err())
-            .startsWith(
-                "Error: Not signed: the witness witness.example.org/w1 has seen a head of this log that the one of ");
+            .startsWith("Error: Cosigning failed: the checkpoint of ")
+            .endsWith(" entries is inconsistent with one that the witness witness.example.org/w1 signed earlier.\n");
       }
     }
   }
@@ -114,7 +113,7 @@ class WitnessTest {
     Path alone = file("alone.json", log.json(4));
     assertThat(shell.run("audit verify " + alone + " --log-key " + log.key() + " --witness-key " + witness.key()))
         .isEqualTo(new Result(ExitCode.VERIFICATION_FAILED, "",
-            "Error: Not proven: the checkpoint is not signed by the witness witness.example.org/w1.\n"));
+            "Error: Verification failed: the checkpoint is not signed by the witness witness.example.org/w1.\n"));
     assertThat(python(alone)).startsWith("not proven");
     String head = AuditCodecs.BUNDLE.decode(signed("audit prove 4").out().getBytes(StandardCharsets.UTF_8))
         .checkpoint();
@@ -124,7 +123,7 @@ class WitnessTest {
     assertThat(
         shell.run("audit verify " + forged + " --log-key " + log.key() + " --witness-key " + witness.key()).err())
         .startsWith(
-            "Error: Not proven: the checkpoint has a signature of the witness witness.example.org/w1 that is not good");
+            "Error: Verification failed: the checkpoint has an invalid signature from witness witness.example.org/w1");
     assertThat(python(forged)).startsWith("not proven");
   }
 
@@ -138,16 +137,16 @@ class WitnessTest {
   @Test
   void mistakesAreNamed() {
     assertThat(shell.run("audit checkpoint --witness https://w.example.org").err())
-        .isEqualTo("Error: --witness and --witness-key go together.\n");
+        .isEqualTo("Error: --witness and --witness-key must be used together.\n");
     assertThat(shell.run("audit checkpoint --witness-key x").err())
-        .isEqualTo("Error: --witness-key: the witness's key is not of the form <name>+<hash>+<key>.\n");
+        .isEqualTo("Error: --witness-key: the witness key is not of the form <name>+<hash>+<key>.\n");
     assertThat(shell.run("audit checkpoint --witness ftp://x --witness-key " + witness.key()).err())
         .isEqualTo("Error: --witness: 'ftp://x' is not an https:// URL.\n");
     assertThat(shell.run("audit checkpoint --witness https://x --witness-key " + log.key()).err())
-        .isEqualTo("Error: --witness-key: the witness's key is of signature type 1, not 4.\n");
+        .isEqualTo("Error: --witness-key: the witness key has signature type 1, expected 4.\n");
     nexus.answer(CHECKPOINT, 200, log.checkpoints().getLast());
     assertThat(shell.run("audit checkpoint --witness " + witness.url() + "/no --witness-key " + witness.key()).err())
         .endsWith(
-            "does not sign: it answered with status 404. Does it know 'spike audit key'? A restore changes the log's origin.\n");
+            "refused to sign: HTTP status 404. Check that it is configured with the key from 'spike audit key'; a restore changes the log's origin.\n");
   }
 }

@@ -106,8 +106,8 @@ class WorkloadConnectorTest {
       assertThat(shell.run("secret list").out()).isEqualTo("- a\n- b\n");
     }
     shell.environment.put("SPIKE_ZONE", "east,west");
-    assertThat(shell.run("secret list")).isEqualTo(new Result(ExitCode.USAGE, "", "Error: SPIKE_ZONE has 'east,west', "
-        + "which is no zone: at most 63 letters, digits, dots, hyphens and underscores.\n"));
+    assertThat(shell.run("secret list")).isEqualTo(new Result(ExitCode.USAGE, "", "Error: SPIKE_ZONE is 'east,west', "
+        + "which is not a valid zone name: use at most 63 letters, digits, dots, hyphens and underscores.\n"));
   }
 
   @Test
@@ -134,7 +134,8 @@ class WorkloadConnectorTest {
     shell.environment.put("SPIKE_TRUST_ROOT_NEXUS", "other.example");
     Result result = shell.run("secret list");
     assertThat(result.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
-    assertThat(result.err()).contains("do not trust each other", "spiffe://spike.ist/spike/nexus").hasLineCount(1);
+    assertThat(result.err()).contains("failed mutual TLS authentication", "spiffe://spike.ist/spike/nexus")
+        .hasLineCount(1);
   }
 
   @Test

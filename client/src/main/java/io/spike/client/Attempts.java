@@ -33,23 +33,25 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries an operation through: from node to node under one request id, until an answer that is final or the deadline.
- * Within a round each address is tried once, without a pause; between rounds there is a short one. Thread-safe.
+ * Retries an operation across nodes under one request ID until it gets a final response or the deadline passes. Each
+ * round tries every address once without pausing; a short pause separates rounds. Thread-safe.
  */
 final class Attempts implements AutoCloseable {
 
   private static final byte[] NOTHING = {};
   private static final int OK = 200;
-  /** Statuses that several codes have, or that SPIKE does not know. */
+  /** Statuses that several error codes share, or that SPIKE does not use. */
   private static final Set<Integer> TOLD_BY_BODY = Set.of(410, 423, 429, 507);
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(10), Duration.ofMillis(200)).withJitter(0.5, 1);
 
   private final ClientSettings settings;
+  private final CallObserver observer;
   private final Endpoints endpoints;
   private final Transport transport;
   private final String idPrefix;
@@ -57,7 +59,8 @@ final class Attempts implements AutoCloseable {
   private final AtomicReference<@Nullable Position> position = new AtomicReference<>();
   private volatile boolean closed;
 
-  Attempts(ClientSettings settings) {
+  Attempts(ClientSettings settings, CallObserver observer) {
+    this.observer = observer;
     this.settings = settings;
     this.endpoints = new Endpoints(settings.addresses(), settings.leaderFirst(), settings.zone());
     this.transport = new Transport(settings, HttpClient.Builder::build, endpoints::failed);
@@ -66,41 +69,58 @@ final class Attempts implements AutoCloseable {
     this.idPrefix = HexFormat.of().formatHex(random) + "-";
   }
 
-  /** The newest position of any answer so far; null before the first. */
+  /** The latest position in any response so far; null before the first. */
   @Nullable
   Position position() {
     return position.get();
   }
 
-  /** The body of the answer with status 200; throws {@link SpikeException}. */
+  /** Returns the body of the 200 response, or throws {@link SpikeException}. */
   byte[] call(Operation operation, CallOptions options) {
     String requestId = options.requestId();
     if (requestId == null)
       requestId = freshId();
     Duration limit = options.deadline();
     long end = System.nanoTime() + (limit == null ? settings.deadline() : limit).toNanos();
-    return new Call(operation, requestId, options, end).run();
+    Call call = new Call(operation, requestId, options, end);
+    return observed(call, call::run);
   }
 
-  /** One attempt at one address; any status is an answer. Throws {@link SpikeException} where there is none. */
+  /**
+   * Makes one attempt at one address and returns the response, whatever its status. Throws {@link SpikeException} if
+   * there is none.
+   */
   HttpResponse<byte[]> ask(URI address, Operation operation) {
     String requestId = freshId();
     long end = System.nanoTime() + settings.attemptTimeout().toNanos();
-    return new Call(operation, requestId, CallOptions.DEFAULT, end).once(address);
+    Call call = new Call(operation, requestId, CallOptions.DEFAULT, end);
+    return observed(call, () -> call.once(address));
   }
 
-  /** A request id that no other call has. */
+  private <T> T observed(Call call, Supplier<T> work) {
+    long start = System.nanoTime();
+    String endpoint = call.operation.endpoint().target();
+    try {
+      T result = work.get();
+      observer.completed(endpoint, Duration.ofNanos(System.nanoTime() - start), call.attempts, null);
+      return result;
+    } catch (SpikeException e) {
+      observer.completed(endpoint, Duration.ofNanos(System.nanoTime() - start), call.attempts, e.kind());
+      throw e;
+    }
+  }
+
+  /** Generates a unique request ID. */
   String freshId() {
     return idPrefix + idCounter.incrementAndGet();
   }
 
-  /** What an answer with status 200 ended with, after some of it was good. */
+  /** The exception for a 200 response that ended with an error partway through. */
   static SpikeException ended(ErrorCode code, String text, String requestId) {
     Failure failure = new Failure(URI.create(""), text, OK, code, null, Verdict.FINAL, null);
     return new SpikeException(text, kind(code.status(), null), failure, requestId, false);
   }
 
-  /** Whether no call can succeed any more. */
   boolean isClosed() {
     return closed;
   }
@@ -123,7 +143,8 @@ final class Attempts implements AutoCloseable {
     private final SequencedMap<URI, Failure> failures = new LinkedHashMap<>();
     private boolean outcomeUnknown;
     private long retries;
-    /** Whether all addresses of this round had this verdict; null before the first. */
+    private int attempts;
+    /** The verdict that all addresses share in this round, if any; null before the first attempt. */
     private @Nullable Verdict unanimous;
     private boolean mixed;
 
@@ -158,7 +179,7 @@ final class Attempts implements AutoCloseable {
           throw failed(failure);
         if (failure.verdict() == Verdict.FINAL)
           throw failed(failure);
-        // An attempt that the deadline cut short tells less than the answer before it.
+        // An attempt cut short by the deadline is less informative than the previous response.
         if (last == null || failure.status() != 0 || remaining() > 0)
           failures.putLast(address, failure);
         last = mostInformative();
@@ -189,9 +210,10 @@ final class Attempts implements AutoCloseable {
     }
 
     HttpResponse<byte[]> once(URI address) {
+      attempts++;
       try {
         HttpResponse<byte[]> response = transport.send(address, () -> request(address), operation.streamed(),
-            patience());
+            timeoutOfAttempt());
         endpoints.answered(address);
         return response;
       } catch (IOException | UnresolvedAddressException e) {
@@ -202,7 +224,7 @@ final class Attempts implements AutoCloseable {
       }
     }
 
-    /** What a closed client does not answer is nobody else's fault. */
+    /** Reports a closed client as such, instead of blaming the cluster. */
     private void checkOpen() {
       if (!closed)
         return;
@@ -211,13 +233,13 @@ final class Attempts implements AutoCloseable {
       throw new SpikeException(text, Kind.UNAVAILABLE, failure, requestId, outcomeUnknown);
     }
 
-    /** Whether what was to be sent cannot be sent again. */
+    /** Whether the request body can no longer be resent. */
     private boolean isOver() {
       return operation.streamed() != null && !operation.streamed().canRepeat();
     }
 
-    /** A body that is sent piece by piece takes as long as it takes. */
-    private long patience() {
+    /** The timeout of an attempt; a streamed body is given more time. */
+    private long timeoutOfAttempt() {
       return operation.streamed() != null && operation.streamed().isLarge()
           ? CallOptions.MAX_DEADLINE.toNanos()
           : Math.min(remaining(), settings.attemptTimeout().toNanos());
@@ -234,7 +256,7 @@ final class Attempts implements AutoCloseable {
       }
     }
 
-    /** Whether another round could not end differently, or costs too much: a large body is not sent for minutes in vain. */
+    /** Whether another round would end the same way or cost too much, such as resending a large body for minutes. */
     private boolean isHopeless() {
       if (operation.streamed() != null && outcomeUnknown)
         return true;
@@ -256,9 +278,10 @@ final class Attempts implements AutoCloseable {
     }
 
     private Result attempt(URI address) {
+      attempts++;
       HttpResponse<byte[]> response;
       try {
-        response = transport.send(address, () -> request(address), operation.streamed(), patience());
+        response = transport.send(address, () -> request(address), operation.streamed(), timeoutOfAttempt());
       } catch (IOException | UnresolvedAddressException e) {
         return new Result(NOTHING, unanswered(address, e));
       } catch (InterruptedException e) {
@@ -274,7 +297,7 @@ final class Attempts implements AutoCloseable {
     }
 
     private HttpRequest request(URI address) {
-      long timeout = Math.max(1, patience());
+      long timeout = Math.max(1, timeoutOfAttempt());
       HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(address + operation.target()))
           .timeout(Duration.ofNanos(timeout)).header(Headers.REQUEST_ID, requestId);
       AsOf asOf = options.asOf();
@@ -286,7 +309,7 @@ final class Attempts implements AutoCloseable {
       if (streamed != null && !streamed.sends())
         return builder.version(HttpClient.Version.HTTP_1_1).build();
       if (streamed != null) {
-        // Streams of any size would hold up the small requests of a connection that they shared.
+        // A large stream would delay small requests that share its connection.
         return builder.version(HttpClient.Version.HTTP_1_1)
             .header("Content-Type", operation.endpoint().requestContentType())
             .expectContinue(streamed.isLarge())
@@ -309,7 +332,7 @@ final class Attempts implements AutoCloseable {
         Position seen = Position.parse(text);
         position.accumulateAndGet(seen, (a, b) -> a == null || b != null && b.compareTo(a) > 0 ? b : a);
       } catch (IllegalArgumentException _) {
-        // A position is for information alone: the answer itself stands.
+        // The position is only informational; the response is still valid.
         return;
       }
     }
@@ -317,12 +340,12 @@ final class Attempts implements AutoCloseable {
     private SpikeException failed(@Nullable Failure failure) {
       Failure last = failure != null
           ? failure
-          : new Failure(settings.addresses().getFirst(), "was not asked", 0, ErrorCode.GEN_GENERAL_FAILURE, null,
+          : new Failure(settings.addresses().getFirst(), "was not contacted", 0, ErrorCode.GEN_GENERAL_FAILURE, null,
               Verdict.ELSEWHERE, null);
       boolean unknown = outcomeUnknown || last.verdict() == Verdict.UNKNOWN;
       String text = last.address().getAuthority() + " " + last.text();
       if (settings.addresses().size() > 1 && last.verdict() != Verdict.FINAL) {
-        text = "none of " + settings.addresses().size() + " addresses served the request; " + text;
+        text = "the request failed on all " + settings.addresses().size() + " addresses; " + text;
       }
       if (suggestsLostQuorum(last)) {
         return new SpikeException(
@@ -334,7 +357,7 @@ final class Attempts implements AutoCloseable {
 
     private SpikeException interrupted(URI address, InterruptedException e) {
       Thread.currentThread().interrupt();
-      return failed(new Failure(address, "was not waited for: the thread was interrupted", 0,
+      return failed(new Failure(address, "had not responded when the thread was interrupted", 0,
           ErrorCode.GEN_GENERAL_FAILURE, null, Verdict.UNKNOWN, e));
     }
   }
@@ -368,9 +391,9 @@ final class Attempts implements AutoCloseable {
       default -> Verdict.FINAL;
     };
     String neighbour = neighbour(response);
-    String text = response.headers().firstValue(Headers.MESSAGE).map(message -> "answered: " + message)
-        .orElseGet(() -> "answered with status " + status + (reason == null ? "" : " (" + reason.wire() + ")"))
-        + (neighbour == null ? "" : "; there is one at '" + neighbour + "'");
+    String text = response.headers().firstValue(Headers.MESSAGE).map(message -> "responded: " + message)
+        .orElseGet(() -> "responded with status " + status + (reason == null ? "" : " (" + reason.wire() + ")"))
+        + (neighbour == null ? "" : "; did you mean '" + neighbour + "'?");
     return new Failure(address, text, status, code(response), reason, verdict, currentVersion(response), neighbour,
         null);
   }
@@ -406,17 +429,17 @@ final class Attempts implements AutoCloseable {
   private static Failure unanswered(URI address, Exception e) {
     return switch (e) {
       case HttpConnectTimeoutException _ ->
-        unanswered(address, "did not accept a connection in time", Verdict.ELSEWHERE, e);
-      case HttpTimeoutException _ -> unanswered(address, "did not answer in time", Verdict.UNKNOWN, e);
+        unanswered(address, "did not accept the connection before the timeout", Verdict.ELSEWHERE, e);
+      case HttpTimeoutException _ -> unanswered(address, "did not respond before the timeout", Verdict.UNKNOWN, e);
       case ConnectException _ -> unanswered(address, "refused the connection", Verdict.ELSEWHERE, e);
-      case UnresolvedAddressException _ -> unanswered(address, "is not known to DNS", Verdict.ELSEWHERE, e);
-      // It has answered: what it was asked for may be done.
+      case UnresolvedAddressException _ -> unanswered(address, "cannot be resolved in DNS", Verdict.ELSEWHERE, e);
+      // The node responded, so the request may have taken effect.
       case SSLPeerUnverifiedException _ ->
-        unanswered(address, "answered, and is not trusted any more: " + clause(e), Verdict.UNKNOWN, e);
+        unanswered(address, "responded, but its certificate is no longer trusted: " + clause(e), Verdict.UNKNOWN, e);
       case SSLException tls when isRefusal(tls) ->
-        unanswered(address, "and this program do not trust each other: " + clause(e),
+        unanswered(address, "failed mutual TLS authentication with this client: " + clause(e),
             Verdict.UNTRUSTED, e);
-      default -> unanswered(address, "closed the connection without an answer", Verdict.UNKNOWN, e);
+      default -> unanswered(address, "closed the connection without a response", Verdict.UNKNOWN, e);
     };
   }
 
@@ -424,7 +447,9 @@ final class Attempts implements AutoCloseable {
     return new Failure(address, text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, verdict, e);
   }
 
-  /** Whether one side refused the other's certificate; an end of the connection in mid-handshake is something else. */
+  /**
+   * Whether either side rejected the other's certificate, as opposed to the connection closing during the handshake.
+   */
   private static boolean isRefusal(SSLException e) {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       String text = cause.getMessage();
@@ -434,7 +459,7 @@ final class Attempts implements AutoCloseable {
     return false;
   }
 
-  /** The innermost text, which is our own trust manager's where that refused. */
+  /** The innermost message, which comes from our trust manager if it rejected the peer. */
   private static String clause(Throwable e) {
     Throwable innermost = e;
     while (innermost.getCause() != null) {

@@ -26,11 +26,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who did what, who could, and what that means for secrets; from {@link SpikeClient#audit()}, and fails as that does. While the index of
- * all nodes is being built, calls fail as those of a cluster that is not ready.
+ * Audit queries: who accessed what, who has access, and which secrets need rotation. Obtained from {@link
+ * SpikeClient#audit()}; throws the same exceptions. While all nodes are building their audit index, calls fail as not
+ * ready.
  *
- * <p>A result is incomplete where a tenant is sealed or erased, or records have expired or are missing. {@link #onGap} reports that;
- * without it each gap is logged as a warning.
+ * <p>A result is incomplete if a tenant is sealed or erased, or records have expired or are missing. Use {@link #onGap}
+ * to be notified; otherwise each gap is logged as a warning.
  */
 public final class Audit {
 
@@ -47,7 +48,7 @@ public final class Audit {
     this.gaps = gaps;
   }
 
-  /** The same, giving {@code listener} what results leave out; each page of a result repeats its gaps. */
+  /** Returns a copy that reports gaps to {@code listener}. Every page of a result repeats its gaps. */
   public Audit onGap(Consumer<AuditGap> listener) {
     return new Audit(client, listener);
   }
@@ -59,7 +60,7 @@ public final class Audit {
     return page;
   }
 
-  /** Gives all records, newest first, page by page, to {@code taker} until it says no. */
+  /** Passes all matching records to {@code taker}, newest first, until it returns false. */
   public void query(AuditQuery query, Predicate<AuditRecord> taker) {
     String next = query.after();
     do {
@@ -72,7 +73,7 @@ public final class Audit {
     } while (!next.isEmpty());
   }
 
-  /** How many answers there are of each kind that {@link AuditQuery#groupBy} names. */
+  /** Counts access records, grouped by {@link AuditQuery#groupBy}. */
   public Map<String, Long> count(AuditQuery query) {
     Map<String, Long> counts = new LinkedHashMap<>();
     String next = query.after();
@@ -84,22 +85,22 @@ public final class Audit {
     return counts;
   }
 
-  /** Who read or wrote the secret at a path, each version by itself, newest first. */
+  /** Lists who read or wrote the secret at a path, per version, newest first. */
   public List<SecretUse> usesOf(String path, @Nullable Instant since, @Nullable Instant until) {
     return uses(new SecretUsesRequest(path, "", since, until, ""));
   }
 
-  /** What an identity read or wrote, each version of each secret by itself, newest first; a tenant that it exported is one use. */
+  /** Lists what an identity read or wrote, per secret version, newest first. A tenant export counts as one use. */
   public List<SecretUse> usesBy(String spiffeId, @Nullable Instant since, @Nullable Instant until) {
     return uses(new SecretUsesRequest("", spiffeId, since, until, ""));
   }
 
-  /** Current versions that identities know which may not read them any more: what is left to be rotated. */
+  /** Lists current versions to rotate because an identity that knows them has lost read access. */
   public List<SecretUse> rotationDebt() {
     return uses(new SecretUsesRequest("", "", null, null, ""));
   }
 
-  /** All pages of a question about uses, added up, newest first. */
+  /** Fetches and merges all pages of a usage query, newest first. */
   public List<SecretUse> uses(SecretUsesRequest request) {
     record Kind(String path, String actor, String tokenOf, boolean read, boolean exported, long version) {}
     Map<Kind, SecretUse> uses = new LinkedHashMap<>();
@@ -117,7 +118,7 @@ public final class Audit {
   }
 
   /**
-   * Who may do something to a secret; as of the moment that the client's options say.
+   * Lists who may perform an action on a secret, as of the time in the client's options.
    *
    * @param action {@code read}, {@code write} or {@code list}
    */
@@ -127,40 +128,42 @@ public final class Audit {
     return answer;
   }
 
-  /** Secrets that nobody read, and policies that allowed nothing, since then; ever, where that is null. */
+  /**
+   * Lists secrets that were not read and policies that allowed no request since {@code since}, or ever if it is null.
+   */
   public UnusedAnswer unused(@Nullable Instant since) {
     List<UnusedAnswer.Unused> secrets = new ArrayList<>();
     List<UnusedAnswer.Unused> policies = new ArrayList<>();
-    Set<AuditGap> leftOut = new LinkedHashSet<>();
+    Set<AuditGap> skipped = new LinkedHashSet<>();
     String next = "";
     do {
       UnusedAnswer page = client.call(AuditEndpoints.AUDIT_UNUSED, new UnusedRequest(since, next));
       secrets.addAll(page.secrets());
       policies.addAll(page.policies());
-      leftOut.addAll(page.gaps());
+      skipped.addAll(page.gaps());
       next = page.next();
     } while (!next.isEmpty());
-    leftOut.forEach(gaps);
-    return new UnusedAnswer(secrets, policies, "", null, List.copyOf(leftOut));
+    skipped.forEach(gaps);
+    return new UnusedAnswer(secrets, policies, "", null, List.copyOf(skipped));
   }
 
   /**
-   * How answers to callers of a tenant are recorded.
+   * Gets or sets a tenant's access recording mode.
    *
-   * @param mode {@code folded}, {@code full} or {@code strict} from now on; empty changes nothing
-   * @return how they are
+   * @param mode {@code folded}, {@code full} or {@code strict}; empty to leave it unchanged
+   * @return the current mode
    */
   public String recording(String tenant, String mode) {
     return client.call(AuditEndpoints.AUDIT_RECORDING, new Recording(tenant, mode, null)).mode();
   }
 
   /**
-   * How long the log tells of a tenant's answers and denials, and changes it where days are given.
+   * Gets or sets how long a tenant's access records and denials are retained.
    *
-   * @param tenant name; empty for what belongs to none
-   * @param answers days that records of answers stay from now on, 0 for ever; null changes nothing
-   * @param denials the same of denials
-   * @return what is set, in days
+   * @param tenant the tenant's name; empty for records that belong to no tenant
+   * @param answers days to retain access records, 0 for no limit; null to leave unchanged
+   * @param denials days to retain denials, likewise
+   * @return the current settings, in days
    */
   public Retention retention(String tenant, @Nullable Long answers, @Nullable Long denials) {
     return client.call(AuditEndpoints.AUDIT_RETENTION, new Retention(tenant, answers, denials, null));

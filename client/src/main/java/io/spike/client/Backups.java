@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** Backups of the whole cluster; from {@link SpikeClient#backups()}, and fails as that does. */
+/** Cluster backup and restore. Obtained from {@link SpikeClient#backups()}; throws the same exceptions. */
 public final class Backups {
 
   private final SpikeClient client;
@@ -15,20 +15,21 @@ public final class Backups {
   }
 
   /**
-   * Writes a backup of now; for superuser pilots.
+   * Writes a backup of the current state. Requires a superuser pilot.
    *
-   * @param file gets the bytes as they come; where this throws, it may have some of them
-   * @throws IOException where {@code file} cannot be written
+   * @param file receives the backup as it arrives; may hold partial output if this method throws
+   * @throws IOException if {@code file} cannot be written
    */
   public void save(OutputStream file) throws IOException {
-    // Of unknown length, so that the server is given the time that it takes to write it.
+    // Declared with unknown length so that the server gets enough time to write the backup.
     client.pass(OperatorEndpoints.SAVE_BACKUP, new Upload(InputStream::nullInputStream, -1, true), file);
   }
 
   /**
-   * Has an empty cluster take the next part of a backup, in their order; for the restore role alone. The same part may be given again.
+   * Restores the next chunk of a backup into an empty cluster. Chunks must be sent in order and may be repeated.
+   * Requires the restore role.
    *
-   * @param part as the file has it
+   * @param part the chunk as stored in the backup file
    */
   public void restore(byte[] part) {
     client.call(OperatorEndpoints.RESTORE_BACKUP, part);

@@ -7,28 +7,28 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one call may differ in.
+ * Per-call options.
  *
- * @param requestId 1 to 128 printable ASCII characters; null for a fresh one with each call. The same id again means the
- *     same request again: a write then takes effect once, within 20 minutes
- * @param deadline for the call with all its attempts, at most {@link #MAX_DEADLINE}; null for the client's. An answer that goes on
- *     arriving then is taken whole
- * @param consistency how current the answer to a read must be; writes pay no heed to it
- * @param asOf the moment whose state a read asks for; null for now. A write with one is refused as invalid
+ * @param requestId 1 to 128 printable ASCII characters; null to generate one per call. Reusing an ID marks a retry:
+ *     within 20 minutes, a write takes effect only once
+ * @param deadline the time limit for the call including retries, at most {@link #MAX_DEADLINE}; null for the client's
+ *     default. A response that is still arriving at the deadline is read to its end
+ * @param consistency the read consistency; ignored by writes
+ * @param asOf the point in time to read; null for the current state. A write with this set is rejected as invalid
  */
 public record CallOptions(@Nullable String requestId, @Nullable Duration deadline, Consistency consistency,
     @Nullable AsOf asOf) {
 
   /**
-   * The longest deadline: the cluster remembers a request id for 20 minutes, so a write that is tried for longer could
-   * take effect twice. Less, because clocks differ and an attempt may be under way at the end.
+   * The maximum deadline. The cluster remembers a request ID for 20 minutes, so a write retried for longer could take
+   * effect twice. The margin allows for clock skew and an attempt still in flight.
    */
   public static final Duration MAX_DEADLINE = Duration.ofMinutes(15);
 
-  /** A fresh request id, the client's deadline, linearizable, now. */
+  /** A generated request ID, the client's deadline, and linearizable reads of the current state. */
   public static final CallOptions DEFAULT = new CallOptions(null, null, Consistency.LINEARIZABLE, null);
 
-  /** Throws {@link IllegalArgumentException} with one sentence for a malformed id or a deadline that cannot be. */
+  /** Throws {@link IllegalArgumentException} if the request ID or the deadline is invalid. */
   public CallOptions {
     String error = requestId == null ? null : Validation.requestId(requestId);
     if (error != null)
@@ -39,29 +39,29 @@ public record CallOptions(@Nullable String requestId, @Nullable Duration deadlin
 
   static void checkDeadline(Duration deadline) {
     if (!deadline.isPositive())
-      throw new IllegalArgumentException("the deadline is not positive");
+      throw new IllegalArgumentException("the deadline must be positive");
     if (deadline.compareTo(MAX_DEADLINE) > 0) {
-      throw new IllegalArgumentException("the deadline is above " + MAX_DEADLINE.toMinutes()
-          + " minutes: a write repeated for longer could take effect twice");
+      throw new IllegalArgumentException("the deadline must be at most " + MAX_DEADLINE.toMinutes()
+          + " minutes: a write retried for longer could be applied twice");
     }
   }
 
-  /** The same with this id. */
+  /** Returns a copy with the given request ID. */
   public CallOptions withRequestId(String id) {
     return new CallOptions(id, deadline, consistency, asOf);
   }
 
-  /** The same with this deadline. */
+  /** Returns a copy with the given deadline. */
   public CallOptions withDeadline(Duration limit) {
     return new CallOptions(requestId, limit, consistency, asOf);
   }
 
-  /** The same with reads this current. */
+  /** Returns a copy with the given read consistency. */
   public CallOptions withConsistency(Consistency wanted) {
     return new CallOptions(requestId, deadline, wanted, asOf);
   }
 
-  /** The same with reads as of this moment; null for now. */
+  /** Returns a copy that reads as of the given point in time; null for the current state. */
   public CallOptions withAsOf(@Nullable AsOf moment) {
     return new CallOptions(requestId, deadline, consistency, moment);
   }

@@ -3,8 +3,8 @@ package io.spike.client;
 import io.spike.api.Position;
 
 /**
- * What changes in the cluster, as it comes: secrets by path and version, never their values, and policies, as far as we may know of
- * them. Thread-safe.
+ * Watches for changes to the secrets and policies that the caller may see. Events carry paths and versions, never
+ * values. Thread-safe.
  */
 public final class Changes {
 
@@ -17,19 +17,19 @@ public final class Changes {
   }
 
   /**
-   * Watches from now on.
+   * Starts watching from now.
    *
-   * @param path of a secret, or of a folder with all below; empty for all secrets, and policies
-   * @return for the caller to close
+   * @param path a secret, or a folder including everything below it; empty for all secrets and policies
+   * @return the watch, which the caller must close
    */
   public Watch watch(String path) {
     return new Watch(attempts, options, path, null, StreamedCall.LONGEST_SILENCE);
   }
 
   /**
-   * Watches what came behind {@code from}, and goes on.
+   * Starts watching with the changes after {@code from}.
    *
-   * @param from the {@linkplain Watch#position() position} of an earlier watch, or of any answer
+   * @param from the {@linkplain Watch#position() position} of an earlier watch or of any response
    */
   public Watch watch(String path, Position from) {
     return new Watch(attempts, options, path, from, StreamedCall.LONGEST_SILENCE);

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * How a {@link SpikeClient} reaches a cluster.
+ * Connection settings for a {@link SpikeClient}.
  *
- * @param addresses https URLs of Nexus nodes, any of them, tried in this order while no leader is known
- * @param identity ours; the client does not close it
- * @param isNexus which peers are Nexus; required, since an SVID is not bound to a host name
- * @param deadline for a call with all its attempts, at most {@link CallOptions#MAX_DEADLINE}
- * @param attemptTimeout for one attempt at one address
- * @param oneShot whether {@code identity} never changes, so that waiting cannot mend a refused handshake
- * @param leaderFirst whether the leader is asked first once it is known; false: {@code addresses} alone, in their order, for
- *     a caller who would rather read from a node that is near
- * @param zone where the caller stands: it reads from nodes there, as current as from the leader; empty for none
- * @param multiplexed whether requests to a node share a connection (HTTP/2); false: each under way has one of its own (HTTP/1.1)
+ * @param addresses HTTPS URLs of any Nexus nodes, tried in order until the leader is known
+ * @param identity the client's SVID source; not closed by the client
+ * @param isNexus accepts the SPIFFE IDs of Nexus; required because an SVID is not bound to a host name
+ * @param deadline the time limit for a call including retries, at most {@link CallOptions#MAX_DEADLINE}
+ * @param attemptTimeout the timeout for one attempt at one address
+ * @param oneShot whether {@code identity} never rotates, so that waiting cannot fix a rejected handshake
+ * @param leaderFirst whether to prefer the leader once it is known; if false, only {@code addresses} are used, in
+ *     order, for example to read from a nearby node
+ * @param zone the caller's zone, whose nodes are preferred for reads without weakening consistency; empty for none
+ * @param multiplexed whether requests to a node share a connection (HTTP/2) or each use their own (HTTP/1.1)
  */
 public record ClientSettings(List<URI> addresses, SvidSource identity, Predicate<SpiffeId> isNexus, Duration deadline,
     Duration attemptTimeout, boolean oneShot, boolean leaderFirst, String zone, boolean multiplexed) {
@@ -28,64 +28,64 @@ public record ClientSettings(List<URI> addresses, SvidSource identity, Predicate
   private static final Duration DEADLINE = Duration.ofSeconds(15);
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(4);
 
-  /** In no zone. */
+  /** Creates settings without a zone. */
   public ClientSettings(List<URI> addresses, SvidSource identity, Predicate<SpiffeId> isNexus, Duration deadline,
       Duration attemptTimeout, boolean oneShot, boolean leaderFirst, boolean multiplexed) {
     this(addresses, identity, isNexus, deadline, attemptTimeout, oneShot, leaderFirst, "", multiplexed);
   }
 
-  /** Copies the list; throws {@link IllegalArgumentException} with one sentence that names the offending value. */
+  /** Copies the address list. Throws {@link IllegalArgumentException} naming any invalid value. */
   public ClientSettings {
     addresses = addresses.stream().map(Endpoints::checked).toList();
     if (addresses.isEmpty())
-      throw new IllegalArgumentException("no address of a Nexus node is given");
+      throw new IllegalArgumentException("at least one Nexus address is required");
     CallOptions.checkDeadline(deadline);
     if (!attemptTimeout.isPositive())
-      throw new IllegalArgumentException("the timeout of an attempt is not positive");
+      throw new IllegalArgumentException("the attempt timeout must be positive");
   }
 
-  /** For a program that stays: {@code identity} rotates. 15 s for a call, 4 s for an attempt. */
+  /** Settings for a long-running program whose {@code identity} rotates: 15 s per call and 4 s per attempt. */
   public static ClientSettings of(List<String> addresses, SvidSource identity, Predicate<SpiffeId> isNexus) {
     return new ClientSettings(parse(addresses), identity, isNexus, DEADLINE, ATTEMPT_TIMEOUT, false, true, true);
   }
 
-  /** For a command that asks and ends, with an identity fetched once, over HTTP/1.1, whose first request is the quicker. */
+  /** Settings for a short-lived command with a fixed identity. Uses HTTP/1.1, whose first request is faster. */
   public static ClientSettings of(List<URI> addresses, Identity identity, Predicate<SpiffeId> isNexus) {
     return new ClientSettings(addresses, new FixedIdentity(identity), isNexus, DEADLINE, ATTEMPT_TIMEOUT, true, true,
         false);
   }
 
-  /** The same with another deadline for calls. */
+  /** Returns a copy with the given call deadline. */
   public ClientSettings withDeadline(Duration limit) {
     return new ClientSettings(addresses, identity, isNexus, limit, attemptTimeout, oneShot, leaderFirst, zone,
         multiplexed);
   }
 
-  /** The same with another timeout for attempts. */
+  /** Returns a copy with the given attempt timeout. */
   public ClientSettings withAttemptTimeout(Duration limit) {
     return new ClientSettings(addresses, identity, isNexus, deadline, limit, oneShot, leaderFirst, zone,
         multiplexed);
   }
 
-  /** The same for a caller that stands in this zone, as nodes name theirs in {@code SPIKE_NEXUS_ZONE}. */
+  /** Returns a copy for a caller in the given zone, matched against each node's {@code SPIKE_NEXUS_ZONE}. */
   public ClientSettings withZone(String name) {
     return new ClientSettings(addresses, identity, isNexus, deadline, attemptTimeout, oneShot, leaderFirst, name,
         multiplexed);
   }
 
-  /** The same for exactly these addresses, in their order, whoever leads. */
+  /** Returns a copy that uses only these addresses, in order, regardless of the leader. */
   public ClientSettings withOnly(List<URI> chosen) {
     return new ClientSettings(chosen, identity, isNexus, deadline, attemptTimeout, oneShot, false, zone,
         multiplexed);
   }
 
-  /** The same with a connection for each request under way. */
+  /** Returns a copy that uses a separate connection for each request in flight. */
   public ClientSettings withConnectionEach() {
     return new ClientSettings(addresses, identity, isNexus, deadline, attemptTimeout, oneShot, leaderFirst, zone,
         false);
   }
 
-  /** Reads addresses; throws {@link IllegalArgumentException} with one sentence that names the malformed one. */
+  /** Parses addresses. Throws {@link IllegalArgumentException} naming any malformed one. */
   public static List<URI> parse(List<String> addresses) {
     return addresses.stream().map(Endpoints::parse).toList();
   }

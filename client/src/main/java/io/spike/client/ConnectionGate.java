@@ -14,18 +14,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Lets as many requests to one address go at a time as there are connections known to work, and a few more. If all
- * callers went ahead at once on an address without connections, each would begin a handshake, all would be slow, time out
- * and begin anew; behind the gate the first connections carry everybody while others are added. Once HTTP/2 is spoken one
- * connection carries them all, as many at a time as a node lets it. Thread-safe.
+ * Limits concurrent requests to one address to the number of working connections plus a few. Without the limit, all
+ * callers of an unconnected address would start handshakes at once, time out and retry. With it, the first connections
+ * serve everyone while more are added. Over HTTP/2, one connection carries all requests, up to the node's stream limit.
+ * Thread-safe.
  */
 final class ConnectionGate {
 
   private static final int HANDSHAKES = 8;
-  /** Where one will do: a second goes on while the first waits for a slow answer. */
+  /** Used when one connection is enough: a second request can proceed while the first awaits a slow response. */
   private static final int HANDSHAKES_OF_ONE = 2;
   private static final int MAX_CONNECTIONS = 1024;
-  /** Half of what a node takes on one connection: the JDK's client fails what is above that. */
+  /** Half of a node's stream limit per connection; the JDK client fails requests above that limit. */
   private static final int STREAMS = 512;
   private static final int EVERYBODY = 1 << 20;
 
@@ -33,32 +33,32 @@ final class ConnectionGate {
   private final Semaphore permits;
   private final AtomicBoolean multiplexed = new AtomicBoolean();
   private final Set<String> connections = ConcurrentHashMap.newKeySet();
-  /** When somebody began to wait for the next answer, as {@link System#nanoTime} counts; 0 while nobody has. */
+  /** The {@link System#nanoTime} at which the wait for the next response began; 0 if no request is waiting. */
   private final AtomicLong silentSince = new AtomicLong();
   private volatile boolean failed;
 
-  /** @param multiplexing whether a connection is to carry many requests at a time */
+  /** @param multiplexing whether a connection carries concurrent requests */
   ConnectionGate(boolean multiplexing) {
     this.handshakes = multiplexing ? HANDSHAKES_OF_ONE : HANDSHAKES;
     this.permits = new Semaphore(handshakes, true);
   }
 
   /**
-   * Waits for a turn; {@link #answered}, {@link #connected} or {@link #unanswered} ends it.
+   * Waits for a permit, which {@link #answered}, {@link #connected} or {@link #unanswered} releases.
    *
-   * @param patience nanoseconds
-   * @throws IOException when it took longer, or the address failed meanwhile; nothing was sent then
+   * @param timeout the timeout in nanoseconds
+   * @throws IOException on timeout, or if the address failed meanwhile; nothing has been sent
    */
-  void enter(long patience) throws IOException, InterruptedException {
-    if (!permits.tryAcquire(patience, TimeUnit.NANOSECONDS)) {
-      throw new HttpConnectTimeoutException("too many requests wait for a connection");
+  void enter(long timeout) throws IOException, InterruptedException {
+    if (!permits.tryAcquire(timeout, TimeUnit.NANOSECONDS)) {
+      throw new HttpConnectTimeoutException("too many requests are waiting for a connection");
     }
     if (failed)
-      throw new ConnectException("the address has just failed");
+      throw new ConnectException("a connection to this address just failed");
     silentSince.compareAndSet(0, System.nanoTime() | 1);
   }
 
-  /** Ends a turn with an answer: its connection works, unless the server ends it. */
+  /** Releases a permit after a response. The connection counts as working unless the server closes it. */
   void answered(HttpResponse<?> answer) {
     silentSince.set(0);
     if (answer.version() == HttpClient.Version.HTTP_2) {
@@ -75,24 +75,24 @@ final class ConnectionGate {
     permits.release(turns);
   }
 
-  /** Ends a turn before its answer: the address lives, and the connection is not for others. */
+  /** Releases a permit before the response: the address is reachable, but the connection cannot be shared. */
   void connected() {
     silentSince.set(0);
     permits.release();
   }
 
-  /** Ends a turn without an answer. */
+  /** Releases a permit after a request that got no response. */
   void unanswered() {
     permits.release();
   }
 
-  /** Whether somebody has waited for so long while nobody had an answer. What nobody asks is no silence. */
+  /** Whether a request has waited this long without any request getting a response. Idle time does not count. */
   boolean isMute(Duration silence) {
     long since = silentSince.get();
     return since != 0 && System.nanoTime() - since >= silence.toNanos();
   }
 
-  /** The address is not to be used through this gate any more: who waits learns it at once. */
+  /** Marks the address as failed and wakes all waiters. */
   synchronized void fail() {
     if (failed)
       return;

@@ -11,12 +11,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which node to ask next: the leader where it is known, then the configured addresses in their order, then those of other members that
- * nodes told of; those that failed of late behind the others. Thread-safe.
+ * Chooses the next node to try: the leader if known, then the configured addresses in order, then members learned from
+ * responses. Addresses that failed recently come last. Thread-safe.
  */
 final class Endpoints {
 
-  /** How long an address that failed is asked last, and not believed to be the leader's. */
+  /** How long a failed address is tried last and ignored as a leader hint. */
   private static final long AVOIDED_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final List<URI> configured;
@@ -26,19 +26,19 @@ final class Endpoints {
   private volatile @Nullable Leader leader;
   private volatile Members members;
 
-  /** @param text it was learnt from */
+  /** @param text the header value it was parsed from */
   private record Leader(URI address, String text) {}
 
   /**
-   * @param known in the order to ask in
-   * @param near those in our zone
-   * @param text they were learnt from
+   * @param known all members, in the order to try
+   * @param near the members in the client's zone
+   * @param text the header value they were parsed from
    */
   private record Members(List<URI> known, List<URI> near, String text) {}
 
   /**
-   * @param leaderFirst whether a leader that was learnt is asked before all others
-   * @param zone whose nodes are asked first for what any node can answer; empty for none
+   * @param leaderFirst whether a known leader is tried first
+   * @param zone the zone preferred for requests that any node can serve; empty for none
    */
   Endpoints(List<URI> configured, boolean leaderFirst, String zone) {
     this.zone = zone;
@@ -47,7 +47,7 @@ final class Endpoints {
     this.leaderFirst = leaderFirst;
   }
 
-  /** An https URL without path; throws {@link IllegalArgumentException} with one sentence that names it. */
+  /** Parses an HTTPS URL without a path. Throws {@link IllegalArgumentException} naming the address otherwise. */
   static URI parse(String address) {
     try {
       return checked(URI.create(address.strip()));
@@ -68,9 +68,9 @@ final class Endpoints {
   }
 
   /**
-   * The next address that is not in {@code tried}; null when there is none left.
+   * The next address not in {@code tried}, or null if none is left.
    *
-   * @param anywhere whether any node can answer
+   * @param anywhere whether any node can serve the request
    */
   @Nullable
   URI next(Set<URI> tried, boolean anywhere) {
@@ -96,7 +96,7 @@ final class Endpoints {
     return avoided;
   }
 
-  /** What a node said about the leader; ignored when malformed, or when that address just failed. */
+  /** Records a leader hint, unless it is malformed or the address failed recently. */
   void learnLeader(String address) {
     Leader before = leader;
     if (!leaderFirst || before != null && address.equals(before.text))
@@ -112,7 +112,7 @@ final class Endpoints {
     leader = new Leader(uri, address);
   }
 
-  /** What a node said about all members, joined by commas; what is malformed is left out. */
+  /** Records a comma-separated list of member addresses, skipping malformed ones. */
   void learnMembers(String addresses) {
     if (!leaderFirst || addresses.equals(members.text))
       return;
@@ -126,13 +126,13 @@ final class Endpoints {
         if (parts.length == 2 && parts[1].equals(zone))
           here.add(address);
       } catch (IllegalArgumentException _) {
-        // The others will do.
+        // Skip this address and use the others.
       }
     }
     members = new Members(List.copyOf(all), List.copyOf(here), addresses);
   }
 
-  /** {@code address} refused or did not answer. */
+  /** Records that {@code address} refused the request or did not respond. */
   void failed(URI address) {
     failedAt.put(address, System.nanoTime());
     Leader before = leader;
@@ -140,7 +140,7 @@ final class Endpoints {
       leader = null;
   }
 
-  /** {@code address} answered. */
+  /** Records that {@code address} responded. */
   void answered(URI address) {
     if (!failedAt.isEmpty())
       failedAt.remove(address);

@@ -6,22 +6,22 @@ import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one attempt ended that gave no result.
+ * A failed attempt.
  *
- * @param address that was tried
- * @param text what happened, a clause
- * @param status 0 without an answer
- * @param code of the answer
- * @param reason of a 503
+ * @param address the address tried
+ * @param text what happened, as a clause
+ * @param status the HTTP status; 0 if there was no response
+ * @param code the response's error code
+ * @param reason the reason for a 503
  * @param verdict what to do next
- * @param currentVersion that a write met instead of the expected one; -1 where the answer does not say
- * @param neighbour the path that a secret which is not there differs from by slashes alone; null where there is none
- * @param cause null where there was an answer
+ * @param currentVersion the actual version after a failed check-and-set; -1 if not reported
+ * @param neighbour an existing path that differs from the missing one only in slashes; null if none
+ * @param cause null if there was a response
  */
 record Failure(URI address, String text, int status, ErrorCode code, @Nullable Reason reason, Verdict verdict,
     long currentVersion, @Nullable String neighbour, @Nullable Exception cause) {
 
-  /** Where no version is at stake. */
+  /** A failure without a version conflict. */
   Failure(URI address, String text, int status, ErrorCode code, @Nullable Reason reason, Verdict verdict,
       @Nullable Exception cause) {
     this(address, text, status, code, reason, verdict, -1, null, cause);
@@ -29,15 +29,15 @@ record Failure(URI address, String text, int status, ErrorCode code, @Nullable R
 
   /** What to do next. */
   enum Verdict {
-    /** Every node would say the same. */
+    /** Every node would respond the same way. */
     FINAL,
-    /** Refused for certain: nothing happened, another node may do. */
+    /** Rejected without effect; try another node. */
     ELSEWHERE,
-    /** As {@link #ELSEWHERE}, and the cluster as a whole is not initialized when all nodes say so. */
+    /** Like {@link #ELSEWHERE}; if all nodes report this, the cluster is not initialized. */
     UNINITIALIZED,
-    /** TLS was refused by either side: another node may do, time alone will not unless identities rotate. */
+    /** Either side rejected the TLS handshake. Another node may work; waiting helps only if identities rotate. */
     UNTRUSTED,
-    /** The request may have taken effect; the same request id makes a repetition safe. */
+    /** The request may have taken effect; retrying with the same request ID is safe. */
     UNKNOWN
   }
 }

@@ -5,7 +5,7 @@ import io.spike.api.MemberRequest;
 import io.spike.api.endpoint.OperatorEndpoints;
 import java.util.List;
 
-/** Who votes on what the log holds, and who leads; from {@link SpikeClient#members()}, and fails as that does. */
+/** Cluster membership and leadership. Obtained from {@link SpikeClient#members()}; throws the same exceptions. */
 public final class Members {
 
   private final SpikeClient client;
@@ -14,26 +14,27 @@ public final class Members {
     this.client = client;
   }
 
-  /** Those that vote, and those that ask to. */
+  /** Lists the voters and the nodes waiting to join. */
   public List<MemberDetails> list() {
     return client.call(OperatorEndpoints.MEMBERS).members();
   }
 
   /**
-   * Lets a node join that runs and asks to; it votes once it has what the others hold. May be repeated until then.
+   * Adds a running node that is waiting to join. It becomes a voter once it has caught up; until then the call may be
+   * repeated. Fails with a conflict that gives the reason if the change is rejected.
    *
-   * @return all as they are now; a conflict, with the reason, where it is refused
+   * @return the current members
    */
   public List<MemberDetails> add(String node) {
     return client.call(OperatorEndpoints.ADD_MEMBER, new MemberRequest(node)).members();
   }
 
-  /** Takes a node out of those that vote, whether it runs or not; as {@link #add}. */
+  /** Removes a voter, whether or not it is running. Otherwise like {@link #add}. */
   public List<MemberDetails> remove(String node) {
     return client.call(OperatorEndpoints.REMOVE_MEMBER, new MemberRequest(node)).members();
   }
 
-  /** Has this node lead, or any other than the one that leads for an empty name; as {@link #add}. */
+  /** Transfers leadership to the named node, or to any other node if the name is empty. Otherwise like {@link #add}. */
   public List<MemberDetails> lead(String node) {
     return client.call(OperatorEndpoints.OPERATOR_TRANSFER, new MemberRequest(node)).members();
   }

@@ -4,9 +4,9 @@ import io.spike.api.endpoint.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request, whichever node it goes to.
+ * A request, independent of the node it is sent to.
  *
- * @param target path and query
+ * @param target the path and query
  * @param body null for a GET
  * @param streamed sends and receives the bodies in chunks, in place of {@code body}; null if they are held in memory
  */
@@ -16,7 +16,7 @@ record Operation(Endpoint<?, ?> endpoint, String target, byte @Nullable [] body,
     this(endpoint, endpoint.target(), body, null);
   }
 
-  /** The target alone; a body may hold a secret. */
+  /** Shows only the target, because the body may contain a secret. */
   @Override
   public String toString() {
     return "Operation[" + target + "]";

@@ -26,7 +26,8 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client of the JDK and the requests that use it: {@code users} counts them, negative once it is to end with the last. Thread-safe.
+ * A JDK HTTP client and its requests in flight. {@code users} counts them, and is negative once the pool is to close
+ * after the last one. Thread-safe.
  */
 final class Pool {
 
@@ -41,18 +42,18 @@ final class Pool {
   private final Consumer<Pool> onEnd;
   private final Map<Way, ConnectionGate> gates = new ConcurrentHashMap<>();
   private final AtomicInteger users = new AtomicInteger();
-  /** When to begin anew, as {@link System#nanoTime} counts; 0 while nothing is known. */
+  /** The {@link System#nanoTime} at which to replace this pool; 0 until known. */
   private final AtomicLong due = new AtomicLong();
 
   /** Requests that may share connections. */
   private record Way(URI address, HttpClient.Version version) {}
 
   /**
-   * Takes {@code client} over.
+   * Takes ownership of {@code client}.
    *
-   * @param longestSilence after which an address that leaves requests without an answer is taken for dead
-   * @param onGone is told which address is of no use now
-   * @param onEnd is told once it has ended, perhaps twice
+   * @param longestSilence how long an address may leave requests without a response before it is considered dead
+   * @param onGone called with an address that has become unusable
+   * @param onEnd called when the pool has closed, possibly twice
    */
   Pool(HttpClient client, Duration longestSilence, Consumer<URI> onGone, Consumer<Pool> onEnd) {
     this.client = client;
@@ -63,17 +64,17 @@ final class Pool {
 
   /** As {@link Transport#send}. */
   HttpResponse<byte[]> send(URI address, Supplier<HttpRequest> request, HttpResponse.BodyHandler<byte[]> handler,
-      @Nullable StreamedCall streamed, long patience) throws IOException, InterruptedException {
+      @Nullable StreamedCall streamed, long timeout) throws IOException, InterruptedException {
     Way way = new Way(address, streamed == null ? client.version() : HttpClient.Version.HTTP_1_1);
     ConnectionGate gate = gates.get(way);
     if (gate == null)
       gate = gates.computeIfAbsent(way, Pool::newGate);
-    // The other half is for the answer: what is sent too late for one is work in vain, and may be done or not.
-    gate.enter(patience / 2);
+    // Keep half of the timeout for the response: a request sent too late wastes work and has an unknown outcome.
+    gate.enter(timeout / 2);
     long entered = System.nanoTime();
     ConnectionGate ours = gate;
     AtomicBoolean inside = new AtomicBoolean(true);
-    // What takes minutes holds up nobody once it has its connection.
+    // A long-running stream releases its permit as soon as it is connected.
     if (streamed != null) {
       streamed.onConnected(() -> {
         if (inside.getAndSet(false))
@@ -88,13 +89,13 @@ final class Pool {
     } catch (IOException | UnresolvedAddressException e) {
       boolean late = e instanceof HttpTimeoutException;
       boolean mute = late && gate.isMute(longestSilence);
-      // Who had little time left and got no answer in it has learnt nothing about the address, unless nobody gets one.
+      // A timeout with little time left says nothing about the address, unless no other request gets a response either.
       if (late ? mute || System.nanoTime() - entered >= longestSilence.toNanos() : isGone(e)) {
         onGone.accept(address);
         if (gates.replace(way, gate, newGate(way)))
           gate.fail();
       }
-      // The JDK's client ends a stream that timed out, and goes on to use the connection, which may be dead.
+      // The JDK client resets a stream that timed out but keeps using the connection, which may be dead.
       if (mute && way.version == HttpClient.Version.HTTP_2 && !(e instanceof HttpConnectTimeoutException))
         due.set(System.nanoTime() - 1 | 1);
       throw e;
@@ -108,14 +109,15 @@ final class Pool {
     return new ConnectionGate(way.version == HttpClient.Version.HTTP_2);
   }
 
-  /** Whether the connections to the address are likely gone too. One that just ended does not say so: others may go on. */
+  /** Whether the other connections to the address are probably dead too. One closed connection does not imply that. */
   private static boolean isGone(Exception e) {
     return e instanceof ConnectException || e instanceof SSLException || e instanceof UnresolvedAddressException;
   }
 
   /**
-   * Nodes end a connection after half an hour or three eighths of what its certificates live at the earliest. All requests that shared one
-   * would then begin a handshake each at once: a pool ends before, and the next begins behind its gate.
+   * Nodes close a connection no earlier than after 30 minutes or 3/8 of its certificates' lifetime. All requests
+   * sharing it would then start handshakes at once, so the pool is replaced earlier and the new one ramps up through
+   * its gate.
    */
   void sawAnswer(HttpResponse<?> answer) {
     if (answer.version() != HttpClient.Version.HTTP_2 || due.get() != 0)
@@ -140,18 +142,18 @@ final class Pool {
         : Long.MAX_VALUE;
   }
 
-  /** Whether later requests had better begin with new connections. */
+  /** Whether new requests should use new connections. */
   boolean isOld() {
     long at = due.get();
     return at != 0 && System.nanoTime() - at > 0;
   }
 
-  /** It has to do for another second. */
+  /** Postpones replacement by one second. */
   void postpone() {
     due.set(System.nanoTime() + POSTPONED.toNanos() | 1);
   }
 
-  /** Begins a request, which {@link #release} ends; false once it is retired. */
+  /** Registers a request until {@link #release}; returns false if the pool is retired. */
   boolean acquire() {
     int seen;
     do {
@@ -167,21 +169,21 @@ final class Pool {
       end();
   }
 
-  /** Takes no more requests, and ends with the last one under way. */
+  /** Stops accepting requests and closes after the last one in flight. */
   void retire() {
     int before = users.getAndUpdate(count -> count < 0 ? count : count + RETIRED);
     if (before == 0)
       end();
   }
 
-  /** Ends at once, requests under way included. */
+  /** Closes immediately, aborting requests in flight. */
   void end() {
     client.shutdownNow();
     gates.values().forEach(ConnectionGate::fail);
     onEnd.accept(this);
   }
 
-  /** At the end of a process the selector's thread would hold it up for 300 ms. */
+  /** Waits for shutdown; otherwise the selector thread delays process exit by 300 ms. */
   void awaitEnd(Duration limit) throws InterruptedException {
     client.awaitTermination(limit);
   }

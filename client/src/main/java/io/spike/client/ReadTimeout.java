@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends an answer that comes no further with an {@link HttpTimeoutException}: the timeout of the JDK's client ends with the headers. What our
- * own side takes for a piece does not count as silence.
+ * Fails a stalled response body with {@link HttpTimeoutException}; the JDK client's timeout only covers the headers.
+ * Time spent in the consumer does not count.
  */
 final class ReadTimeout<T> implements BodySubscriber<T> {
 
@@ -34,7 +34,7 @@ final class ReadTimeout<T> implements BodySubscriber<T> {
     this.silence = silence;
   }
 
-  /** Its thread goes when there is nothing to look after, so that nobody has to close it. */
+  /** The thread exits when idle, so the executor never needs closing. */
   private static ScheduledThreadPoolExecutor clock() {
     ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1,
         Thread.ofVirtual().name("answers").factory());
@@ -45,9 +45,9 @@ final class ReadTimeout<T> implements BodySubscriber<T> {
   }
 
   /**
-   * Limits what {@code handler} takes.
+   * Adds a read timeout to {@code handler}.
    *
-   * @param silence that ends an answer, nanoseconds
+   * @param silence the timeout in nanoseconds
    */
   static <T> BodyHandler<T> of(BodyHandler<T> handler, long silence) {
     return info -> new ReadTimeout<>(handler.apply(info), silence);
@@ -59,7 +59,7 @@ final class ReadTimeout<T> implements BodySubscriber<T> {
       subscription = given;
       heard = System.nanoTime();
     }
-    // Before the first look: a taker that is not subscribed yet pays no heed to the end of its answer.
+    // Subscribe before the first check: an unsubscribed consumer would ignore the timeout.
     taker.onSubscribe(given);
     synchronized (this) {
       if (!over)
@@ -86,7 +86,7 @@ final class ReadTimeout<T> implements BodySubscriber<T> {
       }
       over = true;
     }
-    taker.onError(new HttpTimeoutException("the answer came no further"));
+    taker.onError(new HttpTimeoutException("timed out reading the response"));
     if (subscription != null)
       subscription.cancel();
   }

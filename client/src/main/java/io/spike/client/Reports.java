@@ -11,7 +11,7 @@ import io.spike.api.WhyRequest;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.api.endpoint.PolicyEndpoints;
 
-/** Reports on the log. Thread-safe. */
+/** Reports derived from the event log. Thread-safe. */
 public final class Reports {
 
   private final SpikeClient client;
@@ -20,26 +20,26 @@ public final class Reports {
     this.client = client;
   }
 
-  /** A page of what changed between two moments. */
+  /** Returns a page of the changes between two points in time. */
   public DiffAnswer diff(DiffRequest request) {
     return client.call(AuditEndpoints.AUDIT_DIFF, request);
   }
 
   /**
-   * Why somebody was denied something.
+   * Explains why a request was denied.
    *
-   * @param reference id of the request that was denied, {@link SpikeException#requestId} where a call of this client was
+   * @param reference the ID of the denied request, for example from {@link SpikeException#requestId}
    */
   public WhyAnswer why(String reference) {
     return client.call(AuditEndpoints.AUDIT_WHY, new WhyRequest(reference));
   }
 
-  /** A page of what changed policies would have meant for accesses on record. */
+  /** Returns a page of the effects that policy changes would have had on recorded accesses. */
   public SimulateAnswer simulate(SimulateRequest request) {
     return client.call(PolicyEndpoints.SIMULATE_POLICIES, request);
   }
 
-  /** What proves a span of the log, not verified here: {@link io.spike.client.audit.SpanVerifier} does that. */
+  /** Returns an unverified proof of a span of the log. Verify it with {@link io.spike.client.audit.SpanVerifier}. */
   public AuditSpan span(long first, long last) {
     return client.call(AuditEndpoints.AUDIT_SPAN, new SpanRequest(first, last, true));
   }

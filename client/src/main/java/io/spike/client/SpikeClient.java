@@ -62,12 +62,12 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A SPIKE cluster as seen from a Java program. Any address of the cluster works; the leader is learnt from the answers and
- * asked first. A call that meets a node that is gone, not ready or silent goes on to the next under the same request id, so
- * a write takes effect once, until the deadline. Refusals (400, 401, 404, 409, 410) are final.
+ * A client for a SPIKE cluster. Any node's address works; the client learns the leader from responses and prefers it.
+ * If a node is down, not ready or unresponsive, the call is retried on the next node until the deadline. Retries use
+ * the same request ID, so a write takes effect only once. Rejections (400, 401, 404, 409, 410) are not retried.
  *
- * <p>All methods block, throw {@link SpikeException} and may be called by any number of threads, virtual ones included.
- * SVIDs rotate underneath without a failed call.
+ * <p>All methods block, throw {@link SpikeException} on failure, and are safe to call from any number of platform or
+ * virtual threads. SVID rotation does not interrupt calls.
  */
 public final class SpikeClient implements AutoCloseable {
 
@@ -79,17 +79,22 @@ public final class SpikeClient implements AutoCloseable {
     this.options = options;
   }
 
-  /** Opens no connection yet. */
+  /** Creates a client. Connections are opened on first use. */
   public static SpikeClient open(ClientSettings settings) {
-    return new SpikeClient(new Attempts(settings), CallOptions.DEFAULT);
+    return open(settings, CallObserver.NONE);
   }
 
-  /** The same client, connections and all, with other options for the calls made through the result. */
+  /** Creates a client that reports each call to {@code observer}. */
+  public static SpikeClient open(ClientSettings settings, CallObserver observer) {
+    return new SpikeClient(new Attempts(settings, observer), CallOptions.DEFAULT);
+  }
+
+  /** Returns a client that shares this one's connections but uses the given call options. */
   public SpikeClient with(CallOptions callOptions) {
     return new SpikeClient(attempts, callOptions);
   }
 
-  /** What calls made through this client have in common. */
+  /** Returns the options applied to this client's calls. */
   public CallOptions options() {
     return options;
   }
@@ -118,211 +123,222 @@ public final class SpikeClient implements AutoCloseable {
   }
 
   /**
-   * Writes a new version.
+   * Writes a new version of a secret.
    *
-   * @param values null for a version without values; not closed here
+   * @param values null for a version without values; not closed by this method
    */
   public void put(String path, @Nullable SecretValues values) {
     call(SecretEndpoints.PUT_SECRET, new PutSecretRequest(path, values));
   }
 
-  /** The current version's values; null where it was put without any. The caller closes the result. */
+  /** Returns the values of the current version, or null if it has none. The caller must close the result. */
   public @Nullable SecretValues get(String path) {
     return get(path, 0);
   }
 
   /**
-   * The values of one version; null where it was put without any. The caller closes the result.
+   * Returns the values of a version, or null if it has none. The caller must close the result.
    *
-   * @param version 0 for the current one
+   * @param version 0 for the current version
    */
   public @Nullable SecretValues get(String path, long version) {
     return call(SecretEndpoints.GET_SECRET, new GetSecretRequest(path, version)).data();
   }
 
-  /** All paths in byte order, those of fully deleted secrets included. */
+  /** Lists all paths in byte order, including secrets whose versions are all deleted. */
   public List<String> list() {
     return Objects.requireNonNullElse(call(SecretEndpoints.LIST_SECRETS).keys(), List.of());
   }
 
-  /** Deletes softly: {@code undelete} brings the versions back. Empty, or 0 among them, means the current one. */
+  /** Soft-deletes versions; {@code undelete} restores them. An empty list or version 0 means the current version. */
   public void delete(String path, List<Long> versions) {
     call(SecretEndpoints.DELETE_SECRET, new SecretVersionsRequest(path, versions));
   }
 
-  /** Brings deleted versions back; not found when there was nothing to bring back. */
+  /** Restores deleted versions. Fails as not found if there is nothing to restore. */
   public void undelete(String path, List<Long> versions) {
     call(SecretEndpoints.UNDELETE_SECRET, new SecretVersionsRequest(path, versions));
   }
 
   /**
-   * Removes the values of versions for good, on every node; nothing brings them back. Empty, or 0 among them, means the
-   * current one; unknown versions are skipped.
+   * Permanently removes the values of versions from every node. An empty list or version 0 means the current version.
+   * Unknown versions are skipped.
    */
   public void destroy(String path, List<Long> versions) {
     call(SecretEndpoints.DESTROY_SECRET, new SecretVersionsRequest(path, versions));
   }
 
   /**
-   * Versions and times of a secret.
+   * Returns a secret's versions and timestamps.
    *
-   * @param version one that must exist and be live; 0 for the current one
+   * @param version a version that must exist and be live; 0 for the current version
    */
   public SecretMetadataAnswer metadata(String path, long version) {
     return call(SecretEndpoints.METADATA, new GetSecretRequest(path, version));
   }
 
   /**
-   * Writes a new version, and learns what that changed.
+   * Writes a new version and returns what changed.
    *
-   * @param request stays with the caller
-   * @throws SpikeException of kind CONFLICT, with the current version, where that is not the expected one
+   * @param request not closed by this method
+   * @throws SpikeException of kind CONFLICT, with the current version, if that is not the expected version
    */
   public WriteSecretAnswer write(WriteSecretRequest request) {
     return call(SecretEndpoints.WRITE_SECRET, request);
   }
 
   /**
-   * Hides versions, and learns what readers get from now on.
+   * Soft-deletes versions and returns what readers now see.
    *
-   * @throws SpikeException as {@link #write}
+   * @throws SpikeException as for {@link #write}
    */
   public RemoveVersionsAnswer delete(RemoveVersionsRequest request) {
     return call(SecretEndpoints.DELETE_VERSIONS, request);
   }
 
-  /** Brings hidden versions back; otherwise as {@link #delete(RemoveVersionsRequest)}. */
+  /** Restores deleted versions. Otherwise like {@link #delete(RemoveVersionsRequest)}. */
   public RemoveVersionsAnswer undelete(RemoveVersionsRequest request) {
     return call(SecretEndpoints.UNDELETE_VERSIONS, request);
   }
 
-  /** Removes the values of versions for good; otherwise as {@link #delete(RemoveVersionsRequest)}. */
+  /** Permanently removes the values of versions. Otherwise like {@link #delete(RemoveVersionsRequest)}. */
   public RemoveVersionsAnswer destroy(RemoveVersionsRequest request) {
     return call(SecretEndpoints.DESTROY_VERSIONS, request);
   }
 
-  /** A page of secrets' names that we may see. */
+  /** Returns a page of the secret names that the caller may see. */
   public ListNamesAnswer names(ListNamesRequest request) {
     return call(SecretEndpoints.SECRET_NAMES, request);
   }
 
-  /** All that is known about a secret but its values; also of one without a live version. */
+  /** Returns everything about a secret except its values, even if it has no live version. */
   public SecretDetails details(String path) {
     return call(SecretEndpoints.SECRET_DETAILS, new GetSecretRequest(path, 0));
   }
 
-  /** Creates a policy, or replaces the one of its name; a conflict where its check-and-set fails. */
+  /** Creates or replaces a policy. Fails with a conflict if its check-and-set does not match. */
   public void putPolicy(PutPolicyRequest policy) {
     call(PolicyEndpoints.PUT_POLICY, policy);
   }
 
-  /** The policy of that name, in force. */
+  /** Returns the active version of a policy. */
   public PolicyDetails policy(String name) {
     return policy(name, 0);
   }
 
   /**
-   * One version of a policy, in force or not.
+   * Returns one version of a policy, active or not.
    *
-   * @param version 0 for the one in force
+   * @param version 0 for the active version
    */
   public PolicyDetails policy(String name, long version) {
     PolicyIdRequest request = new PolicyIdRequest(name, OptionalLong.empty(), version);
     return Objects.requireNonNull(call(PolicyEndpoints.GET_POLICY, request).policy());
   }
 
-  /** The policies in force by name; a filter that is not empty must equal the stored pattern, the first one wins. */
+  /**
+   * Lists active policies by name. A non-empty filter must equal the stored pattern; if both are set, only the first
+   * applies.
+   */
   public List<PolicyDetails> policies(String spiffeIdPattern, String pathPattern) {
     ListPoliciesRequest request = new ListPoliciesRequest(spiffeIdPattern, pathPattern);
     return Objects.requireNonNullElse(call(PolicyEndpoints.LIST_POLICIES, request).policies(), List.of());
   }
 
-  /** Ends a policy, of that version where one is given. */
+  /** Deletes a policy. If a version is given, it must be the current one. */
   public void deletePolicy(String name, OptionalLong version) {
     call(PolicyEndpoints.DELETE_POLICY, new PolicyIdRequest(name, version));
   }
 
   /**
-   * A page of what happened to a policy, newest first.
+   * Returns a page of a policy's history, newest first.
    *
-   * @param from the {@code next} of the page before; 0 for the first page
+   * @param from {@code next} of the previous page; 0 for the first page
    */
   public PolicyHistoryAnswer policyHistory(String name, long from) {
     return call(PolicyEndpoints.POLICY_HISTORY, new PolicyHistoryRequest(name, from));
   }
 
-  /** Whether somebody may do something, and why; as of an earlier moment where the options say so. */
+  /** Explains whether an identity may perform an action and why, as of the time in the call options. */
   public ExplainAnswer explain(ExplainRequest question) {
     return call(PolicyEndpoints.EXPLAIN, question);
   }
 
   /**
-   * What about policies is probably not meant; about those in force where {@code policies} is empty.
+   * Checks policies for likely mistakes. If {@code policies} is empty, checks the active ones.
    *
-   * @param tenant whose, by name; empty for our own: a scoped pilot's tenant, or the system tenant
+   * @param tenant the tenant's name; empty for the caller's own: a scoped pilot's tenant, or else the system tenant
    */
   public LintAnswer lint(String tenant, List<PutPolicyRequest> policies) {
     return call(PolicyEndpoints.LINT, new LintRequest(tenant, policies));
   }
 
-  /** Has all nodes wipe their keys until {@link #unseal} or a restore; a sealed cluster stays as it is. */
+  /**
+   * Seals the cluster: all nodes wipe their keys until {@link #unseal} or a restore. Does nothing if already sealed.
+   */
   public void seal() {
     call(OperatorEndpoints.OPERATOR_SEAL);
   }
 
-  /** Lets nodes take the root key from the Keepers again; not ready while these do not give it. */
+  /**
+   * Unseals the cluster: nodes fetch the root key from the Keepers again. Fails as not ready if the Keepers do not
+   * provide it.
+   */
   public void unseal() {
     call(OperatorEndpoints.OPERATOR_UNSEAL);
   }
 
-  /** Has a key replaced by another; returns once the other is current. */
+  /** Rotates a key. Returns once the new key is current. */
   public RotateAnswer rotate(RotateRequest request) {
     return call(OperatorEndpoints.OPERATOR_ROTATE, request);
   }
 
-  /** All recovery shards, for the recover role alone; the caller closes the result. */
+  /** Returns all recovery shards. Requires the recover role. The caller must close the result. */
   public RecoverAnswer recover() {
     return call(OperatorEndpoints.OPERATOR_RECOVER);
   }
 
   /**
-   * Gives one recovery shard back, for the restore role alone; the same one may be given twice.
+   * Submits one recovery shard; duplicates are allowed. Requires the restore role.
    *
-   * @param request stays with the caller
+   * @param request not closed by this method
    */
   public RestoreAnswer restore(RestoreRequest request) {
     return call(OperatorEndpoints.OPERATOR_RESTORE, request);
   }
 
   /**
-   * Encrypts under the cipher key of the tenant that our SPIFFE ID names; nothing is stored.
+   * Encrypts with the cipher key of the tenant in the caller's SPIFFE ID. Nothing is stored.
    *
-   * @return a blob, see {@link io.spike.api.CipherFormat}
+   * @return a blob in the {@link io.spike.api.CipherFormat}
    */
   public byte[] encrypt(byte[] plaintext) {
     return call(CipherEndpoints.ENCRYPT_BYTES, plaintext);
   }
 
-  /** The plaintext of a blob, which the caller wipes; invalid where no key of our tenant opens it. */
+  /**
+   * Decrypts a blob. The caller must wipe the result. Fails as invalid if no key of the caller's tenant decrypts it.
+   */
   public byte[] decrypt(byte[] blob) {
     return call(CipherEndpoints.DECRYPT_BYTES, blob);
   }
 
   /**
-   * As {@link #encrypt(byte[])}, of any length that the server takes, a little of it in memory. No attempt begins after
-   * the deadline, but one that sends much may take {@link CallOptions#MAX_DEADLINE}.
+   * Streaming form of {@link #encrypt(byte[])} for any length the server accepts. No attempt starts after the deadline,
+   * but a large upload may run for up to {@link CallOptions#MAX_DEADLINE}.
    *
-   * @param blob gets the bytes once the server has all of the plaintext; where this throws, it may have some of them
-   * @throws IOException where {@code plaintext} cannot be read or {@code blob} not be written
+   * @param blob receives the result once the server has all the plaintext; may hold partial output if this method
+   *     throws
+   * @throws IOException if {@code plaintext} cannot be read or {@code blob} cannot be written
    */
   public void encrypt(Upload plaintext, OutputStream blob) throws IOException {
     pass(CipherEndpoints.ENCRYPT_BYTES, plaintext, blob);
   }
 
   /**
-   * As {@link #decrypt(byte[])}, as {@link #encrypt(Upload, OutputStream)} does it.
+   * Streaming form of {@link #decrypt(byte[])}; see {@link #encrypt(Upload, OutputStream)}.
    *
-   * @param plaintext gets nothing at all where the blob is not as it was encrypted
+   * @param plaintext receives nothing if the blob has been modified
    */
   public void decrypt(Upload blob, OutputStream plaintext) throws IOException {
     pass(CipherEndpoints.DECRYPT_BYTES, blob, plaintext);
@@ -340,134 +356,138 @@ public final class SpikeClient implements AutoCloseable {
     }
   }
 
-  /** As {@link #encrypt(byte[])}, with the blob's parts apart; the request is not closed here. */
+  /** Like {@link #encrypt(byte[])}, but returns the blob's fields separately. Does not close the request. */
   public EncryptAnswer encrypt(EncryptRequest request) {
     return call(CipherEndpoints.ENCRYPT, request);
   }
 
-  /** As {@link #decrypt(byte[])}, from the blob's parts; code {@code api_internal_error} where no key opens them, as in SPIKE. */
+  /**
+   * Like {@link #decrypt(byte[])}, but takes the blob's fields separately. As in SPIKE, fails with {@code
+   * api_internal_error} if no key decrypts them.
+   */
   public byte[] decrypt(DecryptRequest request) {
     return Objects.requireNonNullElse(call(CipherEndpoints.DECRYPT, request).plaintext(), new byte[0]);
   }
 
   /**
-   * Lets the cipher of a tenant decrypt with one more key.
+   * Adds a decryption key to a tenant's cipher.
    *
-   * @param tenant its name, empty for the system tenant
-   * @param key 32 bytes, wiped by the caller
-   * @return false where the tenant had it already
+   * @param tenant the tenant's name; empty for the system tenant
+   * @param key 32 bytes, which the caller must wipe
+   * @return false if the tenant already had the key
    */
   public boolean importCipherKey(String tenant, byte[] key) {
     return call(CipherEndpoints.IMPORT_CIPHER_KEY, new ImportCipherKeyRequest(tenant, key)).imported();
   }
 
   /**
-   * Takes one version of a secret over from another deployment, or says whether it could be; a conflict where another
-   * version has that number or a greater one, or where the newest was written here.
+   * Imports one version of a secret from another deployment, or checks whether it could be imported. Fails with a
+   * conflict if a different version has the same or a higher number, or if the latest version was written in this
+   * cluster.
    *
-   * @param version stays with the caller
-   * @return false where it was there already
+   * @param version not closed by this method
+   * @return false if the version already existed
    */
   public boolean importSecret(ImportSecretRequest version) {
     return call(SecretEndpoints.IMPORT_SECRET, version).imported();
   }
 
   /**
-   * A page of the event log's entries, their descriptors opened.
+   * Returns a page of event log entries with decrypted descriptors.
    *
-   * @param from the first sequence looked at; 0 means 1
-   * @param to the last one; 0 means the newest
-   * @param kind as docs/verify.md names it; empty for all
+   * @param from the first sequence number to scan; 0 means 1
+   * @param to the last sequence number; 0 means the latest
+   * @param kind an entry kind from docs/verify.md; empty for all
    */
   public LogAnswer log(long from, long to, String kind) {
     return call(AuditEndpoints.AUDIT_LOG, new LogRequest(from, to, kind));
   }
 
-  /** All nodes and Keepers, as the answering node sees them. */
+  /** Returns the status of all nodes and Keepers, as seen by the responding node. */
   public ClusterAnswer cluster() {
     return call(OperatorEndpoints.CLUSTER);
   }
 
-  /** The newest signed head of the log that the answering node has: a C2SP tlog-checkpoint. */
+  /** Returns the responding node's latest signed tree head, as a C2SP tlog-checkpoint. */
   public String checkpoint() {
     return call(AuditEndpoints.AUDIT_CHECKPOINT);
   }
 
-  /** The log's public key as the answering node says it, in C2SP's form, without a line end. */
+  /** Returns the log's public key as reported by the responding node, in C2SP format without a trailing newline. */
   public String logKey() {
     return call(AuditEndpoints.AUDIT_KEY).strip();
   }
 
   /**
-   * What proves one entry of the log, not verified here: {@link io.spike.client.audit.BundleVerifier} does that.
+   * Returns an unverified proof of one log entry. Verify it with {@link io.spike.client.audit.BundleVerifier}.
    *
-   * @param sequence of the entry, from 1
+   * @param sequence the entry's sequence number, starting at 1
    */
   public AuditBundle prove(long sequence) {
     return call(AuditEndpoints.AUDIT_PROVE, new ProveRequest(sequence));
   }
 
   /**
-   * The newest signed head of the log and what proves that an older one is of the same log, not verified here:
-   * {@link io.spike.client.audit.TreeHead} does that.
+   * Returns the latest signed tree head and an unverified proof that it extends an older one. Verify it with {@link
+   * io.spike.client.audit.TreeHead}.
    *
-   * @param size entries that the older head covers, from 1
+   * @param size the number of entries that the older head covers, at least 1
    */
   public ConsistencyProof consistency(long size) {
     return consistency(size, 0);
   }
 
   /**
-   * The same, with a proof up to a head that is perhaps not the newest any more.
+   * Like {@link #consistency(long)}, up to a head that need not be the latest.
    *
-   * @param to entries that it covers; 0 for the newest
+   * @param to the number of entries that head covers; 0 for the latest
    */
   public ConsistencyProof consistency(long size, long to) {
     return call(AuditEndpoints.AUDIT_CONSISTENCY, new ConsistencyRequest(size, to));
   }
 
-  /** Reports on the log. */
+  /** Returns the reporting API. */
   public Reports reports() {
     return new Reports(this);
   }
 
-  /** What changes, as it comes. */
+  /** Returns the watch API. */
   public Changes changes() {
     return new Changes(attempts, options);
   }
 
-  /** One node, asked once; a node that is sealed or without a leader answers too. */
+  /** Checks one node's health, without retries. Sealed and leaderless nodes also respond. */
   public HealthAnswer health(URI address) {
     return decode(attempts.ask(address, new Operation(OperatorEndpoints.HEALTH, null)).body(),
         OperatorEndpoints.HEALTH.responseCodec());
   }
 
-  /** The newest position of all answers so far; null before the first. */
+  /** Returns the latest position in any response so far, or null before the first. */
   public @Nullable Position position() {
     return attempts.position();
   }
 
-  /** Who votes on what the log holds, and who leads. */
+  /** Returns the membership API. */
   public Members members() {
     return new Members(this);
   }
 
-  /** Backups of the whole cluster. */
+  /** Returns the backup API. */
   public Backups backups() {
     return new Backups(this);
   }
 
-  /** What can be done with whole tenants. */
+  /** Returns the tenant management API. */
   public Tenants tenants() {
     return new Tenants(this);
   }
 
-  /** Who did what, who could, and what that means for secrets. */
+  /** Returns the audit API. */
   public Audit audit() {
     return new Audit(this);
   }
 
-  /** Ends calls under way and closes all connections, also of the clients made by {@link #with}. */
+  /** Aborts calls in flight and closes all connections, including those of clients returned by {@link #with}. */
   @Override
   public void close() {
     attempts.close();
@@ -478,10 +498,10 @@ public final class SpikeClient implements AutoCloseable {
       T response = codec.decode(body);
       ErrorCode err = codec.errorOf(response);
       if (err != null)
-        throw unusable("the answer with status 200 has the error code " + err.wire(), err, null);
+        throw unusable("the response has status 200 but contains error code " + err.wire(), err, null);
       return response;
     } catch (BadMessageException e) {
-      throw unusable("the answer is none of SPIKE's: " + e.getMessage(), ErrorCode.GEN_GENERAL_FAILURE, e);
+      throw unusable("the response is not a valid SPIKE response: " + e.getMessage(), ErrorCode.GEN_GENERAL_FAILURE, e);
     } finally {
       Arrays.fill(body, (byte) 0);
     }

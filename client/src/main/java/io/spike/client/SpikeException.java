@@ -5,30 +5,30 @@ import io.spike.api.Reason;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** A call that did not succeed. The text is one sentence without a closing period and holds no value of a secret. */
+/** Thrown when a call fails. The message is one sentence without a final period and never contains a secret value. */
 public final class SpikeException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** What a caller can do about it. */
+  /** The category of a failure, for deciding how to handle it. */
   public enum Kind {
-    /** The request is malformed (400); repeating it is pointless. */
+    /** The request is malformed (400). Do not retry. */
     INVALID,
-    /** Our identity has not the right (401). */
+    /** Permission denied (401). */
     DENIED,
     /** No such secret or version (404). */
     NOT_FOUND,
     /** A precondition failed (409). */
     CONFLICT,
-    /** The value was erased, or the position is not in this log, or the tenant was erased (410); the code tells which. */
+    /** The value or the tenant was erased, or the position is not in this log (410). See the error code. */
     GONE,
-    /** The tenant is suspended or sealed (423); the code tells which. */
+    /** The tenant is suspended or sealed (423). See the error code. */
     CLOSED,
-    /** A tenant has as much as it may, of storage (507) or of requests (429). */
+    /** The tenant has reached its storage quota (507) or rate limit (429). */
     QUOTA,
-    /** Sealed, not initialized, or without a leader until the deadline (503). */
+    /** The cluster was sealed, uninitialized or leaderless until the deadline (503). */
     NOT_READY,
-    /** No usable answer until the deadline, or an answer that is none of SPIKE's. */
+    /** No usable response arrived before the deadline, or the response was not from SPIKE. */
     UNAVAILABLE
   }
 
@@ -38,7 +38,7 @@ public final class SpikeException extends RuntimeException {
   private final @Nullable Reason reason;
   private final String requestId;
   private final boolean outcomeUnknown;
-  /** -1 where the answer did not say. */
+  /** -1 if the response did not report it. */
   private final long currentVersion;
   private final @Nullable String neighbour;
 
@@ -54,42 +54,45 @@ public final class SpikeException extends RuntimeException {
     this.neighbour = failure.neighbour();
   }
 
-  /** What a caller can do about it. */
+  /** The category of a failure, for deciding how to handle it. */
   public Kind kind() {
     return kind;
   }
 
-  /** The error code of the last answer; {@link ErrorCode#GEN_GENERAL_FAILURE} when there was none. */
+  /** Returns the error code of the last response, or {@link ErrorCode#GEN_GENERAL_FAILURE} if there was none. */
   public ErrorCode code() {
     return code;
   }
 
-  /** The HTTP status of the last answer; 0 when there was none. */
+  /** Returns the HTTP status of the last response, or 0 if there was none. */
   public int status() {
     return status;
   }
 
-  /** Why the node that answered last was not ready; null when it did not say, or for other statuses. */
+  /** Returns why the last node to respond was not ready; null if it gave no reason or the status was not 503. */
   public @Nullable Reason reason() {
     return reason;
   }
 
-  /** The id that every attempt of this call carried. */
+  /** Returns the request ID shared by all attempts of the call. */
   public String requestId() {
     return requestId;
   }
 
-  /** Whether a write may have taken effect all the same: some attempt ended without an answer that excludes it. */
+  /**
+   * Returns whether a write may have taken effect despite the failure, because an attempt ended without a definite
+   * rejection.
+   */
   public boolean outcomeUnknown() {
     return outcomeUnknown;
   }
 
-  /** The version that is current, 0 for none, where a write expected another one; empty for every other failure. */
+  /** Returns the current version (0 for none) after a failed check-and-set; empty for any other failure. */
   public OptionalLong currentVersion() {
     return currentVersion < 0 ? OptionalLong.empty() : OptionalLong.of(currentVersion);
   }
 
-  /** Where a secret is not there: the path of one that is, and that differs by slashes alone; null where there is none. */
+  /** For a missing secret, returns an existing path that differs only in slashes, or null if there is none. */
   public @Nullable String neighbour() {
     return neighbour;
   }

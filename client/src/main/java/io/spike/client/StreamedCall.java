@@ -14,18 +14,17 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One request whose body is read from somewhere while it is sent, and whose answer is written somewhere while it arrives.
- * For one call; attempts come one after the other.
- */
+/** A call that streams its request and response bodies. Used for one call, whose attempts are sequential. */
 final class StreamedCall {
 
   private static final byte[] NOTHING = {};
   private static final Upload NO_BODY = new Upload(InputStream::nullInputStream, 0, true);
   private static final int OK = 200;
-  /** A body from here on is sent only when the server asks for it, so that a refusal is read and not cut off. */
+  /**
+   * Bodies of this size or more wait for 100 Continue, so that a rejection can be read before the connection closes.
+   */
   private static final long WORTH_ASKING = 64 * 1024;
-  /** An answer takes as long as it takes; a node that says nothing for so long is gone. */
+  /** The read timeout. The total duration of a response is not limited. */
   static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
 
   private final Upload upload;
@@ -47,9 +46,9 @@ final class StreamedCall {
   }
 
   /**
-   * Of a request without a body.
+   * Creates a call without a request body.
    *
-   * @param silence that ends the answer
+   * @param silence the read timeout
    */
   static StreamedCall receiving(OutputStream answer, Duration silence) {
     return new StreamedCall(NO_BODY, answer, silence);
@@ -61,7 +60,8 @@ final class StreamedCall {
   }
 
   /**
-   * Has {@code listener} told when the next attempt has its connection: once the body is asked for, or the answer begins. Perhaps twice.
+   * Calls {@code listener}, possibly twice, when the next attempt is connected: when its body is requested or the
+   * response begins.
    */
   void onConnected(Runnable listener) {
     connected = listener;
@@ -76,12 +76,12 @@ final class StreamedCall {
     return upload.length() < 0 ? publisher : BodyPublishers.fromPublisher(publisher, upload.length());
   }
 
-  /** Whether sending it takes its time, so that the server is asked before. */
+  /** Whether the body is large enough to wait for 100 Continue. */
   boolean isLarge() {
     return upload.length() < 0 || upload.length() > WORTH_ASKING;
   }
 
-  /** Passes the body of an answer 200 on; of another it keeps what there is. Silence ends both. */
+  /** Streams the body of a 200 response and buffers any other. The read timeout applies to both. */
   BodyHandler<byte[]> answers(BodyHandler<byte[]> others) {
     return ReadTimeout.of(info -> {
       connected.run();
@@ -89,12 +89,12 @@ final class StreamedCall {
     }, silence.toNanos());
   }
 
-  /** Whether another attempt makes sense: nothing came out yet, and all can go in again. */
+  /** Whether a retry is possible: no output has been written and the input can be resent. */
   boolean canRepeat() {
     return ours == null && !begun && (!opened || upload.repeatable());
   }
 
-  /** What went wrong where the body comes from or the answer goes to; null for nothing. */
+  /** The local error from reading the input or writing the output; null if none. */
   @Nullable
   IOException failure() {
     return ours;

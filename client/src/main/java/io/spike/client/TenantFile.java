@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The file in which a tenant moves: a line that names the form, a line with the import key that it is encrypted for, then each part behind its
- * length (u32). The last one says that it is the last. One part at a time is in memory.
+ * The tenant export file: a format line, a line with the import key it is encrypted for, then chunks, each prefixed
+ * with its length (u32). The last chunk is marked as such. Only one chunk is in memory at a time.
  */
 final class TenantFile {
 
@@ -57,12 +57,13 @@ final class TenantFile {
       throws IOException {
     DataInputStream in = new DataInputStream(file);
     if (!Arrays.equals(in.readNBytes(FORM.length), FORM)) {
-      throw new IOException("it is no file that 'spike tenant export' wrote");
+      throw new IOException("the file was not written by 'spike tenant export'");
     }
     String taker = line(in);
     String here = tenants.importKey();
     if (!taker.equals(here)) {
-      throw new IOException("it is encrypted for " + taker + ", and the key of this cluster is " + here);
+      throw new IOException(
+          "the file is encrypted for import key " + taker + ", but this cluster's import key is " + here);
     }
     String signer = logKey;
     String id = "";
@@ -71,7 +72,7 @@ final class TenantFile {
       for (long number = 0; !last; number++) {
         TenantImportAnswer taken = tenants.take(new TenantImportRequest(part(in), signer, dryRun));
         if (taken.number() != number || !id.isEmpty() && !id.equals(taken.file())) {
-          throw new IOException("part " + number + " is not the one that belongs there");
+          throw new IOException("chunk " + number + " of the file is out of place");
         }
         id = taken.file();
         signer = taken.logKey();
@@ -79,7 +80,7 @@ final class TenantFile {
         each.accept(taken);
       }
     } catch (EOFException e) {
-      throw new IOException("it ends too early", e);
+      throw new IOException("the file is truncated", e);
     }
   }
 
@@ -94,7 +95,7 @@ final class TenantFile {
   private static byte[] part(DataInputStream in) throws IOException {
     int length = in.readInt();
     if (length < 1 || length > LARGEST_PART) {
-      throw new IOException("a part of it has no possible length");
+      throw new IOException("the file contains a chunk with an invalid length");
     }
     byte[] part = new byte[length];
     in.readFully(part);

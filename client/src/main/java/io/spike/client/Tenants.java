@@ -28,7 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** What can be done with whole tenants; from {@link SpikeClient#tenants()}, and fails as that does. */
+/** Tenant management. Obtained from {@link SpikeClient#tenants()}; throws the same exceptions. */
 public final class Tenants {
 
   private final SpikeClient client;
@@ -37,109 +37,116 @@ public final class Tenants {
     this.client = client;
   }
 
-  /** Creates a tenant; a conflict where there is one of that name, or was. */
+  /** Creates a tenant. Fails with a conflict if the name is or ever was in use. */
   public TenantDetails create(TenantRequest tenant) {
     return one(TenantEndpoints.CREATE_TENANT, tenant);
   }
 
-  /** The tenant of that name. */
+  /** Returns the named tenant. */
   public TenantDetails get(String name) {
     return one(TenantEndpoints.GET_TENANT, TenantRequest.of(name));
   }
 
-  /** All tenants, by name. */
+  /** Lists all tenants, sorted by name. */
   public List<TenantDetails> list() {
     return client.call(TenantEndpoints.LIST_TENANTS).tenants();
   }
 
-  /** Changes limits, class and labels; what {@code tenant} does not mention stays. */
+  /** Updates limits, class and labels. Anything not set in {@code tenant} is unchanged. */
   public TenantDetails update(TenantRequest tenant) {
     return one(TenantEndpoints.UPDATE_TENANT, tenant);
   }
 
   /**
-   * Changes limits of a part of a tenant, which hold besides those of the tenant and of parts around it. For superusers and pilots of
-   * more than that part.
+   * Updates the limits of a scope. They apply in addition to those of the tenant and enclosing scopes. Requires a
+   * superuser or the pilot of a wider scope.
    *
-   * @param part its folder inside the tenant, such as {@code team-a} or {@code team-a/db}
-   * @param limits by the names of {@link io.spike.api.TenantLimit}: secrets, versions, bytes and value-bytes; 0 for any number. What is
-   *     missing stays
+   * @param part the scope's folder within the tenant, such as {@code team-a} or {@code team-a/db}
+   * @param limits keyed by {@link io.spike.api.TenantLimit} name (secrets, versions, bytes, value-bytes); 0 for
+   *     unlimited. Omitted limits are unchanged
    */
   public TenantPartsAnswer.Part limitPart(String name, String part, Map<String, Long> limits) {
     return client.call(TenantEndpoints.UPDATE_SCOPE, new TenantPartRequest(name, part, limits)).parts().getFirst();
   }
 
-  /** The parts of a tenant that have limits, by folder; a part's pilot and auditor are told of that part and those in it. */
+  /**
+   * Lists the scopes that have limits, sorted by folder. A scope's pilot and auditor see only that scope and those
+   * within it.
+   */
   public List<TenantPartsAnswer.Part> parts(String name) {
     return client.call(TenantEndpoints.LIST_SCOPES, new TenantPartRequest(name, "", Map.of())).parts();
   }
 
-  /** Has reads and writes refused, by kind {@link SpikeException.Kind#CLOSED}, until {@link #resume}; changes no data. */
+  /**
+   * Suspends a tenant: reads and writes fail with {@link SpikeException.Kind#CLOSED} until {@link #resume}. No data is
+   * changed.
+   */
   public TenantDetails suspend(String name) {
     return one(TenantEndpoints.SUSPEND_TENANT, TenantRequest.of(name));
   }
 
-  /** Has them served again. */
+  /** Resumes a suspended tenant. */
   public TenantDetails resume(String name) {
     return one(TenantEndpoints.RESUME_TENANT, TenantRequest.of(name));
   }
 
-  /** Closes its values to superusers: they get names, versions and counts from then on. */
+  /** Hides the tenant's values from superusers, who can still see names, versions and counts. */
   public TenantDetails close(String name) {
     return one(TenantEndpoints.CLOSE_TENANT, TenantRequest.of(name));
   }
 
-  /** Opens them again; for the tenant's own pilot alone. */
+  /** Lets superusers read the tenant's values again. Requires the tenant's own pilot. */
   public TenantDetails open(String name) {
     return one(TenantEndpoints.OPEN_TENANT, TenantRequest.of(name));
   }
 
   /**
-   * Gives superusers the values of a closed tenant for a time, on record.
+   * Grants superusers temporary, audited access to a closed tenant's values.
    *
-   * @param reason why, for the tenant's auditor
-   * @param time from now, at most 24 hours; none ends the grant that there is
+   * @param reason the justification, shown to the tenant's auditor
+   * @param time the duration, at most 24 hours; zero ends the current grant
    */
   public TenantGrantsAnswer.Grant breakGlass(String name, String reason, Duration time) {
     TenantGrantRequest request = new TenantGrantRequest(name, reason, time.toSeconds());
     return client.call(TenantEndpoints.BREAK_GLASS, request).grants().getFirst();
   }
 
-  /** The newest such grants, newest first. */
+  /** Lists recent break-glass grants, newest first. */
   public List<TenantGrantsAnswer.Grant> grants(String name) {
     return client.call(TenantEndpoints.LIST_GRANTS, new TenantGrantRequest(name, "", 0)).grants();
   }
 
-  /** Has all nodes wipe the tenant's keys, until {@link #unseal}; others are served meanwhile. */
+  /** Seals a tenant: all nodes wipe its keys until {@link #unseal}. Other tenants are unaffected. */
   public TenantDetails seal(String name) {
     return one(TenantEndpoints.SEAL_TENANT, TenantRequest.of(name));
   }
 
-  /** Has them opened again. */
+  /** Unseals a tenant. */
   public TenantDetails unseal(String name) {
     return one(TenantEndpoints.UNSEAL_TENANT, TenantRequest.of(name));
   }
 
   /**
-   * Has the tenant's keys lie under a key that its holders have in shards, besides the cluster's own; for its own pilot. Make the key and
-   * keep the shards before: no node keeps any, and without enough of them a tenant that was sealed is lost.
+   * Switches to a tenant-held key, which protects the tenant's keys in addition to the cluster's key. Requires the
+   * tenant's own pilot. Generate the key and store its shards first: no node keeps them, and a sealed tenant is lost
+   * without enough of them.
    *
-   * @param threshold how many shards give the key
-   * @param shards 32 bytes each, as SPIKE deals keys, by index from 1 without a gap; stay with the caller
+   * @param threshold the number of shards needed to reconstruct the key
+   * @param shards 32-byte shards in SPIKE's format, indexed consecutively from 1; still owned by the caller
    */
   public TenantDetails holdKey(String name, int threshold, SortedMap<Integer, byte[]> shards) {
     return one(TenantEndpoints.HOLD_TENANT_KEY, new TenantKeyRequest(name, threshold, shards));
   }
 
-  /** Has the cluster's own key alone open the tenant again; for its own pilot. */
+  /** Switches back from a tenant-held key to the cluster's key. Requires the tenant's own pilot. */
   public TenantDetails returnKey(String name) {
     return one(TenantEndpoints.RETURN_TENANT_KEY, new TenantKeyRequest(name, 0, null));
   }
 
   /**
-   * Gives back a shard of a sealed tenant whose holders have its key; once enough are there, it is open.
+   * Submits a shard of a sealed tenant's tenant-held key. The tenant is unsealed once the threshold is reached.
    *
-   * @param shard stays with the caller
+   * @param shard not closed by this method
    */
   public RestoreAnswer giveShard(String name, RestoreRequest shard) {
     byte[] bytes = shard.shard();
@@ -148,73 +155,75 @@ public final class Tenants {
   }
 
   /**
-   * Ends a tenant for good: nothing brings it back. Files of nodes lose it behind this; {@link TenantDetails#certificate} is the entry that
-   * proves it then.
+   * Permanently erases a tenant. Its data is removed from the nodes' files afterwards; {@link
+   * TenantDetails#certificate} then identifies the entry that proves it.
    */
   public TenantDetails erase(String name) {
     return one(TenantEndpoints.ERASE_TENANT, new TenantRequest(name, null, null, Map.of(), null, name, List.of()));
   }
 
   /**
-   * Has secrets go back to what readers got at an earlier moment, by new entries, or says what that would change: a page of them. To be
-   * repeated with {@link TenantRestoreAnswer#next}, {@link TenantRestoreAnswer#to} and {@link TenantRestoreAnswer#seen} of the answer.
+   * Restores one page of secrets to their state at an earlier time by appending new entries, or previews the changes.
+   * To continue, repeat with the response's {@link TenantRestoreAnswer#next}, {@link TenantRestoreAnswer#to} and {@link
+   * TenantRestoreAnswer#seen}.
    */
   public TenantRestoreAnswer restore(TenantRestoreRequest request) {
     return client.call(TenantEndpoints.TENANT_RESTORE, request);
   }
 
-  /** The key that a tenant is encrypted for that is to come to this cluster; no secret. */
+  /** Returns this cluster's public key for tenant imports. */
   public String importKey() {
     return client.call(TenantEndpoints.TENANT_IMPORT_KEY).strip();
   }
 
   /**
-   * What was given out.
+   * A summary of an export.
    *
-   * @param secrets how many
-   * @param versions of them, all together
+   * @param secrets the number of secrets
+   * @param versions the total number of versions
    * @param notCarried what the file does not contain
    */
   public record Exported(long secrets, long versions, List<TenantImportAnswer.Loss> notCarried) {
 
-    /** An export that lists nothing. */
+    /** A summary with no omissions. */
     public Exported(long secrets, long versions) {
       this(secrets, versions, List.of());
     }
   }
 
   /**
-   * Writes a tenant as of now into a file that one other cluster alone can open, a part at a time in memory.
+   * Exports a tenant's current state to a file that only the destination cluster can decrypt. Holds one chunk in memory
+   * at a time.
    *
-   * @param taker the {@link #importKey} of that one
-   * @param file gets the bytes as they come, and is not closed; where this throws, it has some of them
-   * @throws IOException where {@code file} cannot be written
+   * @param taker the destination cluster's {@link #importKey}
+   * @param file receives the export and is not closed; holds partial output if this method throws
+   * @throws IOException if {@code file} cannot be written
    */
   public Exported export(String name, String taker, OutputStream file) throws IOException {
     return TenantFile.write(this, name, taker, file);
   }
 
-  /** One part of such a file. */
+  /** Exports one chunk of a tenant. */
   public TenantExportAnswer export(TenantExportRequest request) {
     return client.call(TenantEndpoints.TENANT_EXPORT, request);
   }
 
   /**
-   * Takes over the tenant of a file that another cluster's {@link #export} wrote for this one, a part at a time in memory. What is here stays as
-   * it is, so the same file can be taken again.
+   * Imports a tenant from a file that another cluster's {@link #export} wrote for this cluster. Holds one chunk in
+   * memory at a time. Existing data is not changed, so the import can be repeated.
    *
-   * @param file not closed
-   * @param logKey the key of the log that the file must come from, as {@link SpikeClient#logKey} tells it there; empty for any
-   * @param dryRun whether to change nothing, and say what would be done
-   * @param each told of what became of each part
-   * @throws IOException with one clause where the file cannot be read, or is not whole, or for another cluster
+   * @param file not closed by this method
+   * @param logKey the source cluster's {@link SpikeClient#logKey}; empty to accept any source
+   * @param dryRun whether to report what would be done without changing anything
+   * @param each called with the result of each chunk
+   * @throws IOException if the file is unreadable, incomplete or for another cluster
    */
   public void take(InputStream file, String logKey, boolean dryRun, Consumer<TenantImportAnswer> each)
       throws IOException {
     TenantFile.read(this, file, logKey, dryRun, each);
   }
 
-  /** Takes one part of such a file. */
+  /** Imports one chunk of an export file. */
   public TenantImportAnswer take(TenantImportRequest request) {
     return client.call(TenantEndpoints.TENANT_IMPORT, request);
   }

@@ -25,8 +25,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections under the newest SVID. The JDK's client cannot be told to close a connection of a certain age, so each
- * rotation gets a client of its own, and the one before ends when its last request has its answer. Thread-safe.
+ * Manages connections that use the latest SVID. The JDK client cannot limit a connection's age, so each rotation
+ * creates a new client, and the old one closes after its last response. Thread-safe.
  */
 final class Transport implements AutoCloseable {
 
@@ -42,13 +42,13 @@ final class Transport implements AutoCloseable {
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final Consumer<Identity> rotation = _ -> rotate();
   private final Set<Pool> pools = ConcurrentHashMap.newKeySet();
-  /** Changes under the lock of this alone, and never once it is closed. */
+  /** Changed only while holding this object's lock, and never after close. */
   private volatile Pool current;
   private volatile boolean closed;
 
   /**
-   * @param build makes the JDK's clients
-   * @param onGone is told which address is of no use now
+   * @param build creates the JDK clients
+   * @param onGone called with an address that has become unusable
    */
   Transport(ClientSettings settings, Function<HttpClient.Builder, HttpClient> build, Consumer<URI> onGone) {
     this.settings = settings;
@@ -60,19 +60,19 @@ final class Transport implements AutoCloseable {
   }
 
   /**
-   * Sends and waits for the whole answer.
+   * Sends a request and waits for the complete response.
    *
-   * @param address of the request, whose connections it shares
-   * @param request made when its turn has come: its timeout, which ends with the headers, begins there
-   * @param streamed what the request belongs to, which is then one of HTTP/1.1; null for an answer that is kept
-   * @param patience how long to wait for a turn, and later for each piece of an answer that is kept, nanoseconds
+   * @param address selects the connections to share
+   * @param request built after a permit is acquired, which starts its timeout for the response headers
+   * @param streamed the streamed call, which forces HTTP/1.1; null for a buffered response
+   * @param timeout the timeout in nanoseconds for the permit, and then for each read of a buffered response
    */
-  HttpResponse<byte[]> send(URI address, Supplier<HttpRequest> request, @Nullable StreamedCall streamed, long patience)
+  HttpResponse<byte[]> send(URI address, Supplier<HttpRequest> request, @Nullable StreamedCall streamed, long timeout)
       throws IOException, InterruptedException {
     Pool pool = acquire();
     try {
       HttpResponse<byte[]> answer = pool.send(address, request,
-          streamed == null ? ReadTimeout.of(WHOLE, patience) : streamed.answers(WHOLE), streamed, patience);
+          streamed == null ? ReadTimeout.of(WHOLE, timeout) : streamed.answers(WHOLE), streamed, timeout);
       check(answer);
       pool.sawAnswer(answer);
       return answer;
@@ -85,19 +85,19 @@ final class Transport implements AutoCloseable {
     }
   }
 
-  /** A connection may outlive the belief it began with: asked at every answer. */
+  /** Verifies the peer on every response, because a connection can outlive the trust established at its handshake. */
   private void check(HttpResponse<byte[]> answer) throws SSLPeerUnverifiedException {
     try {
       SpiffeId peer = verifier.verifyServer(answer.sslSession().orElseThrow());
       if (!settings.isNexus().test(peer))
-        throw new PeerRefusedException(peer + " is not a Nexus");
+        throw new PeerRefusedException(peer + " is not a Nexus identity");
     } catch (PeerRefusedException e) {
       throw (SSLPeerUnverifiedException) new SSLPeerUnverifiedException(String.valueOf(e.getMessage()))
           .initCause(new CertificateException(e.getMessage(), e));
     }
   }
 
-  /** Ends at once, requests under way included. */
+  /** Closes immediately, aborting requests in flight. */
   @Override
   public void close() {
     synchronized (this) {
@@ -134,14 +134,14 @@ final class Transport implements AutoCloseable {
     replace(current);
   }
 
-  /** Has later requests begin with new connections, unless somebody did so before. */
+  /** Switches later requests to new connections, unless another thread already has. */
   private synchronized void replace(Pool old) {
     if (closed || current != old)
       return;
     try {
       current = newPool();
     } catch (UncheckedIOException | OutOfMemoryError _) {
-      // The process has no file or no thread left for it: what there is goes on meanwhile.
+      // Out of file descriptors or threads: keep using the current pool for now.
       old.postpone();
       return;
     }
@@ -155,7 +155,7 @@ final class Transport implements AutoCloseable {
         .sslParameters(Tls.parameters()).followRedirects(HttpClient.Redirect.NEVER));
     Duration limit = settings.attemptTimeout();
     Duration silence = limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT;
-    // The timers of the JDK's client end up to a millisecond early.
+    // The JDK client's timers fire up to a millisecond early.
     Pool pool = new Pool(client, silence.minusMillis(1), onGone, pools::remove);
     pools.add(pool);
     return pool;

@@ -4,18 +4,18 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * A body that is sent as it is read, and never held whole.
+ * A streamed request body that is never held in memory in full.
  *
- * @param source gives the bytes, from the first; closed once they are sent
- * @param length how many there are, -1 where nobody knows before the end
- * @param repeatable whether {@code source} can be asked again, so that another node can be tried after one that failed
+ * @param source opens the stream, which is closed after sending
+ * @param length the length in bytes; -1 if unknown
+ * @param repeatable whether {@code source} can be reopened, which allows a retry on another node
  */
 public record Upload(Source source, long length, boolean repeatable) {
 
-  /** Where the bytes come from. */
+  /** Supplies the body. */
   @FunctionalInterface
   public interface Source {
-    /** From the first byte. */
+    /** Opens a stream positioned at the first byte. */
     InputStream open() throws IOException;
   }
 }

@@ -32,8 +32,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes, each once and in the order of the log. Where a node goes away, or ends its answer after some minutes, another one goes on
- * behind the last change: for as long as it takes, once the first node has answered. Who does not take what comes holds up nobody else.
+ * A stream of changes, delivered exactly once and in log order. If the node fails or ends its response, which it does
+ * after a few minutes, the watch resumes on another node after the last change. Once the first node has responded, it
+ * retries indefinitely. A slow consumer does not block other clients.
  *
  * <p>Metadata changes and expiries are included. An expiry has no position of its own: it is never missed, but may be repeated after a
  * reconnect.
@@ -45,8 +46,8 @@ public final class Watch implements AutoCloseable {
   private static final int AHEAD = 1000;
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(100), Duration.ofSeconds(5));
   private static final long LOOK_MILLIS = 200;
-  private static final String ENDED = "nothing of what is watched may be read any more, since position ";
-  /** Ends the queue. */
+  private static final String ENDED = "read access to all watched paths was revoked at position ";
+  /** Marks the end of the queue. */
   private static final Arrived END = new Arrived(null, null);
 
   private final Attempts attempts;
@@ -55,17 +56,17 @@ public final class Watch implements AutoCloseable {
   private final Duration silence;
   private final BlockingQueue<Arrived> arrived = new ArrayBlockingQueue<>(AHEAD);
   private final Thread thread;
-  /** The last that arrived; the thread's own. */
+  /** The last position received; confined to the receiving thread. */
   private @Nullable Position heard;
   /** The time up to which expiries at {@link #heard} have arrived; null if unknown. */
   private @Nullable Instant since;
-  /** The last that was taken. */
+  /** The last position consumed. */
   private volatile @Nullable Position position;
   private volatile boolean closed;
 
   private record Arrived(@Nullable Change change, @Nullable SpikeException failure) {}
 
-  /** @param silence after which a node is taken for gone: nodes say something every 10 s */
+  /** @param silence the read timeout; nodes send a heartbeat every 10 s */
   Watch(Attempts attempts, CallOptions options, String path, @Nullable Position from, Duration silence) {
     this.silence = silence;
     this.attempts = attempts;
@@ -79,9 +80,10 @@ public final class Watch implements AutoCloseable {
   /**
    * Waits for the next change.
    *
-   * @return null once this or its client is closed, or the thread interrupted
-   * @throws SpikeException when no node answers at first, or the cluster refuses: what comes behind {@link #position} may be had later.
-   *     {@link Kind#DENIED} once we may read nothing any more of what is watched; each further call throws the same
+   * @return the change, or null if the watch or its client is closed or the thread is interrupted
+   * @throws SpikeException if no node responds initially or the cluster rejects the watch; changes after {@link
+   *     #position} may be available later. The kind is {@link Kind#DENIED} if access to everything watched has been
+   *     revoked. Later calls throw the same exception
    */
   public @Nullable Change next() {
     try {
@@ -92,7 +94,7 @@ public final class Watch implements AutoCloseable {
         if (next == null)
           return null;
         if (next == END || next.failure != null) {
-          // Nothing else comes behind it, however often somebody asks.
+          // Put it back so that later calls get the same result.
           arrived.add(next);
           if (next.failure != null)
             throw next.failure;
@@ -109,17 +111,19 @@ public final class Watch implements AutoCloseable {
     }
   }
 
-  /** The same as a stream, which ends as {@link #next} does; closing it closes this. */
+  /** Returns the changes as a stream that ends as {@link #next} does. Closing the stream closes the watch. */
   public Stream<Change> stream() {
     return Stream.generate(this::next).takeWhile(Objects::nonNull).map(Objects::requireNonNull).onClose(this::close);
   }
 
-  /** Behind all that {@link #next} gave: where a later watch goes on. Null until something is known. */
+  /**
+   * Returns the position after the last change from {@link #next}, where a later watch can resume; null until known.
+   */
   public @Nullable Position position() {
     return position;
   }
 
-  /** Ends it; idempotent. */
+  /** Stops the watch. Idempotent. */
   @Override
   public void close() {
     closed = true;
@@ -140,13 +144,13 @@ public final class Watch implements AutoCloseable {
         } catch (SpikeException e) {
           failure = !lines.any && (!begun || isFinal(e)) ? e : null;
         } catch (RuntimeException | Error e) {
-          // Who waits for a change would else do so for ever.
+          // Otherwise the consumer would wait forever.
           failure = broken(e, id);
         }
         WatchEnd end = lines.end;
         if (end != null)
           failure = Attempts.ended(end.err(), ENDED + end.position(), id);
-        // Who closes the client has ended the call.
+        // A failure caused by closing the client is not reported.
         if (failure != null && !attempts.isClosed()) {
           put(new Arrived(null, failure));
           return;
@@ -166,7 +170,7 @@ public final class Watch implements AutoCloseable {
   }
 
   private static SpikeException broken(Throwable e, String requestId) {
-    String text = "the watch has failed: " + e;
+    String text = "the watch failed: " + e;
     Failure failure = new Failure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, Verdict.FINAL,
         new ExecutionException(e));
     return new SpikeException(text, Kind.UNAVAILABLE, failure, requestId, false);
@@ -177,7 +181,7 @@ public final class Watch implements AutoCloseable {
         + (heard == null ? "" : "&from=" + heard) + (since == null ? "" : "&since=" + since);
   }
 
-  /** Waits for room, and no longer than for the end of this. */
+  /** Waits for space in the queue, or until the watch is closed. */
   private void put(Arrived next) throws InterruptedIOException {
     try {
       while (!closed) {
@@ -190,7 +194,7 @@ public final class Watch implements AutoCloseable {
     throw new InterruptedIOException("the watch is closed");
   }
 
-  /** Takes the answer apart; what is cut off at its end comes again. */
+  /** Splits the response into lines. A truncated last line is sent again after reconnecting. */
   private final class Lines extends OutputStream {
 
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -217,7 +221,7 @@ public final class Watch implements AutoCloseable {
           since = null;
         heard = told.position();
       } catch (BadMessageException e) {
-        throw new IOException("a change cannot be read", e);
+        throw new IOException("cannot parse a watch event", e);
       }
     }
   }

@@ -168,9 +168,9 @@ class ConnectionGateTest {
             ClientSettings.of(List.of(node.address().toString()), source, FakeNode.NEXUS::equals).withConnectionEach(),
             HttpClient.Builder::build, _ -> {})) {
       HttpRequest request = HttpRequest.newBuilder(node.address()).build();
-      long patience = Duration.ofMinutes(1).toNanos();
+      long timeout = Duration.ofMinutes(1).toNanos();
       for (int i = 0; i < HANDSHAKES; i++) {
-        threads.submit(() -> transport.send(node.address(), () -> request, null, patience));
+        threads.submit(() -> transport.send(node.address(), () -> request, null, timeout));
       }
       full.await();
       assertThatThrownBy(() -> transport.send(node.address(), () -> {

@@ -134,9 +134,9 @@ class RotationTest {
       full.set(true);
       source.rotate();
       HttpRequest request = HttpRequest.newBuilder(node.address()).build();
-      long patience = Duration.ofSeconds(20).toNanos();
+      long timeout = Duration.ofSeconds(20).toNanos();
       assertThat(
-          transport.send(node.address(), () -> request, null, patience).statusCode())
+          transport.send(node.address(), () -> request, null, timeout).statusCode())
           .isEqualTo(200);
     }
   }

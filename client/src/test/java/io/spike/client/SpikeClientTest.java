@@ -456,7 +456,7 @@ class SpikeClientTest {
   void theSentenceOfTheServerIsPartOfTheFailure() throws IOException {
     FakeNode node = node(Reply.error(400, "api_bad_request").with(Headers.MESSAGE, "path must not be empty"));
     SpikeException failure = failureOf(() -> client(node.address()).put("", null));
-    assertThat(failure).hasMessage(node.address().getAuthority() + " answered: path must not be empty");
+    assertThat(failure).hasMessage(node.address().getAuthority() + " responded: path must not be empty");
   }
 
   @Test
@@ -488,7 +488,7 @@ class SpikeClientTest {
     SpikeException failure = failureOf(() -> client(Duration.ofMillis(300), node.address()).put("a", null));
     assertThat(failure.kind()).isEqualTo(Kind.UNAVAILABLE);
     assertThat(failure.outcomeUnknown()).isTrue();
-    assertThat(failure).hasMessageContaining("did not answer in time");
+    assertThat(failure).hasMessageContaining("did not respond before the timeout");
   }
 
   @Test
@@ -539,7 +539,8 @@ class SpikeClientTest {
             FakeNode.NEXUS::equals))) {
       SpikeException failure = failureOf(client::list);
       assertThat(failure.kind()).isEqualTo(Kind.UNAVAILABLE);
-      assertThat(failure).hasMessageContaining("do not trust each other").hasMessageContaining("/spike/keeper");
+      assertThat(failure).hasMessageContaining("failed mutual TLS authentication")
+          .hasMessageContaining("/spike/keeper");
     }
     assertThat(impostor.seen).isEmpty();
   }
@@ -547,7 +548,7 @@ class SpikeClientTest {
   @Test
   void anAnswerThatIsNoneOfSpikesIsSaidSo() throws IOException {
     FakeNode node = node(Reply.ok("<html>"));
-    assertThat(failureOf(() -> client(node.address()).list())).hasMessageContaining("none of SPIKE's");
+    assertThat(failureOf(() -> client(node.address()).list())).hasMessageContaining("not a valid SPIKE response");
   }
 
   @Test
@@ -594,14 +595,14 @@ class SpikeClientTest {
   @Test
   void a_deadline_beyond_which_a_repeated_write_could_take_effect_twice_is_refused() throws IOException {
     Duration tooLong = CallOptions.MAX_DEADLINE.plusMillis(1);
-    String sentence = "the deadline is above 15 minutes: a write repeated for longer could take effect twice";
+    String message = "the deadline must be at most 15 minutes: a write retried for longer could be applied twice";
 
     assertThat(CallOptions.DEFAULT.withDeadline(CallOptions.MAX_DEADLINE).deadline()).isNotNull();
     assertThat(catchThrowableOfType(IllegalArgumentException.class, () -> CallOptions.DEFAULT.withDeadline(tooLong)))
-        .hasMessage(sentence);
+        .hasMessage(message);
     SvidSource source = keep(AUTHORITY.svidSource(PILOT));
     ClientSettings settings = ClientSettings.of(List.of(closedPort().toString()), source, FakeNode.NEXUS::equals);
     assertThat(catchThrowableOfType(IllegalArgumentException.class, () -> settings.withDeadline(tooLong)))
-        .hasMessage(sentence);
+        .hasMessage(message);
   }
 }

@@ -82,7 +82,7 @@ class WatchTest {
   void itGoesOnAtAnotherNodeWhereOneFallsSilent() {
     first.script(_ -> Reply.endless(written(3)));
     second.script(seen -> seen.target().endsWith("from=1.3") ? Reply.ok(written(4)) : Reply.silence());
-    try (Attempts attempts = new Attempts(settings());
+    try (Attempts attempts = new Attempts(settings(), CallObserver.NONE);
         Watch watch = new Watch(attempts, CallOptions.DEFAULT, "a", null, Duration.ofSeconds(2))) {
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(3L);
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(4L);
@@ -124,7 +124,7 @@ class WatchTest {
         assertThatThrownBy(watch::next).isInstanceOfSatisfying(SpikeException.class, e -> {
           assertThat(e.kind()).isEqualTo(SpikeException.Kind.DENIED);
           assertThat(e.code()).isEqualTo(ErrorCode.ACCESS_UNAUTHORIZED);
-          assertThat(e).hasMessage("nothing of what is watched may be read any more, since position 1.9");
+          assertThat(e).hasMessage("read access to all watched paths was revoked at position 1.9");
           assertThat(e.requestId()).isEqualTo(first.seen.getFirst().requestId());
         });
       }

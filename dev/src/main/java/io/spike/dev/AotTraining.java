@@ -4,7 +4,7 @@ import io.spike.api.GetSecretAnswer;
 import io.spike.api.SecretValues;
 import io.spike.api.wire.SecretCodecs;
 import io.spike.api.config.ForeignAgents;
-import io.spike.cli.Spike;
+import io.spike.cli.StartupTraining;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.dev.DevAuthority;
@@ -28,8 +28,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Makes the AOT cache of the lean command: runs {@code secret get} once, over a real Workload API and real mTLS, in a JVM
- * that takes notes. The cache serves only the same JVM with the same flags and the same jars, and is ignored elsewhere.
+ * Builds the CLI's AOT cache from a training run of {@code secret get} over a real Workload API and mTLS. The cache is
+ * ignored unless the JVM, flags and jars are identical.
  */
 final class AotTraining {
 
@@ -60,7 +60,7 @@ final class AotTraining {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), nexus, superuser::equals, MAX_BODY),
             new OneSecret())) {
       List<String> command = List.of(java.toString(), "@" + flags, "-XX:AOTCacheOutput=" + cache, "-cp", classPath,
-          Spike.class.getName(), "secret", "get", "tenants/acme/db/creds");
+          StartupTraining.class.getName(), "secret", "get", "tenants/acme/db/creds");
       ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
       builder.environment().putAll(Map.of("SPIFFE_ENDPOINT_SOCKET", socket.endpoint(), "SPIKE_ADDR",
           "https://127.0.0.1:" + server.port()));
@@ -82,7 +82,7 @@ final class AotTraining {
         throw new IOException("the training run for the AOT cache took more than " + LIMIT.toSeconds() + " s");
       }
       if (process.exitValue() != 0) {
-        throw new IOException("the training run for the AOT cache ended with status " + process.exitValue() + ": "
+        throw new IOException("the training run for the AOT cache exited with status " + process.exitValue() + ": "
             + Files.readString(log).strip());
       }
     } finally {
@@ -90,7 +90,7 @@ final class AotTraining {
     }
   }
 
-  /** Answers everything with the same secret. */
+  /** Responds to every request with the same secret. */
   private static final class OneSecret extends Handler.Abstract.NonBlocking {
 
     private final byte[] answer;

@@ -20,7 +20,7 @@ final class Child {
 
   private static final Duration GRACE = Duration.ofSeconds(15);
   private static final int TAIL_BYTES = 4096;
-  /** What keeps nothing does little: compiling it well would cost more than it could save, as in the launcher. */
+  /** Keepers do too little work for full JIT compilation to pay off. */
   private static final String QUICK = "-XX:TieredStopAtLevel=1";
   /**
    * With how large a young generation a node begins, all of which it touches before the first collection. The JVM would take a share
@@ -29,31 +29,31 @@ final class Child {
   private static final int YOUNG_MEGABYTES = 48;
 
   /**
-   * What to run.
+   * How to run a process.
    *
-   * @param name as {@code spike dev ps} shows it
-   * @param mainClass run by way of {@link ChildMain}
-   * @param environment set on top of the user's own, from which SPIKE's and SPIFFE's variables are taken away
-   * @param heapMegabytes the JVM's limit
-   * @param address where it is reached
-   * @param data its data directory; null for a process that keeps nothing
-   * @param log takes all that it says
-   * @param audit takes its audit stream
-   * @param listens whether it takes requests by now
+   * @param name as shown by {@code spike dev ps}
+   * @param mainClass run through {@link ChildMain}
+   * @param environment added to the user's environment, minus its SPIKE and SPIFFE variables
+   * @param heapMegabytes the maximum heap
+   * @param address its URL
+   * @param data its data directory; null for a stateless process
+   * @param log receives its log
+   * @param audit receives its audit stream
+   * @param listens whether it accepts requests yet
    */
   record Plan(String name, String mainClass, Map<String, String> environment, int heapMegabytes, String address,
       @Nullable Path data, Path log, Path audit, BooleanSupplier listens) {}
 
-  /** Told about the comings and goings of processes; must not block. */
+  /** Notified when processes start and exit. Must not block. */
   interface Listener {
 
-    /** The process exists and has not yet done anything of note: the moment to give it an identity. */
+    /** The process has just been created and needs an identity. */
     void started(Child child, long pid);
 
     /**
-     * The process is gone.
+     * The process has exited.
      *
-     * @param asked whether somebody wanted that
+     * @param asked whether the exit was requested
      */
     void ended(Child child, long pid, int status, boolean asked);
   }
@@ -95,7 +95,7 @@ final class Child {
     }
   }
 
-  /** Starts a process that ended by itself, unless it was stopped or killed since. */
+  /** Restarts a process that exited unexpectedly, unless it has since been stopped or killed. */
   synchronized void startAgain() throws DevException {
     if (wanted)
       start();
@@ -106,7 +106,7 @@ final class Child {
     return wanted;
   }
 
-  /** Asks the process to stop, as a service manager would, and does not wait: a node hands leadership over and flushes. */
+  /** Sends SIGTERM without waiting. A node transfers leadership and flushes. */
   synchronized void requestStop() {
     wanted = false;
     // Process.destroy() would close its standard input as well, by which it takes us for dead.
@@ -114,7 +114,7 @@ final class Child {
       process.toHandle().destroy();
   }
 
-  /** Has the process end at once, for it has nobody to hand anything over to, and does not wait. */
+  /** Ends the process immediately, without a leadership transfer and without waiting. */
   synchronized void requestEnd() {
     wanted = false;
     if (process != null)
@@ -133,7 +133,7 @@ final class Child {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new DevException("interrupted while " + plan.name + " stopped", e);
+      throw new DevException("interrupted while waiting for " + plan.name + " to stop", e);
     }
   }
 
@@ -156,14 +156,14 @@ final class Child {
     return pid() != 0;
   }
 
-  /** The last line of the log with its place, to be put behind a complaint. */
+  /** The log's path and last line, to append to an error message. */
   String lastWords() {
     try (RandomAccessFile in = new RandomAccessFile(plan.log.toFile(), "r")) {
       byte[] tail = new byte[(int) Math.min(TAIL_BYTES, in.length())];
       in.seek(in.length() - tail.length);
       in.readFully(tail);
       String[] lines = new String(tail, StandardCharsets.UTF_8).strip().split("\n");
-      return "; " + plan.log + " ends: " + lines[lines.length - 1];
+      return "; " + plan.log + " ends with: " + lines[lines.length - 1];
     } catch (IOException e) {
       return "; its log cannot be read: " + e.getMessage();
     }
@@ -181,13 +181,13 @@ final class Child {
     listener.ended(this, gone.pid(), gone.exitValue(), asked);
   }
 
-  /** What the launcher adds to every server adds {@code spike dev} to those that it starts. */
+  /** The JVM options that the launcher would add to a server. */
   private static List<String> options() {
     return Stream.of(System.getenv().getOrDefault("SPIKE_JVM_OPTIONS", "").split(" ")).filter(word -> !word.isEmpty())
         .toList();
   }
 
-  /** What makes the JVM use the AOT cache, or take notes for one. */
+  /** The JVM options to use or record the AOT cache. */
   private List<String> ahead(Path cache) {
     String notes = System.getProperty(ServerTraining.NOTES);
     if (notes != null) {

@@ -7,9 +7,8 @@ import java.util.List;
 import sun.misc.Signal;
 
 /**
- * A process of a development cluster: runs another main class, and ends at once when the {@code spike dev} that started it
- * is gone or ends, however that happened; Ctrl-C is {@code spike dev}'s alone. It notices by its standard input, whose other end
- * {@code spike dev} holds.
+ * Runs the main class of a development cluster's process, and exits as soon as the parent {@code spike dev} closes its
+ * standard input or dies. Ctrl-C is left to the parent.
  */
 public final class ChildMain {
 
@@ -46,7 +45,7 @@ public final class ChildMain {
     } catch (IOException e) {
       status = ORPHANED + 1;
     }
-    // At once: nothing is lost by it, and whoever starts the cluster again wants the ports.
+    // Halting loses no data and frees the ports for the next start.
     Runtime.getRuntime().halt(status);
   }
 }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks a running {@code spike dev}, see {@link ControlServer}. One request a connection; for one thread. */
+/** A client of {@link ControlServer}. One request per connection; not thread-safe. */
 public final class ControlClient implements AutoCloseable {
 
   private final SocketChannel channel;
@@ -24,11 +24,11 @@ public final class ControlClient implements AutoCloseable {
   /** The cluster that runs on {@code directory}; throws when none does. */
   static DevFile running(Path directory) throws IOException, DevException {
     return DevFile.running(directory)
-        .orElseThrow(() -> new DevException("no development cluster runs on " + directory.toAbsolutePath().normalize()
-            + "; 'spike dev' starts one"));
+        .orElseThrow(() -> new DevException("no development cluster is running in "
+            + directory.toAbsolutePath().normalize() + "; start one with 'spike dev'"));
   }
 
-  /** Asks one thing and waits for the answer. */
+  /** Sends one request and waits for the response. */
   public static List<List<String>> ask(DevFile cluster, String... words) throws IOException, DevException {
     try (ControlClient client = connect(cluster)) {
       return client.request(words);
@@ -40,11 +40,12 @@ public final class ControlClient implements AutoCloseable {
     try {
       return new ControlClient(SocketChannel.open(UnixDomainSocketAddress.of(cluster.control())));
     } catch (IOException e) {
-      throw new DevException("'spike dev' (process " + cluster.pid() + ") does not answer on " + cluster.control(), e);
+      throw new DevException("'spike dev' (process " + cluster.pid() + ") is not responding on " + cluster.control(),
+          e);
     }
   }
 
-  /** Asks, and keeps the line open until {@link #close}. */
+  /** Sends a request and keeps the connection open until {@link #close}. */
   public List<List<String>> request(String... words) throws IOException, DevException {
     channel.write(ByteBuffer.wrap((String.join("\t", words) + "\n").getBytes(StandardCharsets.UTF_8)));
     BufferedReader in = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8));
@@ -56,7 +57,7 @@ public final class ControlClient implements AutoCloseable {
         throw new DevException(line.substring("error ".length()));
       answer.add(List.of(line.substring(1).split("\t", -1)));
     }
-    throw new DevException("'spike dev' ended in mid-answer");
+    throw new DevException("'spike dev' exited before completing its response");
   }
 
   /** Hangs up. */

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How other {@code spike dev} commands reach the one that runs: a Unix socket in its directory, which only its owner can
- * enter. A request is one line of words with tabs between them. The answer is any number of lines of the same form,
- * each after a space, and then {@code ok}, or {@code error} and a sentence.
+ * The control socket of a running {@code spike dev}, in a directory accessible only to its owner. A request is one line
+ * of tab-separated words. A response is any number of such lines, each prefixed with a space, followed by {@code ok},
+ * or by {@code error} and a message.
  */
 final class ControlServer implements AutoCloseable {
 
@@ -29,10 +29,10 @@ final class ControlServer implements AutoCloseable {
   interface Handler {
 
     /**
-     * Carries out one request.
+     * Handles one request.
      *
      * @param words the request
-     * @param call goes on for as long as the asker stays
+     * @param call lasts until the client disconnects
      * @return lines of words
      */
     List<List<String>> handle(List<String> words, Call call) throws DevException;
@@ -41,7 +41,7 @@ final class ControlServer implements AutoCloseable {
   /** One connection. */
   interface Call {
 
-    /** Runs {@code action} when the asker has gone, instead of hanging up after the answer. */
+    /** Keeps the connection open after the response, and runs {@code action} when the client disconnects. */
     void onHangUp(Runnable action);
   }
 
@@ -55,7 +55,7 @@ final class ControlServer implements AutoCloseable {
     this.handler = handler;
   }
 
-  /** Listens on {@code socket}, which a dead predecessor may have left behind. */
+  /** Listens on {@code socket}, replacing a stale socket file. */
   static ControlServer start(Path socket, Handler handler) throws IOException {
     Files.deleteIfExists(socket);
     ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -78,9 +78,9 @@ final class ControlServer implements AutoCloseable {
         Thread.ofVirtual().name("control-call").start(() -> serve(channel));
       }
     } catch (ClosedChannelException _) {
-      LOG.debug("no more requests on {}", socket);
+      LOG.debug("control socket {} closed", socket);
     } catch (IOException e) {
-      LOG.error("other 'spike dev' commands cannot reach this one any more: {}", e.getMessage());
+      LOG.error("the control socket failed; other 'spike dev' commands can no longer connect: {}", e.getMessage());
     }
   }
 
@@ -99,27 +99,27 @@ final class ControlServer implements AutoCloseable {
       } catch (DevException e) {
         out.println("error " + e.getMessage());
       } catch (Shutdown.Asked _) {
-        out.println("error the cluster is being stopped");
+        out.println("error the cluster is shutting down");
       }
       out.flush();
       if (hangUp.isWanted())
         in.readLine();
     } catch (IOException e) {
-      LOG.debug("a caller of {} hung up: {}", socket, e.getMessage());
+      LOG.debug("a client of {} disconnected: {}", socket, e.getMessage());
     } finally {
       hangUp.run();
     }
   }
 
-  /** Used by the thread of its connection alone. */
+  /** Used only by its connection's thread. */
   private static final class HangUp implements Call {
 
     private Runnable action = () -> {};
     private boolean wanted;
 
     @Override
-    public void onHangUp(Runnable mutation) {
-      action = mutation;
+    public void onHangUp(Runnable callback) {
+      action = callback;
       wanted = true;
     }
 

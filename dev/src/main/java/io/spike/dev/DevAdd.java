@@ -7,20 +7,20 @@ import io.spike.cli.line.Parsed;
 import java.io.IOException;
 import java.io.PrintWriter;
 
-/** {@code spike dev add}: a further Nexus node, which does not vote before an operator says so. */
+/** {@code spike dev add}: starts another Nexus node, which does not vote until an operator adds it. */
 record DevAdd() implements DevVerb {
 
   @Override
   public Command command() {
-    return Command.named("add", "", "Starts one more Nexus node, which asks to join the cluster.",
-        "'spike operator members add NAME' lets it.").with(DATA);
+    return Command.named("add", "", "Start an additional Nexus node that requests to join the cluster.",
+        "Approve the request with 'spike operator members add NAME'.").with(DATA);
   }
 
   @Override
   public int run(Parsed given, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
     given.arguments(0, 0);
     String name = ControlClient.ask(DevVerb.running(given), "add").getFirst().getLast();
-    err.println("started " + name + "; it asks to join: './spike operator members add " + name + "' lets it");
+    err.println("started " + name + "; to add it to the cluster, run './spike operator members add " + name + "'");
     return ExitCode.OK;
   }
 }

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** {@code spike dev as}: runs a command under another identity, which is how one tries a policy. */
+/** {@code spike dev as}: runs a command with another identity, for testing policies. */
 final class DevAs implements DevVerb {
 
   private static final int NOT_STARTED = 127;
@@ -18,7 +18,10 @@ final class DevAs implements DevVerb {
   @Override
   public Command command() {
     return Command.named("as", "SPIFFE-ID -- CMD...",
-        "Runs a command with a Workload API socket that hands out SPIFFE-ID; exits as the command does.").with(DATA);
+        "Run a command with the given SPIFFE ID."
+            + "\nThe command gets its own Workload API socket, and its exit code is passed through." + "\n\nExample:"
+            + "\n  spike dev as spiffe://spike.ist/workload/shop -- ./spike secret get app/db")
+        .with(DATA);
   }
 
   @Override
@@ -36,7 +39,7 @@ final class DevAs implements DevVerb {
     CallersEnvironment.giveBack(builder.environment());
     builder.environment().putAll(DevEnv.variables(cluster));
     builder.environment().put("SPIFFE_ENDPOINT_SOCKET", socket);
-    // What 'spike dev env' set is the superuser's; a token for another Vault is none of ours.
+    // Replace the superuser token from 'spike dev env', but leave a token for another Vault alone.
     if (!cluster.vault().isEmpty() && cluster.vault().equals(builder.environment().get("VAULT_ADDR"))
         && builder.environment().remove("VAULT_TOKEN") != null) {
       builder.environment().putAll(VaultLogin.variables(cluster, socket, err));

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Bootstraps a development cluster as {@code spike bootstrap} would, without a process of its own. */
+/** Bootstraps a development cluster like {@code spike bootstrap}, but in this process. */
 final class DevBootstrap {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -28,7 +28,7 @@ final class DevBootstrap {
       throw new DevException("the cluster could not be bootstrapped: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new DevException("interrupted while the cluster was bootstrapped", e);
+      throw new DevException("interrupted while bootstrapping the cluster", e);
     }
   }
 }

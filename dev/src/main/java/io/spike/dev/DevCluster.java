@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A whole development cluster: the Workload API in this process, Keepers and Nexus nodes as processes of their own.
+ * A development cluster: the Workload API in this process, and Keepers and Nexus nodes in separate processes.
  *
  * <p>{@link #run} is for the main thread; the rest is thread-safe and serves {@link DevRequests}.
  */
@@ -41,19 +41,19 @@ final class DevCluster implements AutoCloseable {
   private static final int KEEPER_HEAP = 64;
 
   /**
-   * What the user asked for.
+   * The cluster's settings.
    *
    * @param data the data directory
-   * @param port the lowest port, at the first start
-   * @param nodes Nexus nodes, 0 for three or as before
-   * @param keepers Keepers, 0 for three or as before
-   * @param zones how many zones they are spread over, 0 for none
-   * @param fresh whether to forget an earlier cluster
-   * @param empty whether to leave the bootstrap to whoever restores a backup
-   * @param trustRoot what the identities of the processes lie below
-   * @param svidTtl life of the identities
-   * @param heapMegabytes the Java heap's limit of every Nexus node
-   * @param variables further ones for every Nexus node
+   * @param port the lowest port, used at the first start
+   * @param nodes Nexus nodes; 0 for the existing number, or three
+   * @param keepers Keepers; 0 for the existing number, or three
+   * @param zones number of zones; 0 for none
+   * @param fresh whether to delete an existing cluster
+   * @param empty whether to skip bootstrap, for restoring a backup
+   * @param trustRoot the prefix of the processes' SPIFFE IDs
+   * @param svidTtl lifetime of SVIDs
+   * @param heapMegabytes maximum heap of each Nexus node
+   * @param variables additional environment of each Nexus node
    */
   record Settings(Path data, int port, int nodes, int keepers, int zones, boolean fresh, boolean empty,
       TrustRoot trustRoot,
@@ -98,10 +98,10 @@ final class DevCluster implements AutoCloseable {
   }
 
   /**
-   * Starts a cluster and keeps it until this process is told to end.
+   * Runs a cluster until this process is stopped.
    *
-   * @param out gets {@code ready} and how to go on
-   * @param err gets the progress
+   * @param out receives {@code ready} and the next steps
+   * @param err receives progress messages
    */
   static void run(Settings settings, PrintWriter out, PrintWriter err) throws IOException, DevException {
     Shutdown shutdown = Shutdown.install();
@@ -119,7 +119,7 @@ final class DevCluster implements AutoCloseable {
     }
   }
 
-  /** Starts one more Nexus node, which asks to join. */
+  /** Starts another Nexus node, which requests to join. */
   Child add() throws IOException, DevException {
     Child child;
     synchronized (this) {
@@ -151,15 +151,15 @@ final class DevCluster implements AutoCloseable {
       return awaitLeader();
     Child child = nodes.getOrDefault(name, keepers.get(name));
     if (child == null) {
-      throw new DevException("there is no process '" + name + "'; there are " + String.join(", ", keepers.keySet())
-          + ", " + String.join(", ", nodes.keySet()) + " and leader");
+      throw new DevException("unknown process '" + name + "'; use " + String.join(", ", keepers.keySet())
+          + ", " + String.join(", ", nodes.keySet()) + " or leader");
     }
     return child;
   }
 
   /**
-   * What a Nexus node says of itself; empty for a Keeper, and for a node that does not answer or does not run: whoever
-   * answers on its port then is not it.
+   * A Nexus node's health. Empty for a Keeper, an unresponsive node, or a stopped node, whose port may belong to
+   * another process.
    */
   Optional<Health> health(Child child) {
     if (!child.isRunning())
@@ -230,7 +230,7 @@ final class DevCluster implements AutoCloseable {
     }
   }
 
-  /** Behind those of the first node, where no other cluster looks for one at the same moment. */
+  /** Picks a port after the first node's, where no other cluster is looking at the same time. */
   private static int vaultPort(Layout layout) throws DevException {
     try (Ports ports = new Ports()) {
       return ports.next(layout.nodes().getFirst().healthPort() + 1);
@@ -241,11 +241,11 @@ final class DevCluster implements AutoCloseable {
     return count == 0 ? 3 : count;
   }
 
-  private static void mustAgree(String option, int mutation, int have, DevDirectory directory) throws DevException {
-    if (mutation != 0 && mutation != have) {
+  private static void mustAgree(String option, int requested, int have, DevDirectory directory) throws DevException {
+    if (requested != 0 && requested != have) {
       throw new DevException(
-          option + " " + mutation + " does not fit the cluster in " + directory.root() + ", which has "
-              + have + "; leave it out, or start anew with --fresh");
+          option + " " + requested + " does not match the cluster in " + directory.root() + ", which has " + have
+              + "; omit the flag, or discard the cluster with --fresh");
     }
   }
 
@@ -267,7 +267,7 @@ final class DevCluster implements AutoCloseable {
         }
         if (sleep.hasSlept())
           identities.renew();
-        // The log says when all Keepers hold other shards; as long as it stands still they need not be asked.
+        // Shard changes appear in the log, so poll the Keepers only when it has advanced.
         Optional<Position> now = position();
         if (!now.equals(known) && recovery.refresh())
           known = now;
@@ -282,7 +282,7 @@ final class DevCluster implements AutoCloseable {
     try {
       shutdown.await(() -> readiness.pending(notServing()).isEmpty(), MEMBERS_LIMIT,
           () -> "not ready: still waiting for " + String.join(", ", readiness.pending(notServing()))
-              + "; './spike status' gives the reason, and the logs are in " + directory.logs());
+              + "; run './spike status' for the reason, or see the logs in " + directory.logs());
       return true;
     } catch (DevException e) {
       err.println(e.getMessage());
@@ -307,7 +307,8 @@ final class DevCluster implements AutoCloseable {
     err.println("starting " + layout.keepers().size() + " Keepers and " + layout.nodes().size() + " Nexus nodes in "
         + directory.root());
     if (settings.port != Layout.FIRST_PORT && settings.port != layout.keepers().getFirst().port())
-      err.println("--port " + settings.port + " is taken, or the cluster was created with another; its ports start at "
+      err.println("--port " + settings.port
+          + " is in use, or the cluster was created with a different port; its ports start at "
           + layout.keepers().getFirst().port());
     startAll(keepers.values());
     boolean again = recovery.exists();
@@ -327,9 +328,9 @@ final class DevCluster implements AutoCloseable {
       recovery.refresh();
     }
     shutdown.await(() -> leader().isPresent() || sealedByOperator(), READY_LIMIT,
-        () -> "no Nexus node leads after " + READY_LIMIT.toSeconds() + " s; the logs are in " + directory.logs());
+        () -> "no leader was elected within " + READY_LIMIT.toSeconds() + " s; see the logs in " + directory.logs());
     if (sealedByOperator()) {
-      err.println("the cluster is sealed, as it was: './spike operator unseal' opens it");
+      err.println("the cluster is still sealed; run './spike operator unseal' to unseal it");
       return false;
     }
     return true;
@@ -338,8 +339,9 @@ final class DevCluster implements AutoCloseable {
   private void bootstrap() throws DevException {
     for (Child node : nodes.values()) {
       if (health(node).map(health -> health.answer().initialized()).orElse(false)) {
-        throw new DevException("the cluster in " + directory.root() + " cannot be opened: it is initialized, but "
-            + directory.recovery() + " with its shards is missing; start anew with --fresh");
+        throw new DevException(
+            "cannot unseal the cluster in " + directory.root() + ": it is initialized, but its shard file "
+                + directory.recovery() + " is missing; discard the cluster with --fresh");
       }
     }
     DevBootstrap.run(layout, identities, step -> err.println("bootstrap: " + step));
@@ -359,12 +361,12 @@ final class DevCluster implements AutoCloseable {
 
   private void awaitListening(Child child) throws DevException {
     shutdown.await(() -> child.plan().listens().getAsBoolean() || !child.isRunning(), START_LIMIT,
-        () -> child.plan().name() + " does not listen on " + child.plan().address() + child.lastWords());
+        () -> child.plan().name() + " is not listening on " + child.plan().address() + child.lastWords());
     if (!child.isRunning())
-      throw new DevException(child.plan().name() + " ended while it started" + child.lastWords());
+      throw new DevException(child.plan().name() + " exited during startup" + child.lastWords());
   }
 
-  /** To be told before a process is made to end: what a Keeper holds ends with it. */
+  /** Call before stopping a process: a Keeper's shard is lost with it. */
   void beforeEndOf(Child child) throws DevException {
     if (keepers.containsValue(child))
       recovery.refreshBeforeAnEnd();
@@ -382,7 +384,7 @@ final class DevCluster implements AutoCloseable {
     shutdown.await(() -> {
       leader().ifPresent(found::set);
       return found.get() != null;
-    }, ELECTION_LIMIT, () -> "no Nexus node leads after " + ELECTION_LIMIT.toSeconds() + " s");
+    }, ELECTION_LIMIT, () -> "no leader was elected within " + ELECTION_LIMIT.toSeconds() + " s");
     return found.get();
   }
 
@@ -390,13 +392,13 @@ final class DevCluster implements AutoCloseable {
     return nodes.values().stream().filter(node -> health(node).map(Health::leads).orElse(false)).findFirst();
   }
 
-  /** How far the log goes, as the first node says that knows. */
+  /** The log position, from the first node that reports one. */
   private Optional<Position> position() {
     return nodes.values().stream().flatMap(node -> health(node).stream())
         .flatMap(health -> Optional.ofNullable(health.answer().position()).stream()).findFirst();
   }
 
-  /** Nobody but an operator makes such a cluster ready. */
+  /** Only an operator can unseal such a cluster. */
   private boolean sealedByOperator() {
     return nodes.values().stream()
         .anyMatch(node -> health(node).map(health -> health.answer().sealedByOperator()).orElse(false));

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * {@code spike dev}: everything on one machine, in the foreground.
+ * {@code spike dev}: runs a local cluster in the foreground.
  *
- * @param name by which it is called
+ * @param name the command's name
  */
 record DevCommand(String name) implements DevVerb {
 
@@ -31,49 +31,52 @@ record DevCommand(String name) implements DevVerb {
 
   @Override
   public Command command() {
-    return Command.named(name, "", "Runs a whole cluster on this machine: Workload API, Keepers, Nexus nodes.",
-        "Prints 'ready' once every node serves; Ctrl-C stops all; started again,",
-        "the data is there. For development only: every process of yours is a",
-        "superuser, and the shards that bring the cluster back after a stop lie in",
-        "the data directory (dev-recovery).")
+    return Command.named(name, "", "Run a local development cluster: Workload API, Keepers and Nexus nodes.",
+        "Prints 'ready' once every node is serving. Ctrl-C stops the cluster; data is kept across restarts.",
+        "For development only: every process you run is a superuser, and the shards that unseal the cluster",
+        "are stored in the data directory (dev-recovery).",
+        "\nExamples:" + "\n  spike dev" + "\n  spike dev --nodes 1 --data /tmp/spike --fresh")
         .with(DATA)
-        .with(Flag.value("N", "Nexus nodes, 1 to 9 (default: 3, or as at the first start)", "--nodes"))
-        .with(Flag.value("K", "Keepers, 1 to 9 (default: 3, or as at the first start)", "--keepers"))
+        .with(Flag.value("N", "number of Nexus nodes, 1 to 9 (default: 3, or that of the existing cluster)", "--nodes"))
+        .with(Flag.value("K", "number of Keepers, 1 to 9 (default: 3, or that of the existing cluster)", "--keepers"))
         .with(
-            Flag.value("Z", "spread nodes and Keepers over as many zones, zone-1 and so on", "--zones").withDefault(0))
-        .with(Flag.value("PORT", "lowest port, kept after the first start", "--port").withDefault(Layout.FIRST_PORT))
-        .with(Flag.toggle("remove what an earlier cluster left in the data directory", "--fresh"))
-        .with(Flag.toggle("no bootstrap: a cluster to restore a backup into", "--empty"))
+            Flag.value("Z", "number of zones (zone-1, zone-2, ...) to spread nodes and Keepers across", "--zones")
+                .withDefault(0))
+        .with(Flag.value("PORT", "lowest port to use; fixed after the first start", "--port")
+            .withDefault(Layout.FIRST_PORT))
+        .with(Flag.toggle("delete the existing cluster in the data directory first", "--fresh"))
+        .with(Flag.toggle("skip bootstrap, so that a backup can be restored into the cluster", "--empty"))
         .with(Flag.value("ROOT",
-            "trust domain of the identities, perhaps with a path, as example.org/tenant/acme; the same at each start",
+            "trust domain with an optional path, such as example.org/tenant/acme; use the same at every start",
             "--trust-root").withDefault(DevAuthority.DEFAULT_TRUST_DOMAIN))
-        .with(Flag.value("SECONDS", "life of the identities, which rotate at half of it", "--svid-ttl")
+        .with(Flag.value("SECONDS", "lifetime of SVIDs, which rotate at half of it", "--svid-ttl")
             .withDefault(3600))
         .with(Flag.value("MIB",
-            "most Java heap of each Nexus node; the default has room for two million secrets", "--heap")
+            "maximum Java heap of each Nexus node; the default fits two million secrets", "--heap")
             .withDefault(512))
         .with(Flag.value("NAME=VALUE",
-            "a variable for every Nexus node, such as SPIKE_SYSTEM_LOG_LEVEL=DEBUG; may be repeated", "--set")
+            "environment variable for every Nexus node, such as SPIKE_SYSTEM_LOG_LEVEL=DEBUG; repeatable", "--set")
             .repeatable());
   }
 
-  /** Runs until it is told to stop. */
+  /** Runs until stopped. */
   @Override
   public int run(Parsed given, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
     int nodes = count(given, "--nodes");
     int keepers = count(given, "--keepers");
     int zones = given.number("--zones");
     if (zones < 0 || zones > MAX_NODES)
-      throw CommandException.usage("--zones " + zones + " is not from 0 to " + MAX_NODES + ".");
+      throw CommandException.usage("--zones must be between 0 and " + MAX_NODES + ", not " + zones + ".");
     int port = given.number("--port");
     if (port < LOWEST_PORT || port > HIGHEST_PORT)
-      throw CommandException.usage("--port " + port + " is not from " + LOWEST_PORT + " to " + HIGHEST_PORT + ".");
+      throw CommandException
+          .usage("--port must be between " + LOWEST_PORT + " and " + HIGHEST_PORT + ", not " + port + ".");
     int svidTtl = given.number("--svid-ttl");
     if (svidTtl < 2)
-      throw CommandException.usage("--svid-ttl " + svidTtl + " is less than 2 seconds.");
+      throw CommandException.usage("--svid-ttl must be at least 2 seconds, not " + svidTtl + ".");
     int heap = given.number("--heap");
     if (heap < MIN_HEAP)
-      throw CommandException.usage("--heap " + heap + " is less than " + MIN_HEAP + " MiB.");
+      throw CommandException.usage("--heap must be at least " + MIN_HEAP + " MiB, not " + heap + ".");
     Map<String, String> variables = given.pairs("--set");
     refuseAgents();
     DevCluster
@@ -99,7 +102,7 @@ record DevCommand(String name) implements DevVerb {
       return 0;
     int count = given.number(flag);
     if (count < 1 || count > MAX_NODES)
-      throw CommandException.usage(flag + " " + count + " is not from 1 to " + MAX_NODES + ".");
+      throw CommandException.usage(flag + " must be between 1 and " + MAX_NODES + ", not " + count + ".");
     return count;
   }
 
@@ -110,7 +113,7 @@ record DevCommand(String name) implements DevVerb {
           DevAuthority.DEFAULT_TRUST_DOMAIN);
       if (roots.size() == 1)
         return roots.getFirst();
-      throw CommandException.usage("--trust-root takes one trust root.");
+      throw CommandException.usage("--trust-root takes exactly one trust root.");
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");
     }

@@ -16,15 +16,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory of a development cluster, ours alone while this is open. Readable by its owner only.
+ * The data directory of a development cluster, locked while open and readable only by its owner.
  *
- * <p>It is a development cluster's when {@link Layout#FILE} is in it. Any other directory that is not empty is refused,
- * so that neither a typing error nor {@code --fresh} harms what belongs to somebody else.
+ * <p>A non-empty directory without {@link Layout#FILE} is rejected, so that a typo or {@code --fresh} cannot destroy
+ * unrelated files.
  */
 final class DevDirectory implements AutoCloseable {
 
   private static final String LOCK = "lock";
-  /** What the kernel takes for the path of a Unix socket, less room for the longest of our names. */
+  /** The kernel's limit on a Unix socket path, minus our longest socket name. */
   private static final int MAX_SOCKET_PARENT = 107 - "/workload.sock".length();
 
   private final Path root;
@@ -37,17 +37,17 @@ final class DevDirectory implements AutoCloseable {
   }
 
   /**
-   * Creates the directory where needed, checks that it is ours and takes it.
+   * Creates, validates and locks the directory.
    *
-   * @param fresh whether to remove what an earlier cluster left in it
+   * @param fresh whether to delete an existing cluster
    */
   static DevDirectory open(Path directory, boolean fresh) throws IOException, DevException {
     Path root = directory.toAbsolutePath().normalize();
     if (Files.exists(root) && !Files.isDirectory(root))
       throw new DevException(root + " is not a directory");
     if (Files.isDirectory(root) && !isOurs(root) && !isEmpty(root)) {
-      throw new DevException(root + " is not empty and not the data directory of a development cluster (it has no "
-          + Layout.FILE + "); name another one with --data");
+      throw new DevException(root + " is not empty and is not a development cluster's data directory (it has no "
+          + Layout.FILE + "); choose another directory with --data");
     }
     Files.createDirectories(root);
     Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
@@ -67,7 +67,7 @@ final class DevDirectory implements AutoCloseable {
     return root;
   }
 
-  /** Where {@link DevFile} lies. */
+  /** The path of the {@link DevFile}. */
   Path devFile() {
     return root.resolve(DevFile.NAME);
   }
@@ -77,17 +77,17 @@ final class DevDirectory implements AutoCloseable {
     return root.resolve("ca.pem");
   }
 
-  /** What a Nexus node keeps. */
+  /** A Nexus node's data directory. */
   Path dataOf(String name) {
     return root.resolve(name);
   }
 
-  /** What a process says. */
+  /** A process's log file. */
   Path logOf(String name) {
     return logs().resolve(name + ".log");
   }
 
-  /** The requests a process answered, a line of JSON each. */
+  /** A process's audit stream, one JSON line per request. */
   Path auditOf(String name) {
     return logs().resolve(name + ".audit.jsonl");
   }
@@ -134,7 +134,7 @@ final class DevDirectory implements AutoCloseable {
     FileLock lock = channel.tryLock();
     if (lock == null) {
       channel.close();
-      throw new DevException("another 'spike dev' already runs on " + root);
+      throw new DevException("another 'spike dev' is already running in " + root);
     }
     return channel;
   }

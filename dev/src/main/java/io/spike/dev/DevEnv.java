@@ -9,12 +9,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Map;
 
-/** {@code spike dev env}: how any other client reaches the cluster. */
+/** {@code spike dev env}: prints the environment for other clients. */
 final class DevEnv implements DevVerb {
 
   @Override
   public Command command() {
-    return Command.named("env", "", "Prints export lines for any other client: eval \"$(spike dev env)\"").with(DATA);
+    return Command.named("env", "", "Print the environment variables that connect clients to the cluster."
+        + "\n\nExample:" + "\n  eval \"$(spike dev env)\"").with(DATA);
   }
 
   @Override
@@ -28,7 +29,7 @@ final class DevEnv implements DevVerb {
     return ExitCode.OK;
   }
 
-  /** What a client of {@code cluster} finds in its environment. */
+  /** The environment variables for a client of {@code cluster}. */
   static Map<String, String> variables(DevFile cluster) {
     Map<String, String> variables = Environment.trustRoots(cluster.trustRoot());
     variables.put("SPIFFE_ENDPOINT_SOCKET", cluster.socket());

@@ -1,17 +1,17 @@
 package io.spike.dev;
 
-/** What keeps a development cluster from doing what was asked, as one sentence for the user. */
+/** A development cluster failure, with a one-sentence message for the user. */
 public final class DevException extends Exception {
 
   private static final long serialVersionUID = 1;
 
   /** One sentence that names the offender. */
-  public DevException(String sentence) {
-    super(sentence);
+  public DevException(String message) {
+    super(message);
   }
 
-  /** One sentence that names the offender, and what was behind it. */
-  public DevException(String sentence, Throwable cause) {
-    super(sentence, cause);
+  /** Creates the exception with a message and its cause. */
+  public DevException(String message, Throwable cause) {
+    super(message, cause);
   }
 }

@@ -5,7 +5,7 @@ import io.spike.cli.ShellWord;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 
-/** What a user reads when the cluster is up. */
+/** The message printed when the cluster is ready. */
 final class DevGreeting {
 
   private DevGreeting() {}
@@ -18,7 +18,7 @@ final class DevGreeting {
     out.println();
     out.println(
         layout.nodes().size() + " Nexus nodes, " + layout.keepers().size() + " Keepers; data and logs in " + data
-            + "; Ctrl-C stops all. From another shell" + (usual ? " in this directory:" : ":"));
+            + "; Ctrl-C stops the cluster. From another shell" + (usual ? " in this directory:" : ":"));
     out.println();
     if (!usual)
       out.println("  eval \"$(./spike dev env" + option + ")\"");
@@ -27,7 +27,7 @@ final class DevGreeting {
     out.println("  ./spike dev kill leader" + option + "      # then read and write again");
     out.println("  ./spike dev ps" + option);
     out.println();
-    out.println("For development only: the shards that bring this cluster back after a stop lie in "
+    out.println("For development only: the shards that unseal this cluster are stored in "
         + data.resolve("dev-recovery") + ".");
     out.flush();
   }

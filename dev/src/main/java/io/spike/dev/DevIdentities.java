@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who is who in a development cluster: its own processes by their process ids, and everyone else who can open the main
- * socket, which is the user alone, a superuser pilot. The authority lives in this process only. Thread-safe.
+ * Issues the identities of a development cluster. Its processes are attested by PID; any other process that can open
+ * the main socket, which only the owner can, is a superuser pilot. The CA exists only in this process. Thread-safe.
  */
 final class DevIdentities implements AutoCloseable {
 
@@ -61,7 +61,7 @@ final class DevIdentities implements AutoCloseable {
     return main.endpoint();
   }
 
-  /** What the identities of the cluster's own processes lie below, as variables have it. */
+  /** The trust root of the cluster's processes, as written in environment variables. */
   String trustRoot() {
     return root.trustDomain() + root.path();
   }
@@ -76,7 +76,7 @@ final class DevIdentities implements AutoCloseable {
     try {
       registrations.registerPid(pid, id);
     } catch (IllegalArgumentException e) {
-      LOG.debug("process {} ended before it could become {}", pid, id);
+      LOG.debug("process {} exited before it was assigned {}", pid, id);
     }
   }
 
@@ -120,7 +120,7 @@ final class DevIdentities implements AutoCloseable {
             + "\n-----END CERTIFICATE-----\n");
       }
     } catch (CertificateEncodingException e) {
-      throw new IOException("the development authority's certificate cannot be written to " + file, e);
+      throw new IOException("cannot write the development CA certificate to " + file, e);
     }
   }
 }

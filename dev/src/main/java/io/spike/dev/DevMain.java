@@ -15,21 +15,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.util.List;
 
-/** {@code spike dev}, a program of its own within the {@code spike} command. */
+/** The entry point of {@code spike dev}, a separate program that the {@code spike} command runs. */
 public final class DevMain {
 
   private static final String HELP = "--help";
   private static final List<DevVerb> BELOW = List.of(new DevPs(),
-      new DevProcess("stop", "Stops one process (SIGTERM)."),
-      new DevProcess("start", "Starts a process that was stopped or killed, and waits until it listens."),
-      new DevProcess("kill", "Kills one process (kill -9)."), new DevAdd(), new DevEnv(), new DevAs());
+      new DevProcess("stop", "Stop a process (SIGTERM)."),
+      new DevProcess("start", "Start a stopped or killed process and wait until it is listening."),
+      new DevProcess("kill", "Kill a process (SIGKILL)."), new DevAdd(), new DevEnv(), new DevAs());
 
   private DevMain() {}
 
   /**
-   * Runs {@code spike dev} or one of its verbs, and ends the process unless all went well.
+   * Runs {@code spike dev} or a subcommand, and exits the process on failure.
    *
-   * @param arguments those behind {@code dev}
+   * @param arguments those after {@code dev}
    */
   public static void main(String[] arguments) {
     // Before the first logger: Logback reads its configuration once.

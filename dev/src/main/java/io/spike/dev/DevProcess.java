@@ -8,16 +8,17 @@ import java.io.IOException;
 import java.io.PrintWriter;
 
 /**
- * {@code spike dev stop}, {@code start} and {@code kill}: does something to one process.
+ * {@code spike dev stop}, {@code start} and {@code kill}.
  *
- * @param name what, as the control line calls it, too
+ * @param name the command, which is also the control request
  * @param summary for help
  */
 record DevProcess(String name, String summary) implements DevVerb {
 
   @Override
   public Command command() {
-    return Command.named(name, "NAME", summary, "NAME is nexus-2, keeper-1, ..., or leader.").with(DATA);
+    return Command.named(name, "NAME", summary,
+        "NAME is a process name such as nexus-2 or keeper-1, or 'leader' for the current leader.").with(DATA);
   }
 
   @Override

@@ -20,8 +20,9 @@ final class DevPs implements DevVerb {
 
   @Override
   public Command command() {
-    return Command.named("ps", "", "Lists the processes: name, role, process id, address, data directory.").with(DATA)
-        .with(Flag.value("FORMAT", "human, h, plain or p; json or j; yaml or y", "-f", "--format")
+    return Command.named("ps", "", "List the cluster's processes with their role, PID, address and data directory.")
+        .with(DATA)
+        .with(Flag.value("FORMAT", "output format: human (h, plain, p), json (j) or yaml (y)", "-f", "--format")
             .withDefault("human"));
   }
 

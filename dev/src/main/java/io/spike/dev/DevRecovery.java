@@ -26,9 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers the Keepers' shards while they are stopped, in a file that exists in development only. Elsewhere shards are
- * in the memory of Keepers and in human hands alone; here one command stops all Keepers, and the next is to bring
- * everything back. Thread-safe.
+ * Stores the Keepers' shards in a file, so that a development cluster can unseal after all Keepers were stopped.
+ * Production has no such file. Thread-safe.
  */
 final class DevRecovery implements AutoCloseable {
 
@@ -43,7 +42,7 @@ final class DevRecovery implements AutoCloseable {
   private final Roles roles;
   private final SvidSource nexus;
   private final KeeperClient keepers;
-  /** What each Keeper held when it was last asked, one line of the file each, by its index. */
+  /** The last known shard of each Keeper as a line of the file, by index. */
   private final SortedMap<Integer, byte[]> lines = new TreeMap<>();
   private byte @Nullable [] stored;
 
@@ -74,20 +73,20 @@ final class DevRecovery implements AutoCloseable {
       }
       stored = text;
     } catch (KeeperException e) {
-      throw new DevException("the shards cannot be given back: " + e.getMessage(), e);
+      throw new DevException("cannot restore the shards to the Keepers: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new DevException("interrupted while the Keepers got their shards", e);
+      throw new DevException("interrupted while restoring the shards to the Keepers", e);
     } finally {
       shards.forEach(Shard::close);
     }
   }
 
   /**
-   * Writes the file anew when the Keepers hold other shards than it does, as after a rotation of the root key. For a Keeper that is
-   * down or empty the file keeps what it held last, as long as those that answer are enough to open the cluster.
+   * Rewrites the file if the Keepers' shards changed, as after a root key rotation. Keeps the stored shard of a Keeper
+   * that is down or empty, provided that a threshold of Keepers responds.
    *
-   * @return whether all Keepers gave their shard
+   * @return whether all Keepers returned their shard
    */
   synchronized boolean refresh() throws IOException {
     int answers = ask();
@@ -148,7 +147,7 @@ final class DevRecovery implements AutoCloseable {
       }
       return true;
     } catch (KeeperException e) {
-      LOG.debug("its shard stays as it was stored: {}", e.getMessage());
+      LOG.debug("keeping the stored shard of a Keeper: {}", e.getMessage());
       return false;
     }
   }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** What other {@code spike dev} commands may ask of the one that runs. Thread-safe. */
+/** Handles the control requests of other {@code spike dev} commands. Thread-safe. */
 final class DevRequests implements ControlServer.Handler {
 
   private final DevCluster cluster;
@@ -26,7 +26,7 @@ final class DevRequests implements ControlServer.Handler {
       case "add" -> add();
       case "kill" -> kill(cluster.child(argument(words)));
       case "as" -> as(argument(words), call);
-      default -> throw new DevException("'" + words.getFirst() + "' is not known here");
+      default -> throw new DevException("unknown control request '" + words.getFirst() + "'");
     };
   }
 
@@ -67,7 +67,7 @@ final class DevRequests implements ControlServer.Handler {
     try {
       return List.of(List.of("started", cluster.add().plan().name()));
     } catch (IOException e) {
-      throw new DevException("the new node could not be noted: " + e.getMessage(), e);
+      throw new DevException("cannot save the new node's configuration: " + e.getMessage(), e);
     }
   }
 

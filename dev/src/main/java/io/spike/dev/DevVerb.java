@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 
-/** {@code spike dev} or one of the commands below it. */
+/** {@code spike dev} or one of its subcommands. */
 interface DevVerb {
 
-  /** Which cluster is meant, whether it stands before the command's name or behind it. */
+  /** Selects the cluster; accepted before or after the subcommand. */
   Flag DATA = Flag.value("DIR", "the cluster's data directory", "--data").withDefault(DevFile.DEFAULT_DIRECTORY);
 
   /** Its name, flags and help. */

@@ -56,7 +56,7 @@ final class Environment {
         Integer.toString(layout.threshold()));
   }
 
-  /** Further ones of that node where all stand in zones in turn: the first in zone-1, the second in zone-2. */
+  /** The node's zone variables. Zones are assigned round-robin, starting with zone-1. */
   static Map<String, String> zones(Layout layout, Layout.Nexus node, int count) {
     List<String> names = layout.nodes().stream().map(Layout.Nexus::name).toList();
     return Map.of("SPIKE_NEXUS_ZONE", zone(names.indexOf(node.name()), count), "SPIKE_NEXUS_KEEPER_ZONES",
@@ -72,7 +72,7 @@ final class Environment {
     Map<String, String> variables = trustRoots(trustRoot);
     variables.put("SPIFFE_ENDPOINT_SOCKET", socket);
     variables.put("SPIKE_DEVELOPMENT", "true");
-    // glibc would keep an arena a thread for what RocksDB and Netty allocate.
+    // Otherwise glibc keeps one arena per thread for RocksDB's and Netty's allocations.
     variables.put("MALLOC_ARENA_MAX", "2");
     return variables;
   }

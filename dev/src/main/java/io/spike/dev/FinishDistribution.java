@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last step of the build: writes into the distribution what the launcher reads. {@code java} names the JVM that
- * built it, {@code lean.classpath} the few jars of a command that asks something and ends, {@code spike.aot} is its AOT
- * cache, and {@code built}, written last, says that all is there and how old it is.
+ * The last build step: writes the files that the launcher reads. {@code java} names the build's JVM, {@code
+ * lean.classpath} lists the jars of short-lived commands, {@code spike.aot} is their AOT cache, and {@code built},
+ * written last, marks completion and the build time.
  */
 public final class FinishDistribution {
 
@@ -53,12 +53,12 @@ public final class FinishDistribution {
     try {
       AotTraining.run(java, dist.resolve("lean.flags"), lean, dist.resolve("spike.aot"));
     } catch (IOException e) {
-      log.warn("commands start without an AOT cache: {}", e.getMessage());
+      log.warn("commands will start without an AOT cache: {}", e.getMessage());
     }
     try {
       ServerTraining.run(java, dist);
     } catch (IOException e) {
-      log.warn("servers start without an AOT cache: {}", e.getMessage());
+      log.warn("servers will start without an AOT cache: {}", e.getMessage());
     }
   }
 

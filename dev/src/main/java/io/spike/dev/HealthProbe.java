@@ -11,19 +11,19 @@ import java.net.Proxy;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a Nexus node for its health on the plain connector. Stateless. */
+/** Queries a Nexus node's plain-HTTP health endpoint. Stateless. */
 final class HealthProbe {
 
   private static final int TIMEOUT_MILLIS = 1000;
 
   /**
-   * What a node said.
+   * A node's health response.
    *
-   * @param status 200 leader, 429 follower that serves, 501 not initialized, 503 sealed or without a leader
+   * @param status 200 leader, 429 serving follower, 501 not initialized, 503 sealed or without a leader
    */
   record Health(int status, HealthAnswer answer) {
 
-    /** Whether the node answers requests, as leader or follower. */
+    /** Whether the node serves requests, as leader or follower. */
     boolean serves() {
       return leads() || status == 429;
     }
@@ -36,7 +36,7 @@ final class HealthProbe {
 
   private HealthProbe() {}
 
-  /** Asks the node whose plain connector is {@code port}; null when it does not answer. */
+  /** Queries the health endpoint on {@code port}; null if it does not respond. */
   static @Nullable Health ask(int port) {
     HttpURLConnection connection = null;
     try {

@@ -14,12 +14,12 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Who takes part in a development cluster and where each listens, all on 127.0.0.1. Chosen at the first start and kept
- * for the life of the data directory, since the Raft log names the members' addresses. Immutable.
+ * The members of a development cluster and their ports on 127.0.0.1. Fixed at the first start, because the Raft log
+ * contains the members' addresses. Immutable.
  *
  * @param group the Raft group
  * @param nodes the Nexus nodes
- * @param keepers the Keepers; the order is that of the shards
+ * @param keepers the Keepers, in shard order
  */
 record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
 
@@ -98,7 +98,7 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
     }
   }
 
-  /** The same for the ports of one process alone. */
+  /** Claims the ports of one process. */
   void claim(String name, Ports ports) throws DevException {
     for (Keeper keeper : keepers) {
       if (keeper.name.equals(name))
@@ -128,7 +128,7 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
     return keepers.size() / 2 + 1;
   }
 
-  /** Writes {@link #FILE} in one step: without it nobody finds the cluster's data again. */
+  /** Writes {@link #FILE} atomically; the cluster's data is unusable without it. */
   void store(Path directory) throws IOException {
     Properties properties = new Properties();
     properties.setProperty("format", "1");
@@ -140,12 +140,12 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
         node.apiPort + " " + node.raftPort + " " + node.healthPort));
     Path fresh = directory.resolve(FILE + ".new");
     try (Writer out = Files.newBufferedWriter(fresh)) {
-      properties.store(out, "A development cluster of SPIKE; its ports stay as they are.");
+      properties.store(out, "A SPIKE development cluster. Its ports must not change.");
     }
     Files.move(fresh, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** Reads what {@link #store} wrote; throws with one sentence where it is damaged. */
+  /** Reads the file written by {@link #store}; throws if it is damaged. */
   static Layout load(Path directory) throws IOException, DevException {
     Path file = directory.resolve(FILE);
     Properties properties = new Properties();
@@ -170,8 +170,8 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
 
   private static void claim(int port, String name, Ports ports) throws DevException {
     if (!ports.take(port, LETTING_GO)) {
-      throw new DevException("port " + port + " of " + name + " is taken by another process; stop that one, or start a"
-          + " new cluster with --data or --fresh");
+      throw new DevException("port " + port + " of " + name
+          + " is in use by another process; stop that process, or start a new cluster with --data or --fresh");
     }
   }
 

@@ -13,15 +13,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Loopback ports that are ours until {@link #close}: each is kept bound, so that nobody takes it twice. No other {@code spike dev}
- * takes them as long as this process lives: they are let go of seconds before the processes listen that they are for. For one thread.
+ * Reserves loopback ports by keeping them bound until {@link #close}. They are released seconds before their servers
+ * bind them, so a marker keeps other {@code spike dev} processes off them for the life of this process. Not
+ * thread-safe.
  */
 final class Ports implements AutoCloseable {
 
   private static final int HIGHEST = 65_535;
   private static final Duration POLL = Duration.ofMillis(20);
 
-  /** Of loopback, too; on it nobody else listens. Who has a port there has the one of {@code 127.0.0.1}, or is about to. */
+  /** An otherwise unused loopback address. Binding a port here marks the same port on {@code 127.0.0.1} as reserved. */
   static final InetAddress SIGN = address(127, 0, 83, 80);
   private static final Map<Integer, ServerSocket> SIGNS = new ConcurrentHashMap<>();
 
@@ -33,10 +34,10 @@ final class Ports implements AutoCloseable {
       if (take(port))
         return port;
     }
-    throw new DevException("no port from " + preferred + " up is free on 127.0.0.1");
+    throw new DevException("no free port at or above " + preferred + " on 127.0.0.1");
   }
 
-  /** Takes exactly this port; false when somebody has it. */
+  /** Reserves this port; false if it is in use. */
   boolean take(int port) throws DevException {
     try {
       ServerSocket sign = SIGNS.containsKey(port) ? null : new ServerSocket(port, 1, SIGN);
@@ -53,13 +54,13 @@ final class Ports implements AutoCloseable {
     } catch (java.net.BindException _) {
       return false;
     } catch (IOException e) {
-      throw new DevException("port " + port + " cannot be tried on 127.0.0.1: " + e.getMessage(), e);
+      throw new DevException("cannot bind port " + port + " on 127.0.0.1: " + e.getMessage(), e);
     }
   }
 
   /** The same, but waits for a process that is about to end to let go of it. */
-  boolean take(int port, Duration patience) throws DevException {
-    long end = System.nanoTime() + patience.toNanos();
+  boolean take(int port, Duration timeout) throws DevException {
+    long end = System.nanoTime() + timeout.toNanos();
     while (!take(port)) {
       if (System.nanoTime() > end)
         return false;
@@ -80,7 +81,7 @@ final class Ports implements AutoCloseable {
     }
   }
 
-  /** Whether somebody listens on a loopback port. */
+  /** Whether a loopback port accepts connections. */
   static boolean answers(int port) {
     try (java.net.Socket socket = new java.net.Socket()) {
       socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1000);

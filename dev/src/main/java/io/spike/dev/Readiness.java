@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 final class Readiness {
 
-  /** Members normally serve within this time, so the cluster is asked for its membership no sooner and no more often. */
+  /** Members normally serve within this time, so the membership is queried no sooner and no more often. */
   static final Duration MEMBERSHIP_INTERVAL = Duration.ofSeconds(5);
 
   private final Supplier<Optional<Set<String>>> membership;
@@ -28,7 +28,7 @@ final class Readiness {
   private long asked;
   private Optional<Set<String>> members = Optional.empty();
 
-  /** @param membership the names of the voters; empty while the cluster cannot tell */
+  /** @param membership the names of the voters; empty while they are unknown */
   Readiness(Supplier<Optional<Set<String>>> membership, LongSupplier nanoTime) {
     this.membership = membership;
     this.nanoTime = nanoTime;
@@ -44,7 +44,7 @@ final class Readiness {
     return notServing.stream().filter(name -> members.map(names -> names.contains(name)).orElse(true)).toList();
   }
 
-  /** Asks the cluster for its voters, as a superuser. */
+  /** Fetches the cluster's voters as a superuser. */
   static Optional<Set<String>> voters(List<String> addresses, DevIdentities identities) {
     Roles roles = Roles.from(Environment.trustRoots(identities.trustRoot()));
     try (SvidSource pilot = identities.source("/spike/pilot/role/superuser");

@@ -9,13 +9,13 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Starts again what ended by itself, as a service manager would: after a pause, which grows while the process keeps ending soon.
- * Whoever is stopped or killed through {@code spike dev} meanwhile stays so. Thread-safe.
+ * Restarts crashed processes with exponential backoff, unless they are stopped or killed through {@code spike dev} in
+ * the meantime. Thread-safe.
  */
 final class Restarts {
 
   private static final Backoff BACKOFF = Backoff.of(Duration.ofSeconds(1), Duration.ofMinutes(1));
-  /** Whoever ran for longer had started well. */
+  /** A run longer than this resets the backoff. */
   private static final Duration SOON = Duration.ofMinutes(2);
 
   /** Starts a process unless it runs or is not wanted any more. */
@@ -34,9 +34,9 @@ final class Restarts {
   private final Map<Child, Past> pasts = new HashMap<>();
 
   /**
-   * @param later runs a task after a time, not on the thread that asks
+   * @param later schedules a task on another thread
    * @param nanos a clock like {@link System#nanoTime}
-   * @param tell gets one line for each end and each start that fails
+   * @param tell receives one line per exit and per failed start
    */
   Restarts(Starter starter, BiConsumer<Runnable, Duration> later, LongSupplier nanos, Consumer<String> tell) {
     this.starter = starter;
@@ -51,14 +51,14 @@ final class Restarts {
     pasts.put(child, new Past(past == null ? 0 : past.restarts, nanos.getAsLong()));
   }
 
-  /** A process ended, and nobody had asked for it. */
+  /** Handles an unexpected exit. */
   void ended(Child child, int status) {
-    again(child, child.plan().name() + " ended by itself with status " + status, child.lastWords());
+    again(child, child.plan().name() + " exited unexpectedly with status " + status, child.lastWords());
   }
 
   private void again(Child child, String what, String more) {
     Duration pause = pause(child);
-    tell.accept(what + " and is started again in " + pause.toSeconds() + " s" + more);
+    tell.accept(what + "; restarting in " + pause.toSeconds() + " s" + more);
     later.accept(() -> start(child), pause);
   }
 

@@ -23,17 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the AOT cache of the servers, which start in two thirds of the time with it: one node of a development cluster
- * takes notes while it follows, is asked, and leads. Serves every process whose class path is the whole
- * distribution; ignored by any other JVM, and by this one once a jar has changed.
+ * Builds the servers' AOT cache, which cuts their start time by a third. One node of a development cluster records a
+ * training run as follower and leader. The cache is ignored by other JVMs and after any jar changes.
  */
 final class ServerTraining {
 
   /** The cache's name in the distribution. */
   static final String CACHE = "server.aot";
-  /** The node that takes notes. */
+  /** The node that records the training run. */
   static final String NODE = "nexus-1";
-  /** System property of {@code spike dev}: where the JVM of that node writes its notes when it ends. */
+  /** System property of {@code spike dev}: the file to which that node writes its AOT configuration on exit. */
   static final String NOTES = "spike.training";
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -79,8 +78,8 @@ final class ServerTraining {
   }
 
   /**
-   * What a JVM that takes notes is started with. Classes alone: profiles would have every node that starts compile at once
-   * what it may need later, and nodes start when others have just died.
+   * The JVM options for recording. Only classes are recorded: profiles would trigger a burst of compilation at
+   * start-up, when other nodes may have just failed.
    */
   static List<String> record(String notes) {
     return List.of("-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining",
@@ -88,7 +87,7 @@ final class ServerTraining {
         "-XX:AOTConfiguration=" + notes);
   }
 
-  /** Runs the cluster until it has answered, and stops it. */
+  /** Starts the cluster, sends it requests and stops it. */
   private static void rehearse(List<String> command, Path work) throws IOException, InterruptedException {
     Process dev = start(command, work);
     try {
@@ -114,26 +113,26 @@ final class ServerTraining {
             .open(ClientSettings.of(cluster.addresses(), identity, id -> id.isAtOrBelow(nexus)));
         SecretValues values = SecretValues.of(Map.of("user", "app", "password", "rehearsal"))) {
       ask(client, values);
-      // The second to go hands over to the note-taker, the only one left.
+      // The second leader transfers leadership to the recording node, the only one left.
       lead(cluster, client, values);
     } catch (SpikeException e) {
-      throw new IOException("the training cluster did not answer: " + e.getMessage(), e);
+      throw new IOException("the training cluster did not respond: " + e.getMessage(), e);
     }
   }
 
-  /** Has the note-taker lead: a node that comes to lead is one for which all wait. */
+  /** Makes the recording node the leader, because clients wait while a new leader loads its classes. */
   private static void lead(DevFile cluster, SpikeClient client, SecretValues values) throws IOException {
     try {
       if (!NODE.equals(client.cluster().leader())) {
         ControlClient.ask(cluster, "kill", "leader");
         ask(client, values);
       }
-      // The second to go hands over to the note-taker, the only one left.
+      // The second leader transfers leadership to the recording node, the only one left.
       if (!NODE.equals(client.cluster().leader())) {
         ControlClient.ask(cluster, "stop", "leader");
       }
     } catch (DevException | SpikeException e) {
-      LOG.warn("the AOT cache lacks what only a leader loads: {}", e.getMessage());
+      LOG.warn("the AOT cache lacks the classes that only a leader loads: {}", e.getMessage());
     }
   }
 
@@ -150,7 +149,7 @@ final class ServerTraining {
   private static void finish(List<String> command, Path work) throws IOException, InterruptedException {
     int status = end(start(command, work), work);
     if (status != 0) {
-      throw new IOException("the JVM made no AOT cache, status " + status + ": " + said(work));
+      throw new IOException("the JVM did not create an AOT cache, exit status " + status + ": " + said(work));
     }
   }
 

@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The end of this process by Ctrl-C or SIGTERM, in an orderly way: whoever waits through {@link #await} is told, unwinds,
- * and calls {@link #done}; until then, within limits, the JVM stays. Thread-safe.
+ * Graceful shutdown on Ctrl-C or SIGTERM. Callers of {@link #await} get an exception, unwind and call {@link #done};
+ * the JVM waits a limited time for that. Thread-safe.
  */
 final class Shutdown {
 
@@ -23,7 +23,7 @@ final class Shutdown {
     private static final long serialVersionUID = 1;
 
     Asked() {
-      super("told to stop", null, false, false);
+      super("shutdown requested", null, false, false);
     }
   }
 
@@ -36,7 +36,7 @@ final class Shutdown {
     return shutdown;
   }
 
-  /** Waits for {@code time}; throws {@link Asked} as soon as the process is to end. */
+  /** Waits for {@code time}; throws {@link Asked} as soon as shutdown is requested. */
   void await(Duration time) {
     try {
       if (asked.await(time.toNanos(), TimeUnit.NANOSECONDS))

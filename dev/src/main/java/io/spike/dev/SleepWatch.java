@@ -5,12 +5,12 @@ import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
- * Notices that the machine has slept, or that its virtual machine was suspended. Timers do not count that time, so that identities
- * expire unrenewed. For one thread.
+ * Detects that the machine or VM was suspended. Timers stop meanwhile, so SVIDs expire without renewal. Not
+ * thread-safe.
  */
 final class SleepWatch {
 
-  /** More than any correction of a clock that matters to nobody. */
+  /** Larger than an ordinary clock correction. */
   private static final Duration NAP = Duration.ofSeconds(2);
 
   private final InstantSource clock;

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** What clients of Vault read from their environment, a fresh token included, for a day. */
+/** The environment for Vault clients, including a new token that is valid for a day. */
 final class VaultLogin {
 
   /** A busy machine takes its time, and without a token no client can do anything. */
@@ -29,9 +29,9 @@ final class VaultLogin {
   private VaultLogin() {}
 
   /**
-   * Says on {@code err} why there is no token, where none can be had.
+   * Prints the reason to {@code err} if login fails.
    *
-   * @param socket hands out the identity that the token is for
+   * @param socket the Workload API socket of the identity to log in as
    */
   static Map<String, String> variables(DevFile cluster, String socket, PrintWriter err) {
     Map<String, String> variables = new TreeMap<>(
@@ -39,7 +39,7 @@ final class VaultLogin {
     try {
       variables.put("VAULT_TOKEN", token(cluster, socket));
     } catch (IOException | BadMessageException e) {
-      err.println("there is no VAULT_TOKEN: " + e.getMessage());
+      err.println("cannot obtain a VAULT_TOKEN: " + e.getMessage());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -57,7 +57,7 @@ final class VaultLogin {
               .POST(BodyPublishers.noBody()).build(),
           BodyHandlers.ofByteArray());
       if (answer.statusCode() != 200) {
-        throw new IOException("the login was answered " + answer.statusCode());
+        throw new IOException("login failed with HTTP status " + answer.statusCode());
       }
       RawJson auth = Objects.requireNonNull(RawJson.parse(answer.body()).members().get("auth"));
       return Objects.requireNonNull(auth.members().get("client_token")).text();

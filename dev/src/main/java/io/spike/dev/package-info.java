@@ -1,7 +1,4 @@
-/**
- * What exists for development alone: {@code spike dev}, which runs a whole cluster on one machine, and the finishing of
- * the distribution at build time.
- */
+/** Development only: {@code spike dev}, which runs a local cluster, and the last build step of the distribution. */
 @NullMarked
 package io.spike.dev;
 

@@ -18,12 +18,12 @@ class CliReferenceTest {
   @Test
   void theReferenceIsUpToDate() throws IOException {
     String generated = CliReference.of(CommandTree.whole());
-    if (Boolean.getBoolean("spike.docs.update"))
+    if (System.getProperty("spike.regenerate") != null)
       Files.writeString(PAGE, generated);
 
     assertThat(generated).contains("\n### spike dev ps\n");
     assertThat(PAGE).as("docs/cli.md is stale; regenerate it with: mvn -pl dev -am test -Dtest=CliReferenceTest"
-        + " -Dsurefire.failIfNoSpecifiedTests=false -Dspike.docs.update=true").hasContent(generated);
+        + " -Dsurefire.failIfNoSpecifiedTests=false -Dspike.regenerate").hasContent(generated);
   }
 
   @Test

@@ -32,10 +32,10 @@ final class ControlServerTest {
   @Test
   void aRefusalIsOneSentence() throws Exception {
     try (ControlServer _ = ControlServer.start(socket(), (words, _) -> {
-      throw new DevException("there is no process '" + words.getFirst() + "'");
+      throw new DevException("unknown process '" + words.getFirst() + "'");
     })) {
       assertThatThrownBy(() -> ControlClient.ask(cluster(), "nexus-9")).isInstanceOf(DevException.class)
-          .hasMessage("there is no process 'nexus-9'");
+          .hasMessage("unknown process 'nexus-9'");
     }
   }
 
@@ -57,7 +57,7 @@ final class ControlServerTest {
   @Test
   void aClusterThatDoesNotRunIsNamedByItsDirectory() {
     assertThatThrownBy(() -> ControlClient.running(directory)).isInstanceOf(DevException.class)
-        .hasMessage("no development cluster runs on " + directory + "; 'spike dev' starts one");
+        .hasMessage("no development cluster is running in " + directory + "; start one with 'spike dev'");
   }
 
   @Test
@@ -102,7 +102,7 @@ final class ControlServerTest {
   @Test
   void aDamagedFileIsRefusedByTheNameOfItsField() throws Exception {
     Path file = Files.writeString(directory.resolve(DevFile.NAME), "{\"pid\":1}");
-    assertThatThrownBy(() -> DevFile.read(file)).hasMessageContaining(file + " is not a development cluster's dev.json")
+    assertThatThrownBy(() -> DevFile.read(file)).hasMessageContaining(file + " is not a valid dev.json")
         .hasMessageContaining("'socket'");
   }
 

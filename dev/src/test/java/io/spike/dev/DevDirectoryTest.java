@@ -20,7 +20,7 @@ final class DevDirectoryTest {
     Path file = Files.writeString(theirs.resolve("important"), "x");
     for (boolean fresh : new boolean[]{false, true}) {
       assertThatThrownBy(() -> DevDirectory.open(theirs, fresh)).isInstanceOf(DevException.class)
-          .hasMessageContaining(theirs + " is not empty and not the data directory of a development cluster");
+          .hasMessageContaining(theirs + " is not empty and is not a development cluster's data directory");
     }
     assertThat(theirs).isDirectoryContaining(entry -> entry.equals(file)).isDirectoryNotContaining("glob:**/lock");
   }

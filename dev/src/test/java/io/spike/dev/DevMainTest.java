@@ -21,22 +21,22 @@ class DevMainTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      --port 80      | --port 80 is not from 1024 to 64000.
-      --nodes 0      | --nodes 0 is not from 1 to 9.
-      --keepers x    | --keepers is 'x', not a whole number.
-      --svid-ttl=1   | --svid-ttl 1 is less than 2 seconds.
-      --trust-root=/ | --trust-root has the element '/', which names nothing.
-      --trust-root a.b,c.d | --trust-root takes one trust root.
-      --heap 1       | --heap 1 is less than 64 MiB.
+      --port 80      | --port must be between 1024 and 64000, not 80.
+      --nodes 0      | --nodes must be between 1 and 9, not 0.
+      --keepers x    | --keepers must be a whole number, not 'x'.
+      --svid-ttl=1   | --svid-ttl must be at least 2 seconds, not 1.
+      --trust-root=/ | --trust-root contains '/', which has no trust domain or path.
+      --trust-root a.b,c.d | --trust-root takes exactly one trust root.
+      --heap 1       | --heap must be at least 64 MiB, not 1.
       --set A        | --set takes NAME=VALUE.
-      --bogus        | unknown flag '--bogus' for 'spike dev'; 'spike dev --help' lists what there is.
-      ps --bogus     | unknown flag '--bogus' for 'spike dev ps'; 'spike dev ps --help' lists what there is.
+      --bogus        | unknown flag '--bogus' for 'spike dev'; run 'spike dev --help' for usage.
+      ps --bogus     | unknown flag '--bogus' for 'spike dev ps'; run 'spike dev ps --help' for usage.
       ps -f xml      | invalid format 'xml'
-      stop           | 'spike dev stop' takes NAME, not 0 arguments.
+      stop           | 'spike dev stop' expects NAME, but got 0 arguments.
       """)
-  void aMistakeIsNamedInOneSentence(String line, String sentence) {
+  void aMistakeIsNamedInOneSentence(String line, String message) {
     assertThat(run(line.split(" "))).isEqualTo(1);
-    assertThat(err.toString()).startsWith("Error: ").containsIgnoringCase(sentence).hasLineCount(1);
+    assertThat(err.toString()).startsWith("Error: ").containsIgnoringCase(message).hasLineCount(1);
   }
 
   @Test
@@ -44,13 +44,13 @@ class DevMainTest {
     assertThat(run("--data", directory.toString(), "stop", "nexus-1")).isEqualTo(2);
     assertThat(run("stop", "nexus-1", "--data=" + directory)).isEqualTo(2);
     assertThat(err.toString().lines()).hasSize(2)
-        .allMatch(line -> line.startsWith("Error: no development cluster runs on " + directory));
+        .allMatch(line -> line.startsWith("Error: no development cluster is running in " + directory));
   }
 
   @Test
   void helpNamesCommandsFlagsAndDefaults() {
     assertThat(run("-h")).isZero();
-    assertThat(out.toString()).contains("Usage: spike dev <command> [flags]", "Kills one process", "--svid-ttl SECONDS",
+    assertThat(out.toString()).contains("Usage: spike dev <command> [flags]", "Kill a process", "--svid-ttl SECONDS",
         "(default: 3600)");
   }
 }

@@ -68,7 +68,7 @@ final class LayoutTest {
       Layout layout = new Layout(java.util.UUID.randomUUID(), java.util.List.of(),
           java.util.List.of(new Layout.Keeper("keeper-1", taken.getLocalPort())));
       assertThatThrownBy(() -> layout.claim(ports)).isInstanceOf(DevException.class)
-          .hasMessageContaining("port " + taken.getLocalPort() + " of keeper-1 is taken");
+          .hasMessageContaining("port " + taken.getLocalPort() + " of keeper-1 is in use");
     }
   }
 
@@ -82,7 +82,7 @@ final class LayoutTest {
       layout.claim("nexus-2", ports);
       layout.claim("keeper-1", ports);
       assertThatThrownBy(() -> layout.claim("nexus-1", ports)).isInstanceOf(DevException.class)
-          .hasMessageContaining("port " + taken.getLocalPort() + " of nexus-1 is taken");
+          .hasMessageContaining("port " + taken.getLocalPort() + " of nexus-1 is in use");
     }
   }
 

@@ -85,8 +85,8 @@ final class RestartsTest {
     next().run();
     Runnable third = next();
     assertThat(pauses).containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(4));
-    assertThat(told).hasSize(3).first().isEqualTo("nexus-2 ended by itself with status 75 and is started again in 1 s; "
-        + directory.resolve("log") + " ends: the last word");
+    assertThat(told).hasSize(3).first().isEqualTo("nexus-2 exited unexpectedly with status 75; restarting in 1 s; "
+        + directory.resolve("log") + " ends with: the last word");
 
     third.run();
     next();

@@ -31,7 +31,7 @@ public final class ExternalTls {
   /** PEM files of a client certificate chain and its unencrypted private key; both may be the same file. */
   public record ClientCertificate(Path chain, Path key) {}
 
-  /** A context that trusts what {@link #trustManagers} does, and presents {@code client} where that is given. */
+  /** A context that uses {@link #trustManagers} and presents the {@code client} certificate, if given. */
   public static SSLContext context(@Nullable Path ca, @Nullable ClientCertificate client,
       Map<String, String> environment) throws IOException {
     try {
@@ -39,7 +39,7 @@ public final class ExternalTls {
       context.init(client == null ? null : keyManagers(client), trustManagers(ca, environment), null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IOException("TLS cannot be set up: " + e.getMessage(), e);
+      throw new IOException("cannot set up TLS: " + e.getMessage(), e);
     }
   }
 
@@ -56,7 +56,7 @@ public final class ExternalTls {
       }
       return managersOf(store);
     } catch (GeneralSecurityException e) {
-      throw new IOException("the CA certificates cannot be used: " + e.getMessage(), e);
+      throw new IOException("cannot use the CA certificates: " + e.getMessage(), e);
     }
   }
 

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One consistent answer of the Workload API: our SVID with its key, and the bundles to judge peers by. Immutable.
+ * One consistent response of the Workload API: our SVID with its key, and the bundles for verifying peers. Immutable.
  *
- * @param generation counts up by one with every change, from 1
+ * @param generation starts at 1 and increases by one with every change
  * @param id the SPIFFE ID in the leaf of {@code chain}
  * @param chain leaf first, without the root
- * @param key belongs to the leaf
+ * @param key the leaf's private key
  * @param bundles the authorities of each trust domain, own and federated, by trust domain name; never merged
  */
 public record Identity(long generation, SpiffeId id, List<X509Certificate> chain, PrivateKey key,
@@ -23,19 +23,17 @@ public record Identity(long generation, SpiffeId id, List<X509Certificate> chain
     bundles = Map.copyOf(bundles);
   }
 
-  /**
-   * What is left of it once it was withdrawn: names, for those who ask, and nobody whom to believe. It is shown to no peer.
-   */
+  /** The withdrawn form of this identity: it keeps its names but trusts no peer, and is never presented. */
   Identity withdrawn() {
     return new Identity(generation + 1, id, chain, key, Map.of());
   }
 
-  /** Whether it was withdrawn: an answer holds the bundle of its own trust domain at least. */
+  /** Whether it was withdrawn. A valid identity has at least the bundle of its own trust domain. */
   public boolean isWithdrawn() {
     return bundles.isEmpty();
   }
 
-  /** Names and dates only, never the key. */
+  /** Shows only names and dates, never the key. */
   @Override
   public String toString() {
     return "Identity[" + id + ", generation " + generation + ", until " + chain.getFirst().getNotAfter().toInstant()

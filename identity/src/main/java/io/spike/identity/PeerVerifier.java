@@ -8,32 +8,31 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Says who the peer is, at the handshake and again at every request. Thread-safe.
+ * Authenticates peers, at the handshake and again on every request. Thread-safe.
  *
- * <p>The order is fixed and fails closed: one SPIFFE URI name, the bundle of that trust domain alone, the PKIX chain,
- * the leaf profile. Whether that ID may do what it asks is the caller's question, asked only afterwards.
+ * <p>The checks run in a fixed order and fail closed: exactly one SPIFFE URI name, the bundle of only that trust
+ * domain, the PKIX chain, the leaf profile. The caller authorizes the ID afterwards.
  *
- * <p>The second look is needed because a resumed TLS session skips the handshake's checks, and because a connection may
- * outlive the certificate it began with.
+ * <p>The per-request check is needed because a resumed TLS session skips the handshake's checks, and because a
+ * connection may outlive its certificate.
  */
 public final class PeerVerifier {
 
   private static final String CACHE_KEY = "io.spike.identity.peer";
 
   private final SvidSource source;
-  private final VerifiedPeerCache believed = new VerifiedPeerCache();
+  private final VerifiedPeerCache verified = new VerifiedPeerCache();
 
-  /** Judges by the bundles that {@code source} holds at the time of each call. */
+  /** Verifies against the bundles that {@code source} holds at the time of each call. */
   public PeerVerifier(SvidSource source) {
     this.source = source;
   }
 
   /**
-   * The peer of a TLS session on which it called us, for use on every request. Each call checks that the peer's certificate and
-   * those above it have not expired, that its trust domain is still in the bundle set, and, when that bundle has changed since,
-   * the chain once more.
+   * Authenticates the client of a TLS session; call it for every request. Checks that no certificate in the chain has
+   * expired and that the trust domain still has a bundle, and verifies the chain again if that bundle has changed.
    *
-   * @throws PeerRefusedException when the peer is not, or no longer, to be believed
+   * @throws PeerRefusedException if the peer is not, or no longer, trusted
    */
   public SpiffeId verify(SSLSession session) throws PeerRefusedException {
     Identity own = source.current();
@@ -46,8 +45,8 @@ public final class PeerVerifier {
   }
 
   /**
-   * As {@link #verify(SSLSession)}, for a session in which we called the peer: to be asked at every answer. The session that the JDK's
-   * HTTP client shows cannot hold a value.
+   * Like {@link #verify(SSLSession)}, for a server; call it for every response. The session that the JDK's HTTP client
+   * exposes cannot store values.
    */
   public SpiffeId verifyServer(SSLSession session) throws PeerRefusedException {
     return unexpired(verify(source.current(), session, Direction.PEER_IS_SERVER));
@@ -55,7 +54,7 @@ public final class PeerVerifier {
 
   private static SpiffeId unexpired(Peer peer) throws PeerRefusedException {
     if (peer.hasExpired()) {
-      throw new PeerRefusedException("the certificate of " + peer.id() + ", or one above it, has expired");
+      throw new PeerRefusedException("the certificate of " + peer.id() + ", or one in its chain, has expired");
     }
     return peer.id();
   }
@@ -63,7 +62,7 @@ public final class PeerVerifier {
   private Peer verify(Identity own, SSLSession session, Direction direction) throws PeerRefusedException {
     X509Certificate[] chain = chain(session);
     try {
-      return believed.verify(own, chain, direction);
+      return verified.verify(own, chain, direction);
     } catch (CertificateException e) {
       throw new PeerRefusedException(String.valueOf(e.getMessage()), e);
     }
@@ -76,7 +75,7 @@ public final class PeerVerifier {
       }
       throw new PeerRefusedException("the peer's certificate is not X.509");
     } catch (SSLPeerUnverifiedException e) {
-      throw new PeerRefusedException("the peer has shown no certificate", e);
+      throw new PeerRefusedException("the peer presented no certificate", e);
     }
   }
 }

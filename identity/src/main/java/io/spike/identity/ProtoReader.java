@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Walks the fields of one protobuf message; skips what it is not asked for. */
+/** Iterates over the fields of one protobuf message, skipping those that are not read. */
 final class ProtoReader {
 
   private static final int VARINT = 0;
@@ -98,6 +98,6 @@ final class ProtoReader {
   }
 
   private static IOException malformed() {
-    return new IOException("the answer is no valid protobuf message");
+    return new IOException("the response is not a valid protobuf message");
   }
 }

@@ -5,10 +5,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says why callers were turned away at the handshake, one line a second at most: strangers must not fill a disk. */
+/** Logs why handshakes were rejected, at most once a second so that unauthenticated clients cannot fill the disk. */
 final class RefusalLog {
 
-  // A class of its own, so that programs which only call others never load a logging library.
+  // A separate class, so that client-only programs never load a logging library.
   private static final Logger LOG = LoggerFactory.getLogger("io.spike.identity.refused");
   private static final long QUIET_NANOS = 1_000_000_000L;
   private static final AtomicLong LAST = new AtomicLong(System.nanoTime() - QUIET_NANOS);
@@ -24,6 +24,7 @@ final class RefusalLog {
       return;
     }
     long untold = UNTOLD.getAndSet(0);
-    LOG.info("refused a caller: {}{}", refusal.getMessage(), untold == 0 ? "" : " (and " + untold + " more before)");
+    LOG.info("client authentication failed: {}{}", refusal.getMessage(),
+        untold == 0 ? "" : " (" + untold + " earlier failures not logged)");
   }
 }

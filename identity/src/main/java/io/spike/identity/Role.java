@@ -1,6 +1,6 @@
 package io.spike.identity;
 
-/** What a built-in SPIFFE ID stands for, and which variable holds the trust roots it may live under. */
+/** The built-in roles, each with the variable that holds its trust roots. */
 public enum Role {
   /** The secret store. */
   NEXUS("SPIKE_TRUST_ROOT_NEXUS", "/spike/nexus"),
@@ -12,9 +12,9 @@ public enum Role {
   SUPERUSER("SPIKE_TRUST_ROOT_PILOT", "/spike/pilot/role/superuser"),
   /** Exports recovery shards. */
   RECOVER("SPIKE_TRUST_ROOT_PILOT", "/spike/pilot/role/recover"),
-  /** Brings recovery shards back. */
+  /** Submits recovery shards. */
   RESTORE("SPIKE_TRUST_ROOT_PILOT", "/spike/pilot/role/restore"),
-  /** Sees who did what and how the cluster is, never a value. */
+  /** Reads audit records and cluster status, but never secret values. */
   AUDITOR("SPIKE_TRUST_ROOT_PILOT", "/spike/pilot/role/auditor"),
   /** Encrypts and decrypts, and nothing else. */
   LITE("SPIKE_TRUST_ROOT_LITE_WORKLOAD", "/spike/workload/role/lite");

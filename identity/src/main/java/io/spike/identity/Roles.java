@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which SPIFFE IDs are built in. An ID has a role if it is the role's ID under one of the configured trust roots, or
- * lies below it by whole segments ({@code .../nexus/pod-0} counts, {@code .../nexus2} does not). Immutable.
+ * Maps SPIFFE IDs to built-in roles. An ID has a role if it is the role's ID under a configured trust root, or is below
+ * it by whole segments ({@code .../nexus/pod-0} matches, {@code .../nexus2} does not). Immutable.
  *
- * <p>The variables are SPIKE's, and as there the roots of a role do not inherit from {@code SPIKE_TRUST_ROOT}; that one
- * is the trust domain which bare paths such as {@code tenant/pepsi} are joined to.
+ * <p>The variables are SPIKE's. As in SPIKE, a role's roots do not inherit from {@code SPIKE_TRUST_ROOT}, which is the
+ * trust domain for bare paths such as {@code tenant/pepsi}.
  */
 public final class Roles {
 
@@ -23,7 +23,7 @@ public final class Roles {
   /** The trust root of every role that is not configured. */
   public static final String DEFAULT_TRUST_ROOT = "spike.ist";
 
-  /** Below a trust root of pilots: IDs that are confined to what follows. */
+  /** The path under a pilot trust root for scoped IDs; the rest of the path is the scope. */
   public static final String SCOPES = "/spike/pilot/scope/tenants";
 
   /** An ID, and the role that it has. */
@@ -71,17 +71,17 @@ public final class Roles {
     return value == null || value.isBlank() ? DEFAULT_TRUST_ROOT : value;
   }
 
-  /** The trust domain that bare roots are joined to. */
+  /** The trust domain of roots given as bare paths. */
   public String trustDomain() {
     return trustDomain;
   }
 
-  /** The resolved IDs of a role, in the order configured, to be shown at start. */
+  /** The resolved IDs of a role in configured order, for display at startup. */
   public List<SpiffeId> ids(Role role) {
     return ids.getOrDefault(role, List.of());
   }
 
-  /** A line for people, without a full stop: which IDs have {@code role}. */
+  /** Describes which IDs have {@code role}, in one line without a final period. */
   public String description(Role role) {
     return "role " + role + " is "
         + ids(role).stream().map(SpiffeId::toString).collect(Collectors.joining(" or "));
@@ -97,7 +97,7 @@ public final class Roles {
     return false;
   }
 
-  /** All roles that {@code id} has: none or one, but for trust roots that lie in each other. Asked for every request. */
+  /** The roles of {@code id}: at most one, unless trust roots are nested. Called for every request. */
   public Set<Role> of(SpiffeId id) {
     Set<Role> found = Set.of();
     for (BuiltIn each : builtIn) {
@@ -115,8 +115,8 @@ public final class Roles {
   }
 
   /**
-   * What {@code id} has below {@link #SCOPES}, without a slash at its beginning, empty where that is nothing; no value for an ID
-   * that is not there.
+   * The rest of the ID's path after {@link #SCOPES}, without a leading slash and possibly the empty string; no value if
+   * the ID is not scoped.
    */
   public Optional<String> belowScopes(SpiffeId id) {
     for (SpiffeId base : scopes) {

@@ -7,8 +7,8 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSessionContext;
 
 /**
- * Keeps TLS sessions from being resumed long after the certificates they began with. Holds the context weakly: sources
- * outlive contexts.
+ * Prevents TLS sessions from being resumed long after their certificates were replaced. Holds the context weakly,
+ * because sources outlive contexts.
  */
 final class SessionLimit implements Consumer<Identity> {
 
@@ -20,8 +20,8 @@ final class SessionLimit implements Consumer<Identity> {
   /**
    * Limits the sessions of {@code context}.
    *
-   * @param forgetsOnChange for a client, which would go on showing its old certificate by resuming; a server's new
-   *     certificate ends its tickets by itself
+   * @param forgetsOnChange true for a client, which would otherwise keep its old certificate by resuming; a server's
+   *     new certificate invalidates its tickets automatically
    */
   SessionLimit(SSLSessionContext context, boolean forgetsOnChange) {
     this.context = new WeakReference<>(context);
@@ -34,7 +34,7 @@ final class SessionLimit implements Consumer<Identity> {
     if (sessions == null) {
       return;
     }
-    // What remains, not the whole span: authorities date certificates back by more than a short life. 0 means "for ever".
+    // Use the remaining lifetime: authorities backdate certificates by more than a short lifetime. 0 means unlimited.
     long remainingMillis = identity.chain().getFirst().getNotAfter().getTime() - System.currentTimeMillis();
     sessions.setSessionTimeout((int) Math.clamp(remainingMillis / 4000, 1, MAX_SECONDS));
     if (forgetsOnChange) {

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the X.509-SVID standard asks of a leaf certificate, beyond a valid chain.
+ * The X.509-SVID standard's requirements for a leaf certificate, beyond a valid chain.
  *
  * @see <a href="https://github.com/spiffe/spiffe/blob/main/standards/X509-SVID.md">X509-SVID</a>
  */
@@ -21,28 +21,28 @@ final class SpiffeCertificates {
 
   private SpiffeCertificates() {}
 
-  /** The id in the only URI name of {@code leaf}; any other number of URI names is refused. */
+  /** The SPIFFE ID of {@code leaf}, which must have exactly one URI name. */
   static SpiffeId idOf(X509Certificate leaf) throws CertificateException {
     String uri = null;
     Collection<List<?>> names = namesOf(leaf);
     if (names != null) {
       for (List<?> name : names) {
-        // The tag is looked at before the value: that of an otherName is a byte array, and strangers choose it.
+        // Check the tag before the value: an otherName's value is a byte array chosen by an unauthenticated peer.
         if (name.get(0) instanceof Integer tag && tag == SAN_URI) {
           if (uri != null) {
-            throw new CertificateException("the certificate has more than one URI name");
+            throw new CertificateException("the certificate has more than one URI SAN");
           }
           uri = String.valueOf(name.get(1));
         }
       }
     }
     if (uri == null) {
-      throw new CertificateException("the certificate has no URI name");
+      throw new CertificateException("the certificate has no URI SAN");
     }
     try {
       return SpiffeId.parse(uri);
     } catch (IllegalArgumentException e) {
-      throw new CertificateException("the certificate's URI name is no SPIFFE ID: " + e.getMessage(), e);
+      throw new CertificateException("the certificate's URI SAN is not a SPIFFE ID: " + e.getMessage(), e);
     }
   }
 
@@ -50,21 +50,21 @@ final class SpiffeCertificates {
     try {
       return leaf.getSubjectAlternativeNames();
     } catch (CertificateParsingException e) {
-      throw new CertificateException("the certificate's alternative names cannot be read", e);
+      throw new CertificateException("cannot parse the certificate's subject alternative names", e);
     }
   }
 
-  /** Refuses authorities, and certificates that may not be used in {@code direction}. */
+  /** Rejects CA certificates, and certificates that may not be used in {@code direction}. */
   static void checkLeafProfile(X509Certificate leaf, Direction direction) throws CertificateException {
     if (leaf.getBasicConstraints() != -1) {
-      throw new CertificateException("the certificate is an authority's, not a workload's");
+      throw new CertificateException("the certificate is a CA certificate, not a workload certificate");
     }
     boolean[] usage = leaf.getKeyUsage();
     if (usage == null || !usage[DIGITAL_SIGNATURE]) {
       throw new CertificateException("the certificate's key usage lacks digitalSignature");
     }
     if (usage[KEY_CERT_SIGN] || usage[CRL_SIGN]) {
-      throw new CertificateException("the certificate's key usage has keyCertSign or cRLSign");
+      throw new CertificateException("the certificate's key usage must not include keyCertSign or cRLSign");
     }
     List<String> purposes = leaf.getExtendedKeyUsage();
     if (purposes != null && !purposes.contains(direction.purpose)) {
@@ -72,12 +72,9 @@ final class SpiffeCertificates {
     }
   }
 
-  /** What the peer is in a connection. */
+  /** The peer's side of a connection. */
   enum Direction {
-    /** It called us. */
-    PEER_IS_CLIENT("1.3.6.1.5.5.7.3.2", "clientAuth"),
-    /** We called it. */
-    PEER_IS_SERVER("1.3.6.1.5.5.7.3.1", "serverAuth");
+    PEER_IS_CLIENT("1.3.6.1.5.5.7.3.2", "clientAuth"), PEER_IS_SERVER("1.3.6.1.5.5.7.3.1", "serverAuth");
 
     private final String purpose;
     private final String purposeName;

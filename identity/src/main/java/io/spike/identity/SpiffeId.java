@@ -13,18 +13,19 @@ public record SpiffeId(String trustDomain, String path) {
   private static final int MAX_TRUST_DOMAIN = 255;
   private static final int MAX_LENGTH = 2048;
 
-  // No regular expressions here: this runs before the first byte of every command-line call.
-  /** Checks both parts; throws {@link IllegalArgumentException} with one sentence that names the fault. */
+  // No regular expressions here: this runs at the start of every CLI command.
+  /** Validates both parts; throws {@link IllegalArgumentException} naming the fault. */
   public SpiffeId {
     if (!isTrustDomain(trustDomain)) {
-      throw new IllegalArgumentException("trust domain '" + trustDomain + "' is not [a-z0-9._-], 1 to 255 characters");
+      throw new IllegalArgumentException(
+          "trust domain '" + trustDomain + "' must be 1 to 255 characters from [a-z0-9._-]");
     }
     if (!isPath(path) || SCHEME.length() + trustDomain.length() + path.length() > MAX_LENGTH) {
       throw new IllegalArgumentException("SPIFFE ID path '" + path + "' is empty or malformed");
     }
   }
 
-  /** Parses {@code spiffe://trust-domain/path}; throws {@link IllegalArgumentException} with one sentence. */
+  /** Parses {@code spiffe://trust-domain/path}; throws {@link IllegalArgumentException} if it is malformed. */
   public static SpiffeId parse(String uri) {
     if (!uri.startsWith(SCHEME)) {
       throw new IllegalArgumentException("'" + uri + "' does not begin with " + SCHEME);
@@ -36,9 +37,9 @@ public record SpiffeId(String trustDomain, String path) {
     return new SpiffeId(uri.substring(SCHEME.length(), slash), uri.substring(slash));
   }
 
-  /** Whether this is {@code base}, or lies below it by whole path segments. */
+  /** Whether this is {@code base}, or is below it by whole path segments. */
   public boolean isAtOrBelow(SpiffeId base) {
-    // The path first: it tells most IDs apart by their first characters.
+    // Compare the path first: most IDs differ in its first characters.
     return path.startsWith(base.path)
         && (path.length() == base.path.length() || path.charAt(base.path.length()) == '/')
         && trustDomain.equals(base.trustDomain);

@@ -9,11 +9,11 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the newest SVID in every full handshake.
+ * Presents the latest SVID in every full handshake.
  *
  * <p>JSSE makes three calls (alias, key, chain). A rotation between them must not pair a new key with an old
- * certificate, so the alias carries the generation, and the last few generations that were handed out stay answerable.
- * Two would do for one handshake at a time; several can be under way while SVIDs rotate.
+ * certificate, so the alias carries the generation, and the last few generations handed out remain available. Two would
+ * suffice for one handshake, but several can be in progress while SVIDs rotate.
  */
 final class SvidKeyManager extends X509ExtendedKeyManager {
 

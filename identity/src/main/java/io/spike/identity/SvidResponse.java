@@ -52,9 +52,9 @@ final class SvidResponse {
       response.parse(message);
       return response.choose(wanted, generation);
     } catch (CertificateException e) {
-      throw new IOException("an SVID cannot be read: " + e.getMessage(), e);
+      throw new IOException("cannot parse an SVID: " + e.getMessage(), e);
     } catch (GeneralSecurityException e) {
-      throw new IOException("the key of an SVID cannot be read", e);
+      throw new IOException("cannot parse the private key of an SVID", e);
     } finally {
       Arrays.fill(message, (byte) 0);
       for (Offer offer : response.offers) {
@@ -77,7 +77,7 @@ final class SvidResponse {
     while (in.next()) {
       if (in.field() == 1) {
         if (offers.size() == MAX_SVIDS) {
-          throw new IOException("the answer holds more than " + MAX_SVIDS + " SVIDs");
+          throw new IOException("the response contains more than " + MAX_SVIDS + " SVIDs");
         }
         offers.add(offer(in.message()));
       } else if (in.field() == 3) {
@@ -98,14 +98,14 @@ final class SvidResponse {
         case 3 -> key = in.bytes();
         case 4 -> bundle = in.bytes();
         default -> {
-          // A hint, or a field of a later release.
+          // A hint, or a field from a later release.
         }
       }
     }
     try {
       return new Offer(SpiffeId.parse(id), chain, key, bundle);
     } catch (IllegalArgumentException e) {
-      throw new IOException("the answer names a malformed SPIFFE ID: " + e.getMessage(), e);
+      throw new IOException("the response contains a malformed SPIFFE ID: " + e.getMessage(), e);
     }
   }
 
@@ -121,7 +121,7 @@ final class SvidResponse {
     }
     String name = trustDomain.startsWith("spiffe://") ? trustDomain.substring("spiffe://".length()) : trustDomain;
     if (!SpiffeId.isTrustDomain(name)) {
-      throw new IOException("the answer holds a bundle for the malformed trust domain '" + name + "'");
+      throw new IOException("the response contains a bundle for the malformed trust domain '" + name + "'");
     }
     federated.put(name, bundle);
   }
@@ -139,18 +139,18 @@ final class SvidResponse {
     throw new NoneWantedException(
         offers.isEmpty()
             ? "no identity is issued to this process"
-            : "none of the identities issued fits here: " + names);
+            : "none of the issued identities has the required SPIFFE ID: " + names);
   }
 
   private Identity identity(Offer offer, long generation) throws IOException, GeneralSecurityException {
     CertificateFactory factory = CertificateFactory.getInstance("X.509");
     List<X509Certificate> chain = certificates(factory, offer.chain);
     if (chain.isEmpty()) {
-      throw new IOException("the SVID of " + offer.id + " holds no certificate");
+      throw new IOException("the SVID of " + offer.id + " contains no certificate");
     }
     X509Certificate leaf = chain.getFirst();
     if (!SpiffeCertificates.idOf(leaf).equals(offer.id)) {
-      throw new IOException("the SVID of " + offer.id + " holds another ID");
+      throw new IOException("the SVID of " + offer.id + " contains a different SPIFFE ID");
     }
     PrivateKey key = KeyFactory.getInstance(leaf.getPublicKey().getAlgorithm())
         .generatePrivate(new PKCS8EncodedKeySpec(offer.key));

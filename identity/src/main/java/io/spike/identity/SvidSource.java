@@ -3,33 +3,33 @@ package io.spike.identity;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** Where our identity comes from; rotates by itself. Thread-safe. */
+/** Supplies this process's identity and rotates it automatically. Thread-safe. */
 public interface SvidSource extends AutoCloseable {
 
   /**
-   * The newest identity; never blocks. May be expired when the Workload API has been silent for too long, and withdrawn when it said
-   * so: then no connection can be made with it, and no request of a peer be believed.
+   * Returns the latest identity; never blocks. It may be expired if the Workload API has been unavailable for too long,
+   * or withdrawn by it. No connection can then be made, and no peer is trusted.
    */
   Identity current();
 
   /** Calls {@code listener} after every change, on a thread of the source; it must not block for long. */
   void onChange(Consumer<Identity> listener);
 
-  /** Calls {@code listener} no more: for who ends before the source. A source that keeps no listeners need not do anything. */
+  /** Unregisters {@code listener}. A source that keeps no listeners need not override this. */
   default void removeListener(Consumer<Identity> listener) {}
 
   /**
-   * Who a JWT-SVID says it is, verified now by whoever gives us our identity. May block for seconds.
+   * Validates a JWT-SVID with our identity provider and returns its SPIFFE ID. May block for seconds.
    *
-   * @param audience that it must be for
-   * @throws PeerRefusedException when it is not to be believed
-   * @throws IOException when that cannot be found out
+   * @param audience the required audience
+   * @throws PeerRefusedException if the JWT-SVID is invalid
+   * @throws IOException if it could not be checked
    */
   default SpiffeId jwtPeer(String svid, String audience) throws PeerRefusedException, IOException {
-    throw new IOException("this identity comes without a Workload API that verifies JWT-SVIDs");
+    throw new IOException("this identity source has no Workload API to validate JWT-SVIDs");
   }
 
-  /** Stops watching; {@link #current()} keeps answering the last identity. */
+  /** Stops watching; {@link #current()} keeps returning the last identity. */
   @Override
   void close();
 }

@@ -10,14 +10,14 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges a peer's chain by the newest bundles, then asks who it is. The extended class is needed: the JDK wraps the
- * plain interface and adds a host name check that no SVID can pass.
+ * Verifies a peer's chain against the latest bundles, then checks its SPIFFE ID. It must extend the extended class: the
+ * JDK wraps the plain interface and adds a host name check that no SVID can pass.
  */
 final class SvidTrustManager extends X509ExtendedTrustManager {
 
   private final SvidSource source;
   private final Predicate<SpiffeId> peers;
-  private final VerifiedPeerCache believed = new VerifiedPeerCache();
+  private final VerifiedPeerCache verified = new VerifiedPeerCache();
 
   SvidTrustManager(SvidSource source, Predicate<SpiffeId> peers) {
     this.source = source;
@@ -27,15 +27,15 @@ final class SvidTrustManager extends X509ExtendedTrustManager {
   private void check(X509Certificate @Nullable [] chain, Direction direction) throws CertificateException {
     try {
       if (chain == null || chain.length == 0) {
-        throw new CertificateException("the peer has shown no certificate");
+        throw new CertificateException("the peer presented no certificate");
       }
-      SpiffeId id = believed.verify(source.current(), chain, direction).id();
+      SpiffeId id = verified.verify(source.current(), chain, direction).id();
       if (!peers.test(id)) {
-        throw new CertificateException(id + " is not one of the peers expected here");
+        throw new CertificateException(id + " is not an expected peer identity");
       }
     } catch (CertificateException e) {
       if (direction == Direction.PEER_IS_CLIENT) {
-        // Who calls learns nothing but the alert, so the reason has to be found on this side.
+        // The client sees only a TLS alert, so log the reason here.
         RefusalLog.note(e);
       }
       throw e;
@@ -74,7 +74,7 @@ final class SvidTrustManager extends X509ExtendedTrustManager {
     check(chain, Direction.PEER_IS_SERVER);
   }
 
-  /** Empty: the handshake stays small, and bundles may change under it. */
+  /** Empty, which keeps the handshake small and independent of bundle changes. */
   @Override
   public X509Certificate[] getAcceptedIssuers() {
     return new X509Certificate[0];

@@ -12,17 +12,17 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Mutual TLS with SVIDs. One context serves the life of a process: its key and trust managers ask the source in every
- * full handshake, so SVIDs and bundles rotate underneath it. All methods are thread-safe.
+ * Mutual TLS with SVIDs. One context can serve for the life of a process: its key and trust managers query the source
+ * in every full handshake, so they follow SVID and bundle rotation. All methods are thread-safe.
  */
 public final class Tls {
 
   private Tls() {}
 
   /**
-   * A context for a server; its sessions can be resumed for at most a quarter of our SVID's life.
+   * A server context. Its sessions can be resumed for at most a quarter of our SVID's lifetime.
    *
-   * @param peers who may connect at all; authorization of requests comes on top
+   * @param peers the IDs that may connect; requests must still be authorized
    */
   public static SSLContext server(SvidSource source, Predicate<SpiffeId> peers) {
     SSLContext context = context(source, peers);
@@ -33,10 +33,10 @@ public final class Tls {
   }
 
   /**
-   * A context for a client; use it with {@link #parameters()}. It need not be replaced when the SVID rotates: sessions
-   * begun with the old one are not resumed.
+   * A client context; use it with {@link #parameters()}. It need not be replaced when the SVID rotates: sessions that
+   * used the old SVID are not resumed.
    *
-   * @param peers the servers expected at the other end, never "any": no host name is checked, the ID is the check
+   * @param peers the expected servers; never accept all, because the ID replaces the host name check
    */
   public static SSLContext client(SvidSource source, Predicate<SpiffeId> peers) {
     SSLContext context = context(source, peers);
@@ -44,7 +44,7 @@ public final class Tls {
     return context;
   }
 
-  /** The same for who makes a new one whenever the SVID rotates: the source keeps nothing of it. */
+  /** A client context for callers that create a new one on each rotation; the source keeps no reference to it. */
   public static SSLContext briefClient(SvidSource source, Predicate<SpiffeId> peers) {
     SSLContext context = context(source, peers);
     limited(context, source);
@@ -57,14 +57,14 @@ public final class Tls {
     return limit;
   }
 
-  /** TLS 1.3 and its three AEAD suites, nothing else; a fresh object that the caller may change. */
+  /** Only TLS 1.3 and its three AEAD suites. Returns a new object that the caller may change. */
   public static SSLParameters parameters() {
     return new SSLParameters(
         new String[]{"TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256"},
         new String[]{"TLSv1.3"});
   }
 
-  /** The same, and TLS 1.2 with its AEAD suites that keep nothing readable later: some clients that we do not make know no other. */
+  /** Also allows TLS 1.2 with forward-secret AEAD suites, which some third-party clients need. */
   public static SSLParameters parametersForStrangers() {
     SSLParameters ours = parameters();
     List<String> suites = new ArrayList<>(List.of(ours.getCipherSuites()));
@@ -76,12 +76,12 @@ public final class Tls {
     return new SSLParameters(suites.toArray(String[]::new), new String[]{"TLSv1.3", "TLSv1.2"});
   }
 
-  /** Shows the newest SVID of {@code source} in every full handshake. */
+  /** Presents the latest SVID of {@code source} in every full handshake. */
   public static X509ExtendedKeyManager keyManager(SvidSource source) {
     return new SvidKeyManager(source);
   }
 
-  /** Verifies chains by the newest bundles of {@code source}, then asks {@code peers}. */
+  /** Verifies chains against the latest bundles of {@code source}, then checks the ID with {@code peers}. */
   public static X509ExtendedTrustManager trustManager(SvidSource source, Predicate<SpiffeId> peers) {
     return new SvidTrustManager(source, peers);
   }
@@ -92,7 +92,7 @@ public final class Tls {
       context.init(new KeyManager[]{keyManager(source)}, new TrustManager[]{trustManager(source, peers)}, null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JDK has no TLS 1.3", e);
+      throw new IllegalStateException("TLS 1.3 is not available in this JDK", e);
     }
   }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where the built-in identities live: a trust domain, and path segments below it where roots are shared.
+ * The root of built-in identities: a trust domain and, if the domain is shared, a path in it.
  *
  * @param trustDomain as in {@link SpiffeId}
  * @param path empty, or as in {@link SpiffeId}
@@ -46,7 +46,7 @@ public record TrustRoot(String trustDomain, String path) {
     boolean explicit = element.startsWith(SCHEME);
     List<String> segments = segments(explicit ? element.substring(SCHEME.length()) : element);
     if (segments.isEmpty()) {
-      throw new IllegalArgumentException(variable + " has the element '" + element + "', which names nothing");
+      throw new IllegalArgumentException(variable + " contains '" + element + "', which has no trust domain or path");
     }
     String first = segments.getFirst();
     boolean bare = !explicit && (element.startsWith("/")
@@ -61,7 +61,7 @@ public record TrustRoot(String trustDomain, String path) {
       root.id("/spike");
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          variable + " has the element '" + element + "', which is no trust root: " + e.getMessage(), e);
+          variable + " contains '" + element + "', which is not a valid trust root: " + e.getMessage(), e);
     }
     return root;
   }

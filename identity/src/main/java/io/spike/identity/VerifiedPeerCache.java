@@ -19,23 +19,22 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Verifies chains, and keeps the peers that it believes, by their leaf: a client that opens a connection for each request shows the
- * same one every time. Who shows a leaf that is believed need not show again what is above it; that the leaf's key is theirs
- * is what each handshake proves. Thread-safe.
+ * Verifies chains and caches verified peers by leaf certificate, for clients that open a connection per request. A
+ * cached leaf needs no intermediates; each handshake still proves possession of its key. Thread-safe.
  */
 final class VerifiedPeerCache {
 
   private static final int MAX = 1024;
 
   /**
-   * A believed peer.
+   * A verified peer.
    *
-   * @param notAfterMillis when its certificate, or one above it, ends
-   * @param authorities by which it was believed
+   * @param notAfterMillis the earliest expiry in its chain
+   * @param authorities the bundle that it was verified against
    */
   record Peer(SpiffeId id, long notAfterMillis, List<X509Certificate> authorities) {
 
-    /** Whether it would be believed still, but for its age. */
+    /** Whether it is still trusted, ignoring expiry. */
     boolean isBelievedBy(Identity own) {
       return authorities.equals(own.bundles().get(id.trustDomain()));
     }
@@ -49,12 +48,12 @@ final class VerifiedPeerCache {
 
   private final Map<Shown, Peer> peers = new ConcurrentHashMap<>();
 
-  /** Checks everything about a chain (leaf first, not empty) but who may use it. */
+  /** Fully verifies a non-empty chain, leaf first, but does not authorize its ID. */
   Peer verify(Identity own, X509Certificate[] chain, Direction direction) throws CertificateException {
     Shown shown = new Shown(chain[0], direction);
     Peer peer = peers.get(shown);
     if (peer == null || !peer.isBelievedBy(own) || peer.hasExpired()) {
-      peer = verifyAnew(own, chain, direction);
+      peer = verifyUncached(own, chain, direction);
       if (peers.size() >= MAX) {
         peers.clear();
       }
@@ -63,28 +62,28 @@ final class VerifiedPeerCache {
     return peer;
   }
 
-  private static Peer verifyAnew(Identity own, X509Certificate[] chain, Direction direction)
+  private static Peer verifyUncached(Identity own, X509Certificate[] chain, Direction direction)
       throws CertificateException {
     if (own.isWithdrawn()) {
-      throw new CertificateException("the identity of this process, " + own.id() + ", was withdrawn");
+      throw new CertificateException("the Workload API withdrew this process's identity " + own.id());
     }
     X509Certificate leaf = chain[0];
     SpiffeId id = SpiffeCertificates.idOf(leaf);
     List<X509Certificate> authorities = own.bundles().get(id.trustDomain());
     if (authorities == null) {
-      throw new CertificateException("there is no bundle for trust domain " + id.trustDomain());
+      throw new CertificateException("there is no trust bundle for trust domain " + id.trustDomain());
     }
     long notAfter = checkPath(id, chain, authorities);
     SpiffeCertificates.checkLeafProfile(leaf, direction);
     return new Peer(id, notAfter, authorities);
   }
 
-  /** When the path ends, milliseconds. */
+  /** Validates the path and returns its expiry in milliseconds. */
   private static long checkPath(SpiffeId id, X509Certificate[] chain, List<X509Certificate> authorities)
       throws CertificateException {
     Set<TrustAnchor> anchors = anchors(authorities);
     if (anchors.isEmpty()) {
-      throw new CertificateException("the bundle of trust domain " + id.trustDomain() + " holds no valid authority");
+      throw new CertificateException("the trust bundle for " + id.trustDomain() + " contains no valid CA certificate");
     }
     List<X509Certificate> path = new ArrayList<>(chain.length);
     for (X509Certificate certificate : chain) {
@@ -94,7 +93,7 @@ final class VerifiedPeerCache {
       path.add(certificate);
     }
     if (path.isEmpty()) {
-      throw new CertificateException("the certificate is an authority's, not a workload's");
+      throw new CertificateException("the certificate is a CA certificate, not a workload certificate");
     }
     try {
       PKIXParameters parameters = new PKIXParameters(anchors);
@@ -103,14 +102,14 @@ final class VerifiedPeerCache {
           .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
       path.add(result.getTrustAnchor().getTrustedCert());
     } catch (CertPathValidatorException e) {
-      throw new CertificateException("the certificate of " + id + " does not verify: " + e.getMessage(), e);
+      throw new CertificateException("the certificate of " + id + " failed verification: " + e.getMessage(), e);
     } catch (GeneralSecurityException e) {
       throw new CertificateException("the certificate of " + id + " cannot be verified", e);
     }
     return path.stream().mapToLong(certificate -> certificate.getNotAfter().getTime()).min().orElseThrow();
   }
 
-  // The JDK's PKIX never looks at the dates of an anchor.
+  // The JDK's PKIX does not check the validity period of an anchor.
   private static Set<TrustAnchor> anchors(List<X509Certificate> authorities) {
     Date now = new Date();
     Set<TrustAnchor> anchors = new HashSet<>();

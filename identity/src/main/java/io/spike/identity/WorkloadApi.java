@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SPIFFE Workload API over a Unix socket, as much of it as we use: X.509-SVIDs.
+ * A client for the X.509-SVID call of the SPIFFE Workload API, over a Unix socket.
  *
  * @see <a href="https://github.com/spiffe/spiffe/blob/main/standards/SPIFFE_Workload_API.md">Workload API</a>
  */
@@ -33,14 +33,14 @@ public final class WorkloadApi {
   private WorkloadApi() {}
 
   /**
-   * The identity of this process, asked for once, on the calling thread; for programs that end soon. Waits only for what
-   * time can cure: an agent that does not answer yet, and "no identity issued", which is also what one says while a
-   * registration is on its way.
+   * Fetches this process's identity once, on the calling thread; for short-lived programs. Retries only transient
+   * failures: an agent that is not responding yet, and "no identity issued", which an agent also returns while a
+   * registration propagates.
    *
    * @param endpoint {@code unix:///absolute/path}
-   * @param timeout for everything together
-   * @param wanted chooses among several SVIDs; the first it accepts is taken
-   * @throws IdentityUnavailableException with one sentence that names the socket and the cause
+   * @param timeout the total time limit
+   * @param wanted selects among several SVIDs; the first accepted one is used
+   * @throws IdentityUnavailableException naming the socket and the cause
    */
   public static Identity fetch(String endpoint, Duration timeout, Predicate<SpiffeId> wanted)
       throws IdentityUnavailableException {
@@ -70,12 +70,12 @@ public final class WorkloadApi {
     }
   }
 
-  /** Whether the standard says that the same call must not be repeated (SPIFFE Workload Endpoint, section 6). */
+  /** Whether the standard forbids retrying the call (SPIFFE Workload Endpoint, section 6). */
   static boolean isFinal(@Nullable IOException failure) {
     return failure instanceof GrpcStatusException e && e.status() == GrpcStatusException.INVALID_ARGUMENT;
   }
 
-  /** Whether the answer was that we have no identity, or none that we can use. */
+  /** Whether the response was that we have no usable identity. */
   static boolean isRefusal(IOException failure) {
     return failure instanceof SvidResponse.NoneWantedException
         || failure instanceof GrpcStatusException e && e.status() == GrpcStatusException.PERMISSION_DENIED;
@@ -85,7 +85,7 @@ public final class WorkloadApi {
     return !(failure instanceof SocketTimeoutException) && !Files.exists(socket);
   }
 
-  /** The path in {@code endpoint}; refuses what is not {@code unix:///absolute/path} with one sentence. */
+  /** The socket path in {@code endpoint}, which must be {@code unix:///absolute/path}. */
   static Path socketOf(String endpoint) throws IdentityUnavailableException {
     String path = endpoint.startsWith(SCHEME) ? endpoint.substring(SCHEME.length()) : "";
     if (path.startsWith("//")) {
@@ -102,7 +102,7 @@ public final class WorkloadApi {
     return GrpcCall.open(socket, FETCH_X509_SVID, SECURITY_HEADER, new byte[0], deadline);
   }
 
-  /** Has the Workload API verify a JWT-SVID; see {@link SvidSource#jwtPeer}. */
+  /** Validates a JWT-SVID through the Workload API; see {@link SvidSource#jwtPeer}. */
   static SpiffeId validateJwt(Path socket, String svid, String audience) throws PeerRefusedException, IOException {
     long deadline = System.nanoTime() + JWT_NANOS;
     ByteArrayOutputStream request = new ByteArrayOutputStream();
@@ -116,18 +116,18 @@ public final class WorkloadApi {
           return SpiffeId.parse(in.string());
         }
       }
-      throw new PeerRefusedException("the Workload API names nobody");
+      throw new PeerRefusedException("the Workload API returned no SPIFFE ID for the JWT-SVID");
     } catch (GrpcStatusException e) {
       if (e.status() == GrpcStatusException.INVALID_ARGUMENT) {
-        throw new PeerRefusedException("the JWT-SVID is not to be believed", e);
+        throw new PeerRefusedException("the JWT-SVID is invalid", e);
       }
       throw e;
     } catch (IllegalArgumentException e) {
-      throw new PeerRefusedException("the Workload API names no SPIFFE ID", e);
+      throw new PeerRefusedException("the Workload API returned a malformed SPIFFE ID for the JWT-SVID", e);
     }
   }
 
-  /** A text, as protobuf has it. */
+  /** Writes a protobuf string field. */
   private static void field(ByteArrayOutputStream out, int number, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     out.write(number << 3 | 2);
@@ -142,7 +142,7 @@ public final class WorkloadApi {
   static byte[] nextMessage(GrpcCall call, long deadline) throws IOException {
     byte @Nullable [] message = call.next(deadline);
     if (message == null) {
-      throw new IOException("the stream has ended");
+      throw new IOException("the stream was closed");
     }
     return message;
   }
@@ -154,13 +154,13 @@ public final class WorkloadApi {
   /** One sentence that names the socket and the cause. */
   static String describe(Path socket, IOException cause) {
     if (cause instanceof GrpcStatusException || cause instanceof SvidResponse.NoneWantedException) {
-      return "the Workload API at " + socket + " gives no identity: " + cause.getMessage();
+      return "the Workload API at " + socket + " returned no usable identity: " + cause.getMessage();
     }
     if (isMissing(socket, cause)) {
       return "there is no Workload API socket at " + socket;
     }
     String reason = cause.getMessage();
-    return "the Workload API at " + socket + " does not answer: "
+    return "the Workload API at " + socket + " is not responding: "
         + (reason == null ? cause.getClass().getSimpleName() : reason);
   }
 }

@@ -15,18 +15,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Our identity as the Workload API streams it, for programs that stay. One daemon thread watches and reconnects for
- * ever; while it does not answer the last identity remains, and {@link #problem()} says what is the matter. A stream
- * that is silent beyond the time at which a renewal was due is opened anew. Thread-safe.
+ * Streams our identity from the Workload API, for long-running programs. One daemon thread watches and reconnects
+ * indefinitely. While the API is unavailable, the last identity remains and {@link #problem()} gives the cause. A
+ * stream that stays silent after a renewal was due is reopened. Thread-safe.
  *
- * <p>An identity that it answers to have no more is withdrawn, as the standard asks. It has to say so several times, for some seconds:
- * agents do for a moment when they were just started, or a registration is replaced by another.
+ * <p>As the standard requires, an identity that the API no longer grants is withdrawn. That takes several refusals over
+ * a few seconds, because agents refuse briefly after a restart or while a registration is replaced.
  */
 public final class WorkloadSvidSource implements SvidSource {
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkloadSvidSource.class);
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(200), Duration.ofSeconds(5)).withJitter(1, 1.25);
-  /** Answers in a row, with the pauses between them. */
+  /** Consecutive refusals, with pauses between them, before the identity is withdrawn. */
   private static final int REFUSALS_OF_WITHDRAWAL = 5;
   private static final long CONNECT_NANOS = 5_000_000_000L;
 
@@ -50,10 +50,9 @@ public final class WorkloadSvidSource implements SvidSource {
    * Starts watching and waits for the first identity.
    *
    * @param endpoint {@code unix:///absolute/path}
-   * @param initTimeout how long to wait; the socket may appear, and the identity be granted, meanwhile
-   * @param wanted chooses among several SVIDs; the first it accepts is taken, in every update anew
-   * @throws IdentityUnavailableException with one sentence that names the socket and the last cause; nothing is left
-   *     running then
+   * @param initTimeout how long to wait for the socket to appear and the identity to be granted
+   * @param wanted selects among several SVIDs; the first accepted one in each update is used
+   * @throws IdentityUnavailableException naming the socket and the last cause; nothing is left running
    */
   public static WorkloadSvidSource open(String endpoint, Duration initTimeout, Predicate<SpiffeId> wanted)
       throws IdentityUnavailableException {
@@ -75,7 +74,8 @@ public final class WorkloadSvidSource implements SvidSource {
         long millis = (deadline - System.nanoTime()) / 1_000_000;
         if (millis <= 0 || WorkloadApi.isFinal(problem)) {
           IOException cause = problem;
-          throw WorkloadApi.unavailable(socket, cause == null ? new IOException("there was no answer in time") : cause);
+          throw WorkloadApi.unavailable(socket,
+              cause == null ? new IOException("timed out waiting for a response") : cause);
         }
         wait(millis);
       }
@@ -89,7 +89,7 @@ public final class WorkloadSvidSource implements SvidSource {
   public Identity current() {
     Identity identity = current;
     if (identity == null) {
-      throw new IllegalStateException("open() hands out sources with an identity only");
+      throw new IllegalStateException("the SVID source has no identity yet");
     }
     return identity;
   }
@@ -109,7 +109,7 @@ public final class WorkloadSvidSource implements SvidSource {
     return WorkloadApi.validateJwt(socket, svid, audience);
   }
 
-  /** What keeps new SVIDs from coming, as one sentence; empty while the stream is up. For status and readiness. */
+  /** Why no new SVIDs are arriving; empty while the stream is up. For status and readiness. */
   public Optional<String> problem() {
     IOException now = problem;
     return now == null ? Optional.empty() : Optional.of(WorkloadApi.describe(socket, now));
@@ -135,7 +135,7 @@ public final class WorkloadSvidSource implements SvidSource {
           withdraw();
         }
       } catch (RuntimeException | Error e) {
-        // Whatever it is: who stopped watching would be left with an identity that expires.
+        // Catch everything: if the watcher stopped, the identity would expire.
         failed(new IOException(e.toString(), e));
       } finally {
         watching(null);
@@ -154,7 +154,7 @@ public final class WorkloadSvidSource implements SvidSource {
       return;
     }
     if (problem == null) {
-      LOG.warn("{}; trying again", WorkloadApi.describe(socket, failure));
+      LOG.warn("{}; retrying", WorkloadApi.describe(socket, failure));
     }
     synchronized (this) {
       problem = failure;
@@ -165,12 +165,12 @@ public final class WorkloadSvidSource implements SvidSource {
   private void withdraw() {
     Identity old = current;
     if (old != null && !old.isWithdrawn()) {
-      LOG.error("the Workload API at {} has withdrawn the identity {}: it is used no more", socket, old.id());
+      LOG.error("the Workload API at {} withdrew identity {}; it will no longer be used", socket, old.id());
       take(old.withdrawn());
     }
   }
 
-  /** Renewal is due at half of a life; three quarters of what remains is more than patient. */
+  /** Renewal is due at half of the lifetime, so three quarters of the remainder is a generous timeout. */
   private long timeoutNanos() {
     long remainingMillis = current().chain().getFirst().getNotAfter().getTime() - System.currentTimeMillis();
     return Math.max(remainingMillis * 3 / 4, 1_000) * 1_000_000;
@@ -180,7 +180,7 @@ public final class WorkloadSvidSource implements SvidSource {
     Identity old = current;
     Identity next = SvidResponse.read(message, wanted, old == null ? 1 : old.generation() + 1);
     if (problem != null) {
-      LOG.info("the Workload API at {} answers again", socket);
+      LOG.info("the Workload API at {} is responding again", socket);
     }
     problem = null;
     if (old != null && old.chain().equals(next.chain()) && old.bundles().equals(next.bundles())) {
@@ -196,7 +196,7 @@ public final class WorkloadSvidSource implements SvidSource {
       told = List.copyOf(listeners);
       notifyAll();
     }
-    LOG.debug("took {}", next);
+    LOG.debug("received {}", next);
     for (Consumer<Identity> listener : told) {
       tell(listener, next);
     }
@@ -206,7 +206,7 @@ public final class WorkloadSvidSource implements SvidSource {
     try {
       listener.accept(next);
     } catch (RuntimeException | Error e) {
-      // An Error too: there may be no thread left for what the listener begins.
+      // Including Errors: the listener may be unable to start a thread.
       LOG.error("a listener failed on {}", next, e);
     }
   }

@@ -37,28 +37,29 @@ class PeerVerificationTest {
     Instant now = Instant.now();
     return Stream.of(
         arguments("an authority as leaf", OURS, Shape.of(ID).authority().subject("CN=x")
-            .keyUsage(KeyUsage.keyCertSign | KeyUsage.digitalSignature), "authority's"),
+            .keyUsage(KeyUsage.keyCertSign | KeyUsage.digitalSignature), "a CA certificate"),
         arguments("two URI names", OURS, Shape.of(ID).names(uri(ID), uri("spiffe://spike.ist/second")),
-            "more than one URI name"),
+            "more than one URI SAN"),
         arguments("a foreign URI besides", OURS, Shape.of(ID).names(uri("https://a/"), uri(ID)),
-            "more than one URI name"),
-        arguments("an otherName only", OURS, Shape.of(ID).names(otherName()), "no URI name"),
-        arguments("no name at all", OURS, Shape.of(ID).names(), "no URI name"),
+            "more than one URI SAN"),
+        arguments("an otherName only", OURS, Shape.of(ID).names(otherName()), "no URI SAN"),
+        arguments("no name at all", OURS, Shape.of(ID).names(), "no URI SAN"),
         arguments("a DNS name only", OURS, Shape.of(ID).names(new GeneralName(GeneralName.dNSName, "localhost")),
-            "no URI name"),
+            "no URI SAN"),
         arguments("an empty path", OURS, Shape.of("spiffe://spike.ist"), "has no path"),
         arguments("a path of nothing", OURS, Shape.of("spiffe://spike.ist/"), "empty or malformed"),
         arguments("another scheme", OURS, Shape.of("https://spike.ist/peer"), "does not begin with spiffe://"),
         arguments("capitals in the trust domain", OURS, Shape.of("spiffe://Spike.ist/peer"), "trust domain"),
         arguments("an unknown trust domain", FOREIGN, Shape.of("spiffe://foreign.org/peer"),
-            "no bundle for trust domain foreign.org"),
-        arguments("a stranger's signature on our trust domain", FOREIGN, Shape.of(ID), "does not verify"),
+            "no trust bundle for trust domain foreign.org"),
+        arguments("a stranger's signature on our trust domain", FOREIGN, Shape.of(ID), "failed verification"),
         arguments("our signature on a foreign trust domain", OURS, Shape.of("spiffe://foreign.org/peer"),
-            "no bundle for trust domain foreign.org"),
-        arguments("an authority that left the bundle", FORMER, Shape.of(ID), "does not verify"),
-        arguments("expired", OURS, Shape.of(ID).valid(now.minusSeconds(20), now.minusSeconds(5)), "does not verify"),
+            "no trust bundle for trust domain foreign.org"),
+        arguments("an authority that left the bundle", FORMER, Shape.of(ID), "failed verification"),
+        arguments("expired", OURS, Shape.of(ID).valid(now.minusSeconds(20), now.minusSeconds(5)),
+            "failed verification"),
         arguments("not yet valid", OURS, Shape.of(ID).valid(now.plusSeconds(60), now.plusSeconds(120)),
-            "does not verify"),
+            "failed verification"),
         arguments("for mail only", OURS, Shape.of(ID).purposes(KeyPurposeId.id_kp_emailProtection),
             "extended key usage lacks"),
         arguments("no key usage", OURS, Shape.of(ID).keyUsage(0), "lacks digitalSignature"),
@@ -111,9 +112,9 @@ class PeerVerificationTest {
   @Test
   void anotherIdThanTheExpectedIsRefusedOnEitherSide() {
     assertThatThrownBy(() -> Handshake.between(GOOD, _ -> false, GOOD, _ -> true))
-        .hasMessageContaining(ID + " is not one of the peers expected here");
+        .hasMessageContaining(ID + " is not an expected peer identity");
     assertThatThrownBy(() -> Handshake.between(GOOD, _ -> true, GOOD, _ -> false))
-        .hasMessageContaining(ID + " is not one of the peers expected here");
+        .hasMessageContaining(ID + " is not an expected peer identity");
   }
 
   @Test
@@ -161,7 +162,7 @@ class PeerVerificationTest {
     Identity identity = new Identity(1, SpiffeId.parse(ID), GOOD.current().chain(), GOOD.current().key(),
         Map.of("spike.ist", List.of(expired)));
     assertThatThrownBy(() -> Handshake.between(GOOD, _ -> true, new FixedSource(identity), _ -> true))
-        .hasMessageContaining("holds no valid authority");
+        .hasMessageContaining("contains no valid CA certificate");
   }
 
   @Test
@@ -173,11 +174,11 @@ class PeerVerificationTest {
 
     source.bundles(Map.of("foreign.org", List.of(FOREIGN.authority)));
     assertThatThrownBy(() -> verifier.verify(sessions.server()))
-        .isInstanceOf(PeerRefusedException.class).hasMessage("there is no bundle for trust domain spike.ist");
+        .isInstanceOf(PeerRefusedException.class).hasMessage("there is no trust bundle for trust domain spike.ist");
 
     source.bundles(Map.of("spike.ist", List.of(FORMER.authority)));
     assertThatThrownBy(() -> verifier.verify(sessions.server()))
-        .isInstanceOf(PeerRefusedException.class).hasMessageContaining("does not verify");
+        .isInstanceOf(PeerRefusedException.class).hasMessageContaining("failed verification");
 
     source.bundles(Map.of("spike.ist", List.of(FORMER.authority, OURS.authority)));
     assertThat(verifier.verify(sessions.server())).isEqualTo(SpiffeId.parse(ID));
@@ -192,11 +193,11 @@ class PeerVerificationTest {
 
     source.bundles(Map.of("foreign.org", List.of(FOREIGN.authority)));
     assertThatThrownBy(() -> verifier.verifyServer(sessions.client()))
-        .isInstanceOf(PeerRefusedException.class).hasMessage("there is no bundle for trust domain spike.ist");
+        .isInstanceOf(PeerRefusedException.class).hasMessage("there is no trust bundle for trust domain spike.ist");
 
     source.bundles(Map.of("spike.ist", List.of(FORMER.authority)));
     assertThatThrownBy(() -> verifier.verifyServer(sessions.client()))
-        .isInstanceOf(PeerRefusedException.class).hasMessageContaining("does not verify");
+        .isInstanceOf(PeerRefusedException.class).hasMessageContaining("failed verification");
 
     source.bundles(Map.of("spike.ist", List.of(FORMER.authority, OURS.authority)));
     assertThat(verifier.verifyServer(sessions.client())).isEqualTo(SpiffeId.parse(ID));
@@ -210,7 +211,7 @@ class PeerVerificationTest {
     PeerVerifier verifier = new PeerVerifier(GOOD);
     assertThat(verifier.verify(sessions.server())).isEqualTo(SpiffeId.parse(ID));
     await().untilAsserted(() -> assertThatThrownBy(() -> verifier.verify(sessions.server()))
-        .hasMessage("the certificate of " + ID + ", or one above it, has expired"));
+        .hasMessage("the certificate of " + ID + ", or one in its chain, has expired"));
   }
 
   /** An identity whose bundles a test changes. */

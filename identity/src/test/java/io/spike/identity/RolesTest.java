@@ -124,6 +124,6 @@ class RolesTest {
   void aMalformedRootIsRefusedByTheNameOfItsVariable(String root) {
     assertThatThrownBy(() -> Roles.from(Map.of("SPIKE_TRUST_ROOT_KEEPER", root)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("SPIKE_TRUST_ROOT_KEEPER has the element '" + root + "'");
+        .hasMessageStartingWith("SPIKE_TRUST_ROOT_KEEPER contains '" + root + "'");
   }
 }

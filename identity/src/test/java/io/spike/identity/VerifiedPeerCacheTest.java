@@ -51,10 +51,10 @@ class VerifiedPeerCacheTest {
     assertThat(verify(OWN, leaf).id()).isEqualTo(SpiffeId.parse(ID));
     Identity without = new Identity(2, OWN.id(), OWN.chain(), OWN.key(),
         Map.of("spike.ist", List.of(FORMER.authority)));
-    assertThatThrownBy(() -> verify(without, leaf)).hasMessageContaining("does not verify");
+    assertThatThrownBy(() -> verify(without, leaf)).hasMessageContaining("failed verification");
     Identity foreign = new Identity(3, OWN.id(), OWN.chain(), OWN.key(),
         Map.of("elsewhere.org", List.of(FORMER.authority)));
-    assertThatThrownBy(() -> verify(foreign, leaf)).hasMessageContaining("no bundle");
+    assertThatThrownBy(() -> verify(foreign, leaf)).hasMessageContaining("no trust bundle");
   }
 
   @Test
@@ -65,7 +65,7 @@ class VerifiedPeerCacheTest {
     X509Certificate leaf = Shape.of(ID).sign(between.getSubjectX500Principal(), intermediate.keys);
     assertThat(verify(OWN, leaf, between).notAfterMillis()).isEqualTo(between.getNotAfter().getTime());
     await().untilAsserted(
-        () -> assertThatThrownBy(() -> verify(OWN, leaf, between)).hasMessageContaining("does not verify"));
+        () -> assertThatThrownBy(() -> verify(OWN, leaf, between)).hasMessageContaining("failed verification"));
   }
 
   private VerifiedPeerCache.Peer verify(Identity own, X509Certificate... chain) throws CertificateException {

@@ -69,8 +69,8 @@ class WorkloadApiTest {
     DevSocket socket = listen(Registrations.everyone(PILOT, NEXUS));
     assertThatThrownBy(() -> WorkloadApi.fetch(socket.endpoint(), TIMEOUT, id -> false))
         .isInstanceOf(IdentityUnavailableException.class)
-        .hasMessage("the Workload API at " + directory.resolve("api.sock") + " gives no identity: "
-            + "none of the identities issued fits here: " + PILOT + ", " + NEXUS);
+        .hasMessage("the Workload API at " + directory.resolve("api.sock") + " returned no usable identity: "
+            + "none of the issued identities has the required SPIFFE ID: " + PILOT + ", " + NEXUS);
   }
 
   @Test
@@ -88,7 +88,7 @@ class WorkloadApiTest {
     DevSocket socket = listen(Registrations.everyone());
     assertThatThrownBy(() -> WorkloadApi.fetch(socket.endpoint(), SHORT, id -> true))
         .hasMessage("the Workload API at " + directory.resolve("api.sock")
-            + " gives no identity: PermissionDenied: no identity issued");
+            + " returned no usable identity: PermissionDenied: no identity issued");
   }
 
   @Test

@@ -146,7 +146,8 @@ class WorkloadSvidSourceTest {
   void permissionDeniedForTooLongIsSaid() throws Exception {
     try (DevSocket listening = listen(Registrations.everyone())) {
       assertThatThrownBy(() -> WorkloadSvidSource.open(listening.endpoint(), Duration.ofMillis(700), _ -> true))
-          .hasMessage("the Workload API at " + socket + " gives no identity: PermissionDenied: no identity issued");
+          .hasMessage(
+              "the Workload API at " + socket + " returned no usable identity: PermissionDenied: no identity issued");
     }
   }
 
@@ -156,8 +157,8 @@ class WorkloadSvidSourceTest {
     try (DevSocket _ = listen(registrations); WorkloadSvidSource source = open()) {
       X509Certificate[] peer = source.current().chain().toArray(new X509Certificate[0]);
       X509ExtendedKeyManager shown = Tls.keyManager(source);
-      X509ExtendedTrustManager believed = Tls.trustManager(source, _ -> true);
-      believed.checkClientTrusted(peer, "EC");
+      X509ExtendedTrustManager verified = Tls.trustManager(source, _ -> true);
+      verified.checkClientTrusted(peer, "EC");
       assertThat(shown.chooseEngineClientAlias(new String[]{"EC"}, null, null)).isNotNull();
 
       registrations.withdraw();
@@ -165,13 +166,13 @@ class WorkloadSvidSourceTest {
       assertThat(source.problem().orElseThrow()).contains("PermissionDenied: no identity issued");
       assertThat(source.current().id()).isEqualTo(NEXUS);
       assertThat(shown.chooseEngineClientAlias(new String[]{"EC"}, null, null)).isNull();
-      assertThatThrownBy(() -> believed.checkClientTrusted(peer, "EC"))
-          .hasMessage("the identity of this process, " + NEXUS + ", was withdrawn");
+      assertThatThrownBy(() -> verified.checkClientTrusted(peer, "EC"))
+          .hasMessage("the Workload API withdrew this process's identity " + NEXUS);
 
       registrations.grant();
       await().atMost(AWAIT_LIMIT).until(() -> !source.current().isWithdrawn());
       assertThat(source.problem()).isEmpty();
-      believed.checkClientTrusted(peer, "EC");
+      verified.checkClientTrusted(peer, "EC");
       assertThat(shown.chooseEngineClientAlias(new String[]{"EC"}, null, null)).isNotNull();
     }
   }
@@ -185,7 +186,8 @@ class WorkloadSvidSourceTest {
       registrations.setEveryone(PILOT);
       await().until(() -> source.problem().isPresent());
       assertThat(source.current().id()).isEqualTo(NEXUS);
-      assertThat(source.problem().orElseThrow()).contains("none of the identities issued fits here: " + PILOT);
+      assertThat(source.problem().orElseThrow())
+          .contains("none of the issued identities has the required SPIFFE ID: " + PILOT);
       await().atMost(AWAIT_LIMIT).until(() -> source.current().isWithdrawn());
     }
   }
@@ -208,7 +210,7 @@ class WorkloadSvidSourceTest {
     byte[] garbage = "HTTP/1.1 400 Bad Request\r\n\r\nno such thing here".getBytes(StandardCharsets.US_ASCII);
     try (FakeAgent agent = new FakeAgent(socket, garbage, 1)) {
       assertThatThrownBy(() -> WorkloadSvidSource.open("unix://" + socket, Duration.ofSeconds(1), _ -> true))
-          .hasMessage("the Workload API at " + socket + " does not answer: the other end does not speak HTTP/2");
+          .hasMessage("the Workload API at " + socket + " is not responding: the server does not support HTTP/2");
       assertThat(agent.callers()).isGreaterThan(1);
     }
   }
@@ -218,7 +220,7 @@ class WorkloadSvidSourceTest {
     try (FakeAgent _ = new FakeAgent(socket, new byte[0], 1)) {
       Instant before = Instant.now();
       assertThatThrownBy(() -> WorkloadApi.fetch("unix://" + socket, Duration.ofMillis(500), _ -> true))
-          .hasMessage("the Workload API at " + socket + " does not answer: there was no answer in time");
+          .hasMessage("the Workload API at " + socket + " is not responding: timed out waiting for a response");
       assertThat(Duration.between(before, Instant.now())).isLessThan(Duration.ofSeconds(30));
     }
   }

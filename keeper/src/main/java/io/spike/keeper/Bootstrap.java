@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * {@code spike bootstrap}, once per cluster: draws the root key, gives each Keeper its shard and has Nexus prove that it
- * holds the key. The key leaves this process as shards only, and is wiped at the end, however that comes.
+ * Implements {@code spike bootstrap}, run once per cluster: generates the root key, gives each Keeper its shard and
+ * verifies that Nexus holds the key. The key leaves this process only as shards, and is always wiped at the end.
  *
- * <p>Keepers are visited one after the other in the configured order, and each refuses to replace another shard. So the
- * first Keeper decides between two runs that overlap: one goes on, the other changes nothing and says so. What a run
- * that died left behind is replaced by one that is forced, until a Nexus has taken the key up.
+ * <p>Keepers are contacted one at a time in the configured order, and each refuses to replace a different shard. The
+ * first Keeper therefore arbitrates between concurrent runs: one continues, and the other fails without changing
+ * anything. A forced run replaces the shards of a crashed run, as long as no Nexus has adopted that key.
  *
- * <p>For one use by one thread.
+ * <p>Not thread-safe; use once.
  */
 public final class Bootstrap {
 
@@ -42,14 +42,15 @@ public final class Bootstrap {
   private final SecureRandom random = new SecureRandom();
 
   /**
-   * What to set up.
+   * Bootstrap settings.
    *
-   * @param keepers https URLs, in the order that Nexus is configured with too: the order is the shards' indexes
+   * @param keepers https URLs, in the same order as in Nexus's configuration, since the order determines the shard
+   *     indexes
    * @param nexus https URLs of one or more nodes
-   * @param shares n, as many as Keepers
+   * @param shares n, equal to the number of Keepers
    * @param threshold k
-   * @param force replaces what an earlier run left in the Keepers
-   * @param timeout how long to wait for Nexus to answer, and again to verify; SPIKE's is 30 minutes
+   * @param force whether to replace the shards that an earlier run left in the Keepers
+   * @param timeout how long to wait for Nexus to respond, and again to verify; SPIKE's is 30 minutes
    */
   public record Settings(List<URI> keepers, List<URI> nexus, int shares, int threshold, boolean force,
       Duration timeout) {
@@ -61,20 +62,20 @@ public final class Bootstrap {
     }
   }
 
-  /** How it ended well. */
+  /** A successful result. */
   public enum Outcome {
-    /** The cluster has its root key now. */
+    /** The cluster now has its root key. */
     INITIALIZED,
-    /** It had one before; nothing was changed. */
+    /** It already had one; nothing was changed. */
     ALREADY_INITIALIZED
   }
 
   /**
-   * How long to wait.
+   * Timeouts and backoff.
    *
-   * @param perKeeper for all attempts at one Keeper
-   * @param firstPause doubles after each attempt, of either kind
-   * @param longestPause where doubling ends
+   * @param perKeeper time limit for all attempts at one Keeper
+   * @param firstPause the initial backoff, which doubles after each attempt at a Keeper or at Nexus
+   * @param longestPause the maximum backoff
    */
   record Pace(Duration perKeeper, Duration firstPause, Duration longestPause) {
     static final Pace USUAL = new Pace(Duration.ofSeconds(30), Duration.ofMillis(500), Duration.ofSeconds(10));
@@ -87,8 +88,8 @@ public final class Bootstrap {
   /**
    * Nothing happens before {@link #run()}.
    *
-   * @param source our identity, of the Bootstrap role; not closed here
-   * @param progress takes one line per step, for people
+   * @param source our identity, with the Bootstrap role; not closed here
+   * @param progress receives one human-readable line per step
    */
   public Bootstrap(SvidSource source, Roles roles, Settings settings, Consumer<String> progress) {
     this(source, roles, settings, progress, Pace.USUAL);
@@ -102,19 +103,22 @@ public final class Bootstrap {
     this.pace = pace;
   }
 
-  /** Does it all; throws {@link BootstrapException} with one sentence when the cluster is not initialized by this. */
+  /**
+   * Runs the bootstrap; throws {@link BootstrapException} with a one-sentence message if it does not initialize the
+   * cluster.
+   */
   public Outcome run() throws BootstrapException, InterruptedException {
     checkSettings();
     try (var keepers = keepers(); var nexus = new NexusProbe(source, roles, settings.nexus, CALL_TIMEOUT)) {
       if (awaitNexus(nexus) == Health.INITIALIZED) {
-        progress.accept("already initialized, nothing changed");
+        progress.accept("already initialized; nothing was changed");
         return Outcome.ALREADY_INITIALIZED;
       }
       try (var key = Shamir.newKey(random)) {
         contributeAll(keepers, key);
         verify(nexus, key);
       }
-      progress.accept("initialized: Nexus holds the root key, every keeper its shard");
+      progress.accept("initialized: Nexus has the root key and every Keeper has its shard");
       return Outcome.INITIALIZED;
     }
   }
@@ -122,15 +126,15 @@ public final class Bootstrap {
   private void checkSettings() throws BootstrapException {
     var own = source.current().id();
     if (!roles.isBootstrap(own)) {
-      throw new BootstrapException(Kind.WRONG_ROLE, "our SPIFFE ID " + own + " is not of the bootstrap role");
+      throw new BootstrapException(Kind.WRONG_ROLE, "SPIFFE ID " + own + " does not have the bootstrap role");
     }
     if (settings.keepers.size() != settings.shares) {
-      throw new BootstrapException(Kind.CONFIGURATION, "there are " + settings.keepers.size()
-          + " keepers configured for " + settings.shares + " shards; SPIKE_NEXUS_KEEPER_PEERS must name one for each");
+      throw new BootstrapException(Kind.CONFIGURATION, "found " + settings.keepers.size() + " Keepers for "
+          + settings.shares + " shards; SPIKE_NEXUS_KEEPER_PEERS must list one Keeper per shard");
     }
     if (settings.threshold < 1 || settings.threshold > settings.shares) {
-      throw new BootstrapException(Kind.CONFIGURATION, "SPIKE_NEXUS_SHAMIR_THRESHOLD is " + settings.threshold
-          + ", not in 1.." + settings.shares);
+      throw new BootstrapException(Kind.CONFIGURATION,
+          "SPIKE_NEXUS_SHAMIR_THRESHOLD is " + settings.threshold + ", but must be from 1 to " + settings.shares);
     }
     if (settings.nexus.isEmpty()) {
       throw new BootstrapException(Kind.CONFIGURATION, "no Nexus address is configured");
@@ -156,7 +160,7 @@ public final class Bootstrap {
         progress.accept("waiting for Nexus at " + settings.nexus);
       }
       if (!pausedBefore(deadline, attempt)) {
-        throw new BootstrapException(Kind.UNREACHABLE, "no Nexus of " + settings.nexus + " answered within "
+        throw new BootstrapException(Kind.UNREACHABLE, "no Nexus node in " + settings.nexus + " responded within "
             + settings.timeout.toSeconds() + " s; nothing was changed");
       }
     }
@@ -168,7 +172,7 @@ public final class Bootstrap {
       try {
         for (var shard : shards) {
           contribute(keepers, shard);
-          progress.accept("keeper " + shard.index() + " at " + keepers.address(shard.index()) + " has its shard");
+          progress.accept("Keeper " + shard.index() + " at " + keepers.address(shard.index()) + " received its shard");
         }
       } finally {
         shards.forEach(Shard::close);
@@ -194,12 +198,13 @@ public final class Bootstrap {
   private BootstrapException explained(KeeperException failure, int index) {
     if (failure.kind() == KeeperException.Kind.HOLDS_ANOTHER) {
       return new BootstrapException(Kind.CONFLICT, failure.getMessage() + (settings.force
-          ? ": it has it from a Nexus, which --force cannot replace, so the cluster has a root key already"
-          : ": another bootstrap was here or is under way; if it is known to have failed, --force replaces its shards"));
+          ? ": the shard came from Nexus, so the cluster already has a root key and --force cannot replace it"
+          : ": another bootstrap has run or is in progress; if you are sure that it failed, use --force "
+              + "to replace its shards"));
     }
     String left = index == 1
         ? "; nothing was changed"
-        : "; the keepers before it hold shards of this run, so repeat with --force";
+        : "; the preceding Keepers already hold shards from this run, so retry with --force";
     return new BootstrapException(Kind.UNREACHABLE, failure.getMessage() + left);
   }
 
@@ -218,28 +223,29 @@ public final class Bootstrap {
           return;
         }
         case Verdict.Hash _ -> throw new BootstrapException(Kind.WRONG_HASH,
-            "Nexus answered with the hash of another text: it does not hold this root key");
+            "Nexus returned the wrong verification hash: it does not have this root key");
         case Verdict.Failed _ -> {
-          last = "Nexus could not decrypt under its key";
+          last = "Nexus could not decrypt the verification message with its root key";
           failed = nexus.health() == Health.INITIALIZED ? failed + 1 : 0;
         }
         case Verdict.Later(var why) -> last = why;
       }
       if (failed == MAX_FAILED_VERDICTS) {
         throw new BootstrapException(Kind.CONFLICT,
-            "the cluster was initialized with another root key, by another bootstrap; the key of this run is void");
+            "another bootstrap initialized the cluster with a different root key; the key from this run is not used");
       }
       if (attempt == 0) {
-        progress.accept("waiting for Nexus to take the key up");
+        progress.accept("waiting for Nexus to load the root key");
       }
       if (!pausedBefore(deadline, attempt)) {
-        throw new BootstrapException(Kind.UNREACHABLE, "no Nexus confirmed the root key within "
-            + settings.timeout.toSeconds() + " s (" + last + "); the keepers hold its shards, so repeat with --force");
+        throw new BootstrapException(Kind.UNREACHABLE,
+            "no Nexus node confirmed the root key within " + settings.timeout.toSeconds() + " s (" + last
+                + "); the Keepers already hold its shards, so retry with --force");
       }
     }
   }
 
-  /** Waits for the next attempt; false when there would be no time for it. */
+  /** Backs off before the next attempt; false if the deadline leaves no time for it. */
   private boolean pausedBefore(long deadline, int attempt) throws InterruptedException {
     var pause = pace.pause(attempt);
     if (System.nanoTime() + pause.toNanos() > deadline) {

@@ -1,21 +1,21 @@
 package io.spike.keeper;
 
-/** Bootstrap ended without a result; the message is one sentence that says what stands now and what to do. */
+/** Bootstrap failed. The message is one sentence that describes the current state and the next step. */
 public final class BootstrapException extends Exception {
 
   private static final long serialVersionUID = 1;
 
   /** What went wrong, for exit codes. */
   public enum Kind {
-    /** Our SVID is not of the Bootstrap role. */
+    /** Our SVID does not have the Bootstrap role. */
     WRONG_ROLE,
     /** The settings contradict each other. */
     CONFIGURATION,
-    /** Another bootstrap was here. */
+    /** Another bootstrap has already run. */
     CONFLICT,
-    /** Someone did not answer in time. */
+    /** A Keeper or Nexus did not respond in time. */
     UNREACHABLE,
-    /** Nexus answered with the hash of another text. */
+    /** Nexus returned the hash of a different plaintext. */
     WRONG_HASH
   }
 
@@ -26,7 +26,6 @@ public final class BootstrapException extends Exception {
     this.kind = kind;
   }
 
-  /** What went wrong. */
   public Kind kind() {
     return kind;
   }

@@ -3,7 +3,7 @@ package io.spike.keeper;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All choices of k out of n places, one after the other in lexical order; the first is the first k. */
+/** Iterates over all k-combinations of n positions in lexicographic order, starting with the first k. */
 final class Combinations {
 
   private final int n;

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a Keeper's shards over a loss of power, encrypted by a program of the operator's choice: {@code PROGRAM seal FILE} gets them on
- * standard input, {@code PROGRAM open FILE} gives them back on standard output. In the clear they are in memory and in that pipe alone.
- * Thread-safe; one run of the program at a time.
+ * Persists a Keeper's shards across a power loss, encrypted by a program that the operator chooses. {@code PROGRAM seal
+ * FILE} receives them on standard input and {@code PROGRAM open FILE} returns them on standard output. The plaintext
+ * exists only in memory and in that pipe. Thread-safe; runs the program once at a time.
  */
 final class EncryptedShards implements AutoCloseable {
 
@@ -36,15 +36,18 @@ final class EncryptedShards implements AutoCloseable {
   private final ExecutorService worker = Executors
       .newSingleThreadExecutor(Thread.ofPlatform().daemon().name("keeper-encrypt").factory());
   private final AtomicBoolean waiting = new AtomicBoolean();
-  /** What the file holds; null where that is not known. The worker's alone after construction. */
+  /** The file's plaintext; null if unknown. Used only by the worker after construction. */
   private @Nullable SecretBytes saved;
 
-  /** Takes back what was encrypted, if there is anything; what does not open leaves the Keeper empty, as it is without this. */
+  /**
+   * Restores saved shards, if there are any. If decryption fails, the Keeper starts empty, as it would without
+   * persistence.
+   */
   EncryptedShards(Path program, Path file, HeldShards shards) {
     this(program, file, shards, LIMIT);
   }
 
-  /** @param limit of one run of the program, which is ended then */
+  /** @param limit time limit for one run of the program, after which it is killed */
   EncryptedShards(Path program, Path file, HeldShards shards, Duration limit) {
     this.program = program;
     this.file = file;
@@ -58,15 +61,15 @@ final class EncryptedShards implements AutoCloseable {
       opened = run("open", file, new byte[0]);
       shards.restore(opened);
       saved = SecretBytes.copyOf(opened);
-      LOG.info("the encrypted shards in {} are here again", file);
+      LOG.info("loaded the encrypted shards from {}", file);
     } catch (IOException | IllegalArgumentException e) {
-      LOG.warn("the encrypted shards in {} do not open: {}; this Keeper waits for Nexus", file, e.getMessage());
+      LOG.warn("cannot decrypt the shards in {}: {}; waiting for Nexus to send them", file, e.getMessage());
     } finally {
       Arrays.fill(opened, (byte) 0);
     }
   }
 
-  /** Has what is held now encrypted, soon, where the file holds anything else. */
+  /** Saves the current shards asynchronously, unless the file already holds them. */
   void save() {
     if (!waiting.getAndSet(true)) {
       worker.execute(this::encrypt);
@@ -86,12 +89,12 @@ final class EncryptedShards implements AutoCloseable {
       FileTrees.force(fresh);
       forgetSaved();
       Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-      FileTrees.force(Objects.requireNonNull(file.getParent(), "a file has a directory"));
+      FileTrees.force(Objects.requireNonNull(file.getParent(), "the shard file has no parent directory"));
       saved = SecretBytes.copyOf(all);
     } catch (IOException e) {
       LOG.error(
-          "the shards could not be encrypted into {}: {}; after a loss of power they are missing. Tried again as soon as"
-              + " Nexus gives them again",
+          "cannot save the encrypted shards to {}: {}; they would not survive a power loss. Will retry "
+              + "the next time Nexus sends them",
           file, e.getMessage());
     } finally {
       Arrays.fill(all, (byte) 0);
@@ -112,12 +115,12 @@ final class EncryptedShards implements AutoCloseable {
       to.write(in);
       to.close();
       if (!process.waitFor(limit)) {
-        throw new IOException(program + " " + what + " did not end within " + limit.toSeconds() + " s");
+        throw new IOException(program + " " + what + " timed out after " + limit.toSeconds() + " s");
       }
       if (process.exitValue() != 0) {
-        throw new IOException(program + " " + what + " failed with status " + process.exitValue());
+        throw new IOException(program + " " + what + " failed with exit status " + process.exitValue());
       }
-      // All that it wrote is in the pipe, which something that it left behind may hold open.
+      // All its output is already in the pipe, which a leftover child process may hold open.
       return from.readNBytes(Math.min(from.available(), LARGEST));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -128,7 +131,7 @@ final class EncryptedShards implements AutoCloseable {
     }
   }
 
-  /** Waits until what is held is encrypted, or could not be. */
+  /** Waits until the current shards are saved or saving has failed. */
   @Override
   public void close() {
     worker.close();

@@ -9,20 +9,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shards a Keeper holds, in locked memory only, and who may replace them. Thread-safe.
+ * A Keeper's shards, held only in locked memory, and the rules for replacing them. Thread-safe.
  *
- * <p>SPIKE's Keeper lets anyone overwrite its shard, so that a second bootstrap destroys the first one's key. Here
- * Nexus may replace always, since it proves by commitments what belongs where; Bootstrap may fill a Keeper that is empty, and
- * replace a different shard only if the call is marked forced and no Nexus has contributed since the start.
+ * <p>SPIKE's Keeper lets anyone overwrite its shard, so a second bootstrap destroys the first one's key. Here Nexus may
+ * always replace a shard, since it verifies shards against commitments. Bootstrap may fill an empty Keeper, and may
+ * replace a different shard only if the request is forced and no Nexus has contributed since the Keeper started.
  *
- * <p>A Nexus of ours says which root epoch a shard is of, and which other epoch's shard stays beside it: during a rotation of
- * the root key a Keeper holds one of each. Who says nothing of epochs, as SPIKE does, finds one slot.
+ * <p>Our Nexus names a shard's root epoch and the other epoch whose shard is kept, so during a root key rotation a
+ * Keeper holds one of each. A client that names no epochs, such as SPIKE, sees a single slot.
  */
 final class HeldShards implements AutoCloseable {
 
-  /** How many there can be. */
+  /** Maximum number of shards held. */
   static final int SLOTS = 2;
-  /** The root epoch of shards whose contributor named none; no real one. */
+  /** Placeholder epoch for shards whose contributor named none. */
   static final int UNNAMED = 0;
   private static final int BYTES = 32;
 
@@ -31,7 +31,7 @@ final class HeldShards implements AutoCloseable {
     NEXUS, BOOTSTRAP
   }
 
-  /** What became of a contribution. */
+  /** The result of a contribution. */
   enum Outcome {
     TAKEN, REPLACED, UNCHANGED, REFUSED
   }
@@ -40,15 +40,15 @@ final class HeldShards implements AutoCloseable {
   private boolean fromNexus;
   /** The newest root epoch that Nexus has requested. */
   private int requested = UNNAMED;
-  /** Whether the shards came from disk and may be outdated: nobody has requested or contributed one since. */
+  /** Whether the shards were loaded from disk and may be outdated: none has been requested or contributed since. */
   private boolean unconfirmed;
 
   /**
-   * Copies {@code offered}, 32 bytes that the caller wipes, where the rules allow it, and zeroes the shards of all epochs
-   * but these two.
+   * If the rules allow it, stores a copy of {@code offered} (32 bytes, which the caller wipes) and zeroes the shards of
+   * all epochs except these two.
    *
-   * @param epoch of the shard offered, {@link #UNNAMED} where that is not said
-   * @param kept the epoch whose shard stays beside it, {@link #UNNAMED} for none
+   * @param epoch epoch of the offered shard, or {@link #UNNAMED}
+   * @param kept the other epoch whose shard is kept, {@link #UNNAMED} for none
    */
   synchronized Outcome contribute(byte[] offered, Contributor contributor, boolean forced, int epoch, int kept) {
     boolean empty = byEpoch.isEmpty();
@@ -79,24 +79,24 @@ final class HeldShards implements AutoCloseable {
   }
 
   /**
-   * Whether taking this would lose the shard of a later root epoch: only a node that does not know yet that it leads no more,
-   * and that the root key was rotated since, asks for that. Who restores an older cluster restarts the Keepers.
+   * Whether accepting this would lose the shard of a later root epoch. Only a deposed leader that has missed a root key
+   * rotation sends such a request. To restore an older cluster, restart the Keepers.
    */
   private boolean isOfAnEpochBefore(int epoch, int kept) {
     int newest = byEpoch.isEmpty() ? UNNAMED : byEpoch.lastKey();
     return Integer.compareUnsigned(epoch, newest) < 0 && kept != newest;
   }
 
-  /** The shard of an epoch, or one that might be: its contributor named none. */
+  /** The shard of an epoch, or else the one whose contributor named no epoch. */
   private @Nullable SecretBytes copyOf(int epoch) {
     SecretBytes named = byEpoch.get(epoch);
     return named == null ? byEpoch.get(UNNAMED) : named;
   }
 
   /**
-   * A heap copy for the caller to wipe; null when there is none.
+   * A heap copy that the caller wipes; null if there is none.
    *
-   * @param epoch {@link #UNNAMED} for that of the newest
+   * @param epoch {@link #UNNAMED} for the newest
    */
   synchronized byte @Nullable [] copy(int epoch) {
     Map.Entry<Integer, SecretBytes> newest = byEpoch.lastEntry();
@@ -104,7 +104,7 @@ final class HeldShards implements AutoCloseable {
     return held == null ? null : held.copy();
   }
 
-  /** Notes that Nexus has requested the shard of this epoch, which tells the Keeper what is current. */
+  /** Records that Nexus requested the shard of this epoch, which tells the Keeper which epoch is current. */
   synchronized void requested(int epoch) {
     unconfirmed = false;
     if (Integer.compareUnsigned(epoch, requested) > 0) {
@@ -132,12 +132,12 @@ final class HeldShards implements AutoCloseable {
   }
 
   /**
-   * Takes what {@link #all} gave, into an empty Keeper; throws for anything else. What is of a named root epoch counts as given by
-   * Nexus; the rest may be left of a bootstrap that failed, which a forced one replaces.
+   * Restores the result of {@link #all} into an empty Keeper; throws for malformed input. Shards with a named root
+   * epoch count as contributed by Nexus. Others may be left from a failed bootstrap, so a forced one can replace them.
    */
   synchronized void restore(byte[] all) {
     if (all.length == 0 || all.length > SLOTS * (Integer.BYTES + BYTES) || all.length % (Integer.BYTES + BYTES) != 0) {
-      throw new IllegalArgumentException("these are no shards");
+      throw new IllegalArgumentException("malformed shard data");
     }
     for (ByteBuffer in = ByteBuffer.wrap(all); in.hasRemaining();) {
       int epoch = in.getInt();

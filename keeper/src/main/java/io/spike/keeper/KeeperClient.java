@@ -22,35 +22,36 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Calls the Keepers of a cluster, ours and SPIKE's (Go) alike. A Keeper is named by its place in the configured list, from
- * 1, which is the index of its shard. Only IDs of the Keeper role may answer. Shards are never in a {@code String}, and
- * our arrays are wiped; the JDK's HTTP and TLS buffers keep what passed until they are collected. Thread-safe, blocking.
+ * A client for a cluster's Keepers, both ours and SPIKE's (Go). A Keeper is identified by its 1-based position in the
+ * configured list, which is also its shard index. Only servers with the Keeper role are accepted. Shards are never put
+ * in a {@code String} and our arrays are wiped, but the JDK's HTTP and TLS buffers keep them until collected.
+ * Thread-safe; calls block.
  */
 public final class KeeperClient implements AutoCloseable {
 
-  /** Marks a contribution of Bootstrap that may replace another shard; its value is {@code true}. */
+  /** Set to {@code true} to let a Bootstrap contribution replace a different shard. */
   public static final String FORCE_HEADER = "X-Spike-Force";
-  /** Names the root epoch of the shard that is given or asked for, decimal; a Keeper of ours reads it. */
+  /** The decimal root epoch of the shard that is sent or requested; only our Keeper reads it. */
   static final String EPOCH_HEADER = "X-Spike-Root-Epoch";
-  /** Names the root epoch of the shard that stays beside the one given. */
+  /** The root epoch of the shard to keep in addition to the one sent. */
   static final String KEPT_EPOCH_HEADER = "X-Spike-Kept-Root-Epoch";
-  /** How many shards the answering Keeper can hold; SPIKE's does not send it and holds one. */
+  /** How many shards the responding Keeper can hold; SPIKE's does not send it and holds one. */
   static final String SLOTS_HEADER = "X-Spike-Shard-Slots";
   /** How long one call may take. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
   private final List<URI> keepers;
   private final PeerHttp http;
-  /** What each Keeper's last answer to a question for its shard said; index from 1. */
+  /** Whether each Keeper's last shard response reported two slots; index from 1. */
   private final Map<Integer, Boolean> twoSlots = new ConcurrentHashMap<>();
 
   /**
    * Connects on first use.
    *
    * @param source our identity; not closed with this
-   * @param keepers https URLs, index 1 first; throws {@link IllegalArgumentException} with one sentence when the list is
-   *     empty, too long, names one twice, or holds anything but https URLs
-   * @param timeout of one call
+   * @param keepers https URLs, index 1 first; throws {@link IllegalArgumentException} if the list is empty or too long,
+   *     or has a duplicate or a non-https URL
+   * @param timeout per call
    */
   public KeeperClient(SvidSource source, Roles roles, List<URI> keepers, Duration timeout) {
     check(keepers);
@@ -58,7 +59,7 @@ public final class KeeperClient implements AutoCloseable {
     this.http = new PeerHttp(source, roles::isKeeper, timeout);
   }
 
-  /** The usual timeout. */
+  /** Uses the default timeout. */
   public KeeperClient(SvidSource source, Roles roles, List<URI> keepers) {
     this(source, roles, keepers, DEFAULT_TIMEOUT);
   }
@@ -74,20 +75,21 @@ public final class KeeperClient implements AutoCloseable {
   }
 
   /**
-   * Gives Keeper {@code index} its shard; {@code shard} stays with the caller. Nexus replaces whatever is there.
+   * Sends Keeper {@code index} its shard; the caller keeps ownership of {@code shard}. A contribution from Nexus always
+   * replaces the current shard.
    *
-   * @param forced asks a Keeper of ours to let Bootstrap replace another shard
-   * @throws KeeperException of kind {@code HOLDS_ANOTHER} when it keeps a different one
+   * @param forced asks our Keeper to let Bootstrap replace a different shard
+   * @throws KeeperException of kind {@code HOLDS_ANOTHER} if the Keeper keeps a different shard
    */
   public void contribute(int index, SecretBytes shard, boolean forced) throws KeeperException, InterruptedException {
     contribute(index, shard, forced ? Map.of(FORCE_HEADER, "true") : Map.of());
   }
 
   /**
-   * Gives Keeper {@code index} its shard of a root epoch; {@code shard} stays with the caller. For Nexus alone.
+   * Sends Keeper {@code index} its shard of a root epoch; the caller keeps ownership of {@code shard}. Nexus only.
    *
-   * @param rootEpoch of the shard, from 1
-   * @param kept the root epoch whose shard a Keeper of ours goes on holding beside it, 0 for none
+   * @param rootEpoch the shard's epoch, from 1
+   * @param kept another root epoch whose shard our Keeper keeps, 0 for none
    */
   public void contribute(int index, SecretBytes shard, int rootEpoch, int kept)
       throws KeeperException, InterruptedException {
@@ -105,8 +107,8 @@ public final class KeeperClient implements AutoCloseable {
       switch (status) {
         case 200 -> {
         }
-        case 409 -> throw new KeeperException(Kind.HOLDS_ANOTHER, name(index) + " holds another shard and keeps it");
-        default -> throw refused(index, status, "to take its shard");
+        case 409 -> throw new KeeperException(Kind.HOLDS_ANOTHER, name(index) + " already holds a different shard");
+        default -> throw refused(index, status, "to store its shard");
       }
     } finally {
       Arrays.fill(body, (byte) 0);
@@ -114,18 +116,19 @@ public final class KeeperClient implements AutoCloseable {
   }
 
   /**
-   * The newest shard that Keeper {@code index} holds, for the caller to close; empty when it has none. For Nexus alone.
+   * Fetches the newest shard of Keeper {@code index}, which the caller closes; empty if it has none. Nexus only.
    *
-   * @throws KeeperException when it cannot be had
+   * @throws KeeperException if the request fails
    */
   public Optional<SecretBytes> shard(int index) throws KeeperException, InterruptedException {
     return shard(index, HeldShards.UNNAMED);
   }
 
   /**
-   * The same of a root epoch, 0 for the newest; a Keeper that was not told epochs answers with the shard it has.
+   * Fetches the shard of a root epoch, 0 for the newest. A Keeper that was given no epochs returns the shard that it
+   * has.
    *
-   * @throws KeeperException when it cannot be had
+   * @throws KeeperException if the request fails
    */
   public Optional<SecretBytes> shard(int index, int rootEpoch) throws KeeperException, InterruptedException {
     var request = request(index, Routes.KEEPER_SHARD, EmptyCodecs.request());
@@ -139,16 +142,16 @@ public final class KeeperClient implements AutoCloseable {
     try {
       return switch (answer.statusCode()) {
         case 200 -> decode(index, body);
-        // SPIKE's Keeper says 400, its documents say 404.
+        // SPIKE's Keeper returns 400, although its documentation says 404.
         case 400, 404 -> Optional.empty();
-        default -> throw refused(index, answer.statusCode(), "to give its shard");
+        default -> throw refused(index, answer.statusCode(), "to return its shard");
       };
     } finally {
       Arrays.fill(body, (byte) 0);
     }
   }
 
-  /** Whether Keeper {@code index} can hold shards of two root epochs at once; false also where it cannot be asked. */
+  /** Whether Keeper {@code index} can hold shards of two root epochs at once; false if it is unreachable. */
   public boolean hasTwoSlots(int index) throws InterruptedException {
     Boolean known = twoSlots.get(index);
     if (known == null) {
@@ -166,7 +169,7 @@ public final class KeeperClient implements AutoCloseable {
       byte[] shard = KeeperCodecs.SHARD_ANSWER.decode(body).shard();
       return shard == null || HeldShards.isNothing(shard) ? Optional.empty() : Optional.of(SecretBytes.take(shard));
     } catch (BadMessageException e) {
-      throw new KeeperException(Kind.REFUSED, name(index) + " sent an answer that is no shard: " + e.getMessage(), e);
+      throw new KeeperException(Kind.REFUSED, name(index) + " returned a malformed shard: " + e.getMessage(), e);
     }
   }
 
@@ -183,7 +186,7 @@ public final class KeeperClient implements AutoCloseable {
       return http.send(request.build());
     } catch (IOException e) {
       String why = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-      throw new KeeperException(Kind.UNREACHABLE, name(index) + " cannot be reached: " + why, e);
+      throw new KeeperException(Kind.UNREACHABLE, name(index) + " is unreachable: " + why, e);
     }
   }
 
@@ -192,26 +195,27 @@ public final class KeeperClient implements AutoCloseable {
   }
 
   private String name(int index) {
-    return "keeper " + index + " at " + address(index);
+    return "Keeper " + index + " at " + address(index);
   }
 
   private static void check(List<URI> keepers) {
     if (keepers.isEmpty() || keepers.size() > Shard.MAX_INDEX) {
-      throw new IllegalArgumentException("there are " + keepers.size() + " keepers configured, not 1 to "
-          + Shard.MAX_INDEX);
+      throw new IllegalArgumentException(
+          "found " + keepers.size() + " configured Keepers, but the number must be from 1 to "
+              + Shard.MAX_INDEX);
     }
     var seen = new HashSet<URI>();
     for (var keeper : keepers) {
       if (!"https".equals(keeper.getScheme()) || keeper.getHost() == null) {
-        throw new IllegalArgumentException("the keeper address '" + keeper + "' is not an https URL");
+        throw new IllegalArgumentException("Keeper address '" + keeper + "' is not an https URL");
       }
       if (!seen.add(keeper)) {
-        throw new IllegalArgumentException("the keeper address '" + keeper + "' is given twice");
+        throw new IllegalArgumentException("Keeper address '" + keeper + "' is listed twice");
       }
     }
   }
 
-  /** Ends all calls. */
+  /** Cancels all calls. */
   @Override
   public void close() {
     http.close();

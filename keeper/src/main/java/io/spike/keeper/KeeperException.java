@@ -2,18 +2,18 @@ package io.spike.keeper;
 
 import java.io.IOException;
 
-/** A Keeper did not do what it was asked; the message is one sentence that names its address. */
+/** A request to a Keeper failed. The message is one sentence that names its address. */
 public final class KeeperException extends IOException {
 
   private static final long serialVersionUID = 1;
 
-  /** What to do about it. */
+  /** The kind of failure, which determines what to do. */
   public enum Kind {
-    /** No answer, or none in time, or no handshake: try again later. */
+    /** Connection failure, handshake failure or timeout: retry later. */
     UNREACHABLE,
-    /** It holds another shard and keeps it. */
+    /** It holds a different shard and keeps it. */
     HOLDS_ANOTHER,
-    /** It answered, and not as a Keeper should: an operator has to look. */
+    /** An unexpected response: an operator must investigate. */
     REFUSED
   }
 
@@ -29,7 +29,7 @@ public final class KeeperException extends IOException {
     this.kind = kind;
   }
 
-  /** What to do about it. */
+  /** The kind of failure, which determines what to do. */
   public Kind kind() {
     return kind;
   }

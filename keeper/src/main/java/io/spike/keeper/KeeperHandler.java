@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * SPIKE's two Keeper routes with its exact bytes, statuses and order of checks: body, JSON, peer, fields. Shards are
- * wiped from every array of ours; Jetty's and JSSE's buffers keep what passed through them until they are reused.
+ * Serves SPIKE's two Keeper routes with its exact bytes, statuses and order of checks: body, JSON, peer, fields. Shards
+ * are wiped from all our arrays; Jetty's and JSSE's buffers keep them until reused.
  */
 final class KeeperHandler extends Handler.Abstract.NonBlocking {
 
@@ -45,7 +45,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
   private final Runnable save;
   private final AuditStream told;
 
-  /** @param save runs after each contribution that was not refused, the same shard again too; must return at once */
+  /** @param save runs after each accepted contribution, even of an unchanged shard; must not block */
   KeeperHandler(Roles roles, HeldShards shards, Runnable save, AuditStream told) {
     this.save = save;
     this.roles = roles;
@@ -63,8 +63,8 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
       try {
         answer = body == null ? unreadable(route, failure) : answer(route, request, body);
       } catch (RuntimeException e) {
-        LOG.error("a request for {} failed", Request.getPathInContext(request), e);
-        answer = refuse(route, ErrorCode.API_INTERNAL_ERROR, "an internal error");
+        LOG.error("request for {} failed", Request.getPathInContext(request), e);
+        answer = refuse(route, ErrorCode.API_INTERNAL_ERROR, "internal error");
       } finally {
         wipe(body);
       }
@@ -81,7 +81,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     try {
       user = MtlsRequest.peer(request).toString();
     } catch (PeerRefusedException e) {
-      LOG.debug("the certificate of a caller is not accepted: {}", e.getMessage());
+      LOG.debug("client certificate rejected: {}", e.getMessage());
     }
     return new AuditLine("keeper", trail, begun, took, user, Request.getRemoteAddr(request),
         route == null ? "fallback" : route.action, route == null ? "" : route.path, "", "", answer.status, "",
@@ -90,7 +90,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
 
   private Answer answer(@Nullable Route route, Request request, byte[] body) {
     if (route == null) {
-      return refuse(null, ErrorCode.API_BAD_REQUEST, "there is no route " + request.getMethod() + " "
+      return refuse(null, ErrorCode.API_BAD_REQUEST, "unknown route " + request.getMethod() + " "
           + request.getHttpURI().getPathQuery());
     }
     byte[] offered = null;
@@ -105,11 +105,11 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
           ? contribute(peer, offered, request)
           : handOut(peer, epoch(request, KeeperClient.EPOCH_HEADER));
     } catch (BadMessageException e) {
-      LOG.info("a request for {} is malformed: {}", route.path, e.getMessage());
+      LOG.info("malformed request for {}: {}", route.path, e.getMessage());
       return refuse(route, ErrorCode.API_BAD_REQUEST, String.valueOf(e.getMessage()));
     } catch (PeerRefusedException e) {
-      LOG.warn("a request for {} was refused: {}", route.path, e.getMessage());
-      return refuse(route, ErrorCode.ACCESS_UNAUTHORIZED, "the certificate is not accepted");
+      LOG.warn("rejected a request for {}: {}", route.path, e.getMessage());
+      return refuse(route, ErrorCode.ACCESS_UNAUTHORIZED, "the client certificate was rejected");
     } finally {
       wipe(offered);
     }
@@ -127,13 +127,13 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     var outcome = shards.contribute(offered, contributor, forced, epoch(request, KeeperClient.EPOCH_HEADER),
         epoch(request, KeeperClient.KEPT_EPOCH_HEADER));
     switch (outcome) {
-      case TAKEN -> LOG.info("took a shard from {}", peer);
-      case REPLACED -> LOG.warn("replaced the shard by another from {}", peer);
-      case UNCHANGED -> LOG.debug("was given the same shard again by {}", peer);
-      case REFUSED -> LOG.warn("refused to replace the shard by another from {}", peer);
+      case TAKEN -> LOG.info("stored a shard from {}", peer);
+      case REPLACED -> LOG.warn("replaced the shard with a different one from {}", peer);
+      case UNCHANGED -> LOG.debug("received the same shard again from {}", peer);
+      case REFUSED -> LOG.warn("refused to replace the shard with a different one from {}", peer);
     }
     if (outcome == HeldShards.Outcome.REFUSED) {
-      return refuse(Route.CONTRIBUTE, ErrorCode.ENTITY_EXISTS, "this Keeper holds another shard");
+      return refuse(Route.CONTRIBUTE, ErrorCode.ENTITY_EXISTS, "this Keeper already holds a different shard");
     }
     save.run();
     return new Answer(HttpStatus.OK_200, EmptyCodecs.ANSWER.encode(EmptyAnswer.OK), "", "");
@@ -146,9 +146,9 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     shards.requested(epoch);
     byte[] shard = shards.copy(epoch);
     if (shard == null) {
-      return refuse(Route.SHARD, ErrorCode.API_BAD_REQUEST, "this Keeper holds no such shard");
+      return refuse(Route.SHARD, ErrorCode.API_BAD_REQUEST, "this Keeper does not hold the requested shard");
     }
-    LOG.debug("gave the shard to {}", peer);
+    LOG.debug("sent the shard to {}", peer);
     try {
       return new Answer(HttpStatus.OK_200, KeeperCodecs.SHARD_ANSWER.encode(new ShardAnswer(shard, null)), "", "");
     } finally {
@@ -165,23 +165,23 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     try {
       return Integer.parseUnsignedInt(sent);
     } catch (NumberFormatException _) {
-      throw new BadMessageException(header + " is not a root epoch");
+      throw new BadMessageException(header + " is not a valid root epoch");
     }
   }
 
   private static Answer unreadable(@Nullable Route route, @Nullable Throwable failure) {
     var cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     if (cause instanceof BodyTooLargeException) {
-      LOG.info("a request was refused: {}", cause.getMessage());
+      LOG.info("rejected a request: {}", cause.getMessage());
       Answer refusal = refuse(route, ErrorCode.API_BAD_REQUEST, String.valueOf(cause.getMessage()));
       return new Answer(HttpStatus.PAYLOAD_TOO_LARGE_413, refusal.body, refusal.error, refusal.message);
     }
-    return refuse(route, ErrorCode.DATA_READ_FAILURE, "the body could not be read");
+    return refuse(route, ErrorCode.DATA_READ_FAILURE, "the request body could not be read");
   }
 
   private static Answer deny(Route route, SpiffeId peer) {
-    LOG.warn("{} may not ask for {}", peer, route.path);
-    return refuse(route, ErrorCode.ACCESS_UNAUTHORIZED, "this identity may not do that");
+    LOG.warn("{} is not authorized for {}", peer, route.path);
+    return refuse(route, ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
   }
 
   private static Answer refuse(@Nullable Route route, ErrorCode code, String message) {

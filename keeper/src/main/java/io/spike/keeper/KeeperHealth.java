@@ -14,9 +14,9 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * {@code GET /health} for probes: 200 as long as the Keeper answers, and whether it holds a shard. {@code GET /ready} is 503
- * unless it holds the current shard; the mTLS port serves regardless, so that it can be given one. {@code GET /metrics} tells when
- * its identity ends and what its audit stream leaves out, as Prometheus reads it.
+ * A Keeper's probe routes. {@code GET /health} always returns 200 and reports whether it holds a shard. {@code GET
+ * /ready} returns 503 unless it holds the current shard; the mTLS port serves regardless, so that it can receive one.
+ * {@code GET /metrics} reports its identity's expiry and dropped audit stream lines in Prometheus format.
  */
 final class KeeperHealth extends Handler.Abstract.NonBlocking {
 
@@ -57,10 +57,10 @@ final class KeeperHealth extends Handler.Abstract.NonBlocking {
 
   private String metrics() {
     return """
-        # HELP spike_svid_expiry_seconds When this Keeper's identity ends, seconds since 1970; it is renewed at half its life.
+        # HELP spike_svid_expiry_seconds Expiry time of this Keeper's SVID, in Unix seconds. The SVID is renewed at half its lifetime.
         # TYPE spike_svid_expiry_seconds gauge
         spike_svid_expiry_seconds %d
-        # HELP spike_audit_stream_dropped_total Requests that the audit stream leaves out, since it was not read quickly enough.
+        # HELP spike_audit_stream_dropped_total Requests dropped from the audit stream because its consumer was too slow.
         # TYPE spike_audit_stream_dropped_total counter
         spike_audit_stream_dropped_total %d
         """

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 
-/** {@code spike keeper}: a Keeper as a process of its own. */
+/** The entry point of {@code spike keeper}. */
 public final class KeeperMain extends ServerProcess<KeeperSettings> {
 
   private KeeperMain() {

@@ -4,13 +4,13 @@ import io.spike.api.KeeperState;
 import java.net.URI;
 
 /**
- * What is known of one Keeper, for status and logs.
+ * One Keeper's state, for status and logs.
  *
- * @param index its place in the configured list, from 1
+ * @param index its position in the configured list, from 1
  * @param address its https URL
- * @param state of its shard when last asked
- * @param detail one sentence where something is wrong, else empty
- * @param wrongShards how often it returned a wrong shard since this node began to look after the Keepers; a wrong shard is
+ * @param state the state of its shard at the last check
+ * @param detail one sentence if something is wrong, otherwise empty
+ * @param wrongShards how often it returned a wrong shard since this node began reconciling Keepers; a wrong shard is
  *     replaced at once, so {@code state} seldom shows it
  */
 public record KeeperReport(int index, URI address, KeeperState state, String detail, int wrongShards) {
@@ -24,7 +24,7 @@ public record KeeperReport(int index, URI address, KeeperState state, String det
   }
 
   static KeeperReport failed(KeeperClient keepers, int index, KeeperException failure) {
-    // A Keeper that answers nonsense is as good as none.
+    // A Keeper that sends invalid responses counts as unreachable.
     return new KeeperReport(index, keepers.address(index), KeeperState.UNREACHABLE,
         String.valueOf(failure.getMessage()), 0);
   }

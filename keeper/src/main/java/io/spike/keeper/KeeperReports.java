@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 
-/** The newest report of each Keeper; logs a Keeper's state when it changes, not each time it is seen. Thread-safe. */
+/** The latest report of each Keeper. Logs a Keeper's state only when it changes. Thread-safe. */
 final class KeeperReports {
 
   private final Logger log;
@@ -24,10 +24,10 @@ final class KeeperReports {
     return reports;
   }
 
-  /** One clause for each Keeper that ever returned a wrong shard, also where it was given the right one since. */
+  /** One clause for each Keeper that ever returned a wrong shard, even if it has been repaired since. */
   List<String> wrongShards() {
     return reports.stream().filter(report -> report.wrongShards() > 0)
-        .map(report -> "keeper " + report.index() + " at " + report.address() + " returned a wrong shard "
+        .map(report -> "Keeper " + report.index() + " at " + report.address() + " returned a wrong shard "
             + (report.wrongShards() == 1 ? "once" : report.wrongShards() + " times"))
         .toList();
   }
@@ -36,7 +36,7 @@ final class KeeperReports {
     return reports.stream().allMatch(report -> report.state() == KeeperState.HOLDS_SHARD);
   }
 
-  /** Counts on from where another left off, of the same Keepers. */
+  /** Continues the counts of an earlier instance for the same Keepers. */
   synchronized void countOnFrom(KeeperReports before) {
     List<KeeperReport> counted = before.reports;
     reports = reports.stream()
@@ -61,10 +61,10 @@ final class KeeperReports {
 
   private void tell(KeeperReport report) {
     switch (report.state()) {
-      case HOLDS_SHARD -> log.info("keeper {} at {} holds its shard", report.index(), report.address());
-      case EMPTY -> log.warn("keeper {} at {} holds no shard", report.index(), report.address());
+      case HOLDS_SHARD -> log.info("Keeper {} at {} holds its shard", report.index(), report.address());
+      case EMPTY -> log.warn("Keeper {} at {} holds no shard", report.index(), report.address());
       case UNREACHABLE, WRONG_SHARD -> log.warn("{}", report.detail());
-      case UNKNOWN -> log.debug("keeper {} at {} was not asked", report.index(), report.address());
+      case UNKNOWN -> log.debug("Keeper {} at {} has not been checked", report.index(), report.address());
     }
   }
 }

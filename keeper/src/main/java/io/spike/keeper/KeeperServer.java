@@ -11,8 +11,8 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running Keeper: one shard in memory, nothing on disk, no knowledge of its index or of other Keepers. The handshake
- * is open to Nexus and Bootstrap IDs alone, and every request is checked again. Thread-safe.
+ * A running Keeper. It holds its shard in memory and knows neither its index nor the other Keepers. Only Nexus and
+ * Bootstrap IDs can complete the handshake, and every request is checked again. Thread-safe.
  */
 public final class KeeperServer implements AutoCloseable {
 
@@ -33,20 +33,20 @@ public final class KeeperServer implements AutoCloseable {
   }
 
   /**
-   * Starts listening, holding no shard.
+   * Starts listening, with no shard.
    *
-   * @param bind port 0 takes any free one
-   * @param health where to answer {@code GET /health} and {@code /metrics} in the clear; null for nowhere
-   * @param source our identity, a Keeper's; not closed with the server
-   * @param told hears of every answered request
-   * @throws IOException with one sentence naming the address that cannot be had
+   * @param bind port 0 picks a free port
+   * @param health where to serve {@code GET /health} and {@code /metrics} over plain HTTP; null to disable
+   * @param source our Keeper identity; not closed with the server
+   * @param told receives every completed request
+   * @throws IOException if an address cannot be bound; the message is one sentence that names it
    */
   public static KeeperServer start(InetSocketAddress bind, @Nullable InetSocketAddress health, SvidSource source,
       Roles roles, AuditStream told) throws IOException {
     return start(bind, health, source, roles, told, null);
   }
 
-  /** As the other; {@code encrypter} keeps shards over a loss of power, null for in memory alone. */
+  /** Like the other {@code start}; {@code encrypter} persists shards across a power loss, null for memory only. */
   static KeeperServer start(InetSocketAddress bind, @Nullable InetSocketAddress health, SvidSource source, Roles roles,
       AuditStream told, KeeperSettings.@Nullable Encrypter encrypter) throws IOException {
     var shards = new HeldShards();
@@ -81,7 +81,7 @@ public final class KeeperServer implements AutoCloseable {
     return shards.state();
   }
 
-  /** Finishes the requests under way, stops listening and zeroes the shard. */
+  /** Finishes requests in progress, stops listening and zeroes the shard. */
   @Override
   public void close() {
     if (health != null) {

@@ -11,12 +11,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a Keeper process is told. Immutable.
+ * The settings of a Keeper process. Immutable.
  *
- * @param common as every server is
+ * @param common the settings shared by all servers
  * @param listen where the two routes are served
- * @param health where {@code GET /health} is answered in the clear; null for nowhere
- * @param encrypter keeps shards over a loss of power; null: in memory alone
+ * @param health where {@code GET /health} is served over plain HTTP; null to disable
+ * @param encrypter persists shards across a power loss; null for memory only
  */
 public record KeeperSettings(ServerSettings common, InetSocketAddress listen, @Nullable InetSocketAddress health,
     @Nullable Encrypter encrypter) {
@@ -28,10 +28,10 @@ public record KeeperSettings(ServerSettings common, InetSocketAddress listen, @N
   private static final ServerSetting SEALED = new ServerSetting("SPIKE_KEEPER_SEALED_FILE", "--sealed-file", null);
 
   /**
-   * What encrypts shards to a machine, or to a key service.
+   * An external program that encrypts shards with a machine-bound key or a key service.
    *
    * @param program run as {@code PROGRAM seal FILE} and {@code PROGRAM open FILE}
-   * @param file holds what is encrypted
+   * @param file holds the ciphertext
    */
   public record Encrypter(Path program, Path file) {}
 
@@ -43,16 +43,19 @@ public record KeeperSettings(ServerSettings common, InetSocketAddress listen, @N
     }
     if (program == null || file == null || !program.startsWith("/") || !file.startsWith("/")) {
       throw new ConfigException(
-          SEALER.variable() + " and " + SEALED.variable() + " go together, both as absolute paths");
+          SEALER.variable() + " and " + SEALED.variable() + " must be set together, and both must be absolute paths");
     }
     return new Encrypter(Path.of(program), Path.of(file));
   }
 
-  /** All that a Keeper can be told. */
+  /** All Keeper settings. */
   public static final Sources.Known KNOWN = new Sources.Known(ServerSetting.commonAnd(LISTEN, HEALTH, SEALER, SEALED),
       "SPIKE_KEEPER_", List.of());
 
-  /** Flags over environment over file; throws with one sentence that names the flag or variable at fault. */
+  /**
+   * Flags override the environment, which overrides the file. An error is one sentence that names the flag or variable
+   * at fault.
+   */
   static KeeperSettings parse(List<String> arguments, Map<String, String> environment) throws ConfigException {
     Sources sources = Sources.of(KNOWN, arguments, environment);
     return new KeeperSettings(ServerSettings.read(sources), ServerSettings.address(sources, LISTEN),

@@ -15,24 +15,24 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The two questions Bootstrap asks of Nexus nodes. Blocking. */
+/** The two requests that Bootstrap sends to Nexus nodes. Blocking. */
 final class NexusProbe implements AutoCloseable {
 
-  /** What the nodes that answer say of the cluster. */
+  /** The cluster's state according to the nodes that respond. */
   enum Health {
     INITIALIZED, UNINITIALIZED, SILENT
   }
 
-  /** The answer of one node to a verify call. */
+  /** One node's response to a verify request. */
   sealed interface Verdict {
 
-    /** It decrypted something: the lower-case hex SHA-256 of it. */
+    /** It decrypted the text; this is the lower-case hex SHA-256 of the plaintext. */
     record Hash(String hex) implements Verdict {}
 
-    /** Its key does not open the text, or it has no key to try. */
+    /** Its key does not decrypt the text, or it has no key. */
     record Failed() implements Verdict {}
 
-    /** No answer, or one that says to come back. */
+    /** No response, or a retryable one. */
     record Later(String why) implements Verdict {}
   }
 
@@ -44,7 +44,7 @@ final class NexusProbe implements AutoCloseable {
     this.http = new PeerHttp(source, roles::isNexus, timeout);
   }
 
-  /** Asks all nodes; one that is initialized outweighs the others. */
+  /** Queries all nodes; one initialized node overrides the others. */
   Health health() throws InterruptedException {
     var health = Health.SILENT;
     for (var node : nodes) {
@@ -62,7 +62,7 @@ final class NexusProbe implements AutoCloseable {
       var answer = http.send(HttpRequest.newBuilder(at(node, Routes.HEALTH)).GET().build());
       return switch (answer.statusCode()) {
         case 501 -> Health.UNINITIALIZED;
-        // SPIKE's own Nexus has no such route: 503 to everything without a root key, 400 with one.
+        // SPIKE's own Nexus has no such route. It returns 503 for everything without a root key, and 400 with one.
         case 400 -> Health.INITIALIZED;
         case 200, 429, 503 -> ClusterCodecs.HEALTH_ANSWER.decode(answer.body()).initialized()
             ? Health.INITIALIZED
@@ -74,7 +74,7 @@ final class NexusProbe implements AutoCloseable {
     }
   }
 
-  /** Asks one node, chosen by {@code attempt}. */
+  /** Queries one node, chosen by {@code attempt}. */
   Verdict verify(int attempt, byte[] nonce, byte[] ciphertext) throws InterruptedException {
     var node = nodes.get(Math.floorMod(attempt, nodes.size()));
     byte[] body = KeeperCodecs.VERIFY_REQUEST.encode(new VerifyRequest(nonce, ciphertext));
@@ -86,9 +86,9 @@ final class NexusProbe implements AutoCloseable {
       }
       return answer.statusCode() == ErrorCode.API_INTERNAL_ERROR.status()
           ? new Verdict.Failed()
-          : new Verdict.Later(node + " answered with status " + answer.statusCode());
+          : new Verdict.Later(node + " responded with status " + answer.statusCode());
     } catch (IOException e) {
-      return new Verdict.Later(node + " cannot be reached: " + reason(e));
+      return new Verdict.Later(node + " is unreachable: " + reason(e));
     }
   }
 
@@ -99,9 +99,9 @@ final class NexusProbe implements AutoCloseable {
       ErrorCode err = answer.err();
       return err == null
           ? new Verdict.Hash(answer.hash())
-          : new Verdict.Later(node + " answered " + err.wire());
+          : new Verdict.Later(node + " responded with " + err.wire());
     } catch (BadMessageException e) {
-      return new Verdict.Later(node + " sent an answer that does not read: " + e.getMessage());
+      return new Verdict.Later(node + " sent a malformed response: " + e.getMessage());
     }
   }
 

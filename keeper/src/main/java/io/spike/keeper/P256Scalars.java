@@ -4,17 +4,18 @@ import java.math.BigInteger;
 import java.util.Arrays;
 
 /**
- * Arithmetic modulo n, the order of P-256, on four 64-bit limbs, least significant first. Time and memory accesses do
- * not depend on the values: no branch, no table, no {@link BigInteger}, whose arrays could not be wiped either.
+ * Constant-time arithmetic modulo n, the order of P-256, on four 64-bit limbs, least significant first. Timing and
+ * memory accesses do not depend on the values: no branches, no tables, and no {@link BigInteger}, whose arrays could
+ * not be wiped either.
  *
- * <p>Products are Montgomery's (CIOS form): Koç, Acar, Kaliski, "Analyzing and Comparing Montgomery Multiplication
- * Algorithms", 1996. Arguments must be below n ({@link #isBelowOrder}); the callers wipe what is secret. Pure functions.
+ * <p>Uses Montgomery multiplication (CIOS form): Koç, Acar, Kaliski, "Analyzing and Comparing Montgomery Multiplication
+ * Algorithms", 1996. Arguments must be below n ({@link #isBelowOrder}); callers wipe secret values. Pure functions.
  */
 final class P256Scalars {
 
   /** Bytes of an encoded scalar, big-endian. */
   static final int BYTES = 32;
-  /** n; public. */
+  /** The group order n; public. */
   static final BigInteger ORDER = new BigInteger("ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551",
       16);
 
@@ -27,7 +28,7 @@ final class P256Scalars {
 
   private P256Scalars() {}
 
-  /** A value that is no secret, in 0..n-1. */
+  /** Converts a public value in 0..n-1. */
   static long[] fromPublic(BigInteger value) {
     long[] limbs = new long[LIMBS];
     for (int i = 0; i < LIMBS; i++) {
@@ -95,7 +96,7 @@ final class P256Scalars {
     return reduceOnce(low, carry);
   }
 
-  /** t += a · factor over five limbs; answers the carry out of the fifth. */
+  /** t += a · factor over five limbs; returns the carry out of the fifth. */
   private static long addProduct(long[] t, long[] a, long factor) {
     long carry = 0;
     for (int j = 0; j < LIMBS; j++) {
@@ -111,7 +112,7 @@ final class P256Scalars {
     return out;
   }
 
-  /** {@code value + carry · 2^256}, known to be below 2n, less n where it is not below n; wipes {@code value}. */
+  /** Reduces {@code value + carry · 2^256}, which must be below 2n, by subtracting n if needed; wipes {@code value}. */
   private static long[] reduceOnce(long[] value, long carry) {
     long[] reduced = new long[LIMBS];
     long borrow = subtract(value, N, reduced);
@@ -124,7 +125,7 @@ final class P256Scalars {
     return reduced;
   }
 
-  /** {@code difference = a - b mod 2^256}; answers the borrow, 0 or 1. */
+  /** {@code difference = a - b mod 2^256}; returns the borrow, 0 or 1. */
   private static long subtract(long[] a, long[] b, long[] difference) {
     long borrow = 0;
     for (int i = 0; i < LIMBS; i++) {

@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * HTTP/1.1 over mTLS to peers of one role, for small idempotent calls. Each new SVID gets a client of its own, since the
- * JDK's knows no age of connections; the one before finishes its requests and ends. Thread-safe.
+ * An HTTP/1.1 mTLS client for small idempotent requests to peers of one role. Each new SVID gets a new JDK client,
+ * since that has no maximum connection age; the previous client finishes its requests and closes. Thread-safe.
  */
 final class PeerHttp implements AutoCloseable {
 
@@ -43,8 +43,8 @@ final class PeerHttp implements AutoCloseable {
 
   /**
    * @param source not closed with this
-   * @param peers the only IDs that may answer
-   * @param timeout from the start of a call to the end of its answer
+   * @param peers the server IDs that are accepted
+   * @param timeout from the start of a request to the end of its response
    */
   PeerHttp(SvidSource source, Predicate<SpiffeId> peers, Duration timeout) {
     this.source = source;
@@ -55,7 +55,7 @@ final class PeerHttp implements AutoCloseable {
     source.onChange(rotation);
   }
 
-  /** The whole answer; throws when there was none in time. A connection that ended under the call is tried once more. */
+  /** Returns the complete response; throws on timeout. Retries once if the connection closes during the request. */
   HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
     try {
       return sendOnce(request);
@@ -68,7 +68,7 @@ final class PeerHttp implements AutoCloseable {
 
   private HttpResponse<byte[]> sendOnce(HttpRequest request) throws IOException, InterruptedException {
     var current = client;
-    // Not sendAsync: it answers through the common pool, where anyone's blocking task could hold us up.
+    // Not sendAsync: it completes on the common pool, where any blocking task could delay us.
     Future<HttpResponse<byte[]>> answer;
     try {
       answer = threads.submit(() -> current.send(request,
@@ -77,9 +77,9 @@ final class PeerHttp implements AutoCloseable {
       throw new IOException("the client is closed", e);
     }
     try {
-      return believed(answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+      return verified(answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException _) {
-      throw new HttpTimeoutException("no answer within " + timeout.toMillis() + " ms");
+      throw new HttpTimeoutException("no response within " + timeout.toMillis() + " ms");
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
     } finally {
@@ -87,12 +87,15 @@ final class PeerHttp implements AutoCloseable {
     }
   }
 
-  /** A connection may outlive the belief it began with; a fresh one is made then. */
-  private HttpResponse<byte[]> believed(HttpResponse<byte[]> answer) throws IOException {
+  /**
+   * Verifies the peer again, since a connection may outlive the trust that it began with; on failure, later calls
+   * reconnect.
+   */
+  private HttpResponse<byte[]> verified(HttpResponse<byte[]> answer) throws IOException {
     try {
       SpiffeId peer = verifier.verifyServer(answer.sslSession().orElseThrow());
       if (!peers.test(peer)) {
-        throw new PeerRefusedException(peer + " is not a peer that may answer");
+        throw new PeerRefusedException(peer + " is not an expected server identity");
       }
       return answer;
     } catch (PeerRefusedException e) {
@@ -115,7 +118,7 @@ final class PeerHttp implements AutoCloseable {
         .followRedirects(HttpClient.Redirect.NEVER).build();
   }
 
-  /** Ends at once, calls under way included. */
+  /** Closes immediately, cancelling requests in progress. */
   @Override
   public void close() {
     source.removeListener(rotation);

@@ -8,19 +8,19 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
 
-/** Asking all Keepers at the same time. A slow one costs its own timeout, never that of the others. */
+/** Queries all Keepers concurrently, so that a slow one does not use up the others' timeouts. */
 final class Readings {
 
-  /** What one Keeper said. */
+  /** One Keeper's response. */
   sealed interface Reading {
 
-    /** Its shard, for the receiver to close. */
+    /** Its shard, which the receiver closes. */
     record Holds(SecretBytes shard) implements Reading {}
 
-    /** It has none. */
+    /** It has no shard. */
     record Empty() implements Reading {}
 
-    /** It could not be asked, or answered nonsense. */
+    /** It was unreachable or sent an invalid response. */
     record Failed(KeeperException failure) implements Reading {}
   }
 
@@ -36,7 +36,7 @@ final class Readings {
     }
   }
 
-  /** Runs {@code task} for index 1..n, one after the other; the answers in that order. */
+  /** Runs {@code task} for indexes 1..n sequentially; returns the results in that order. */
   static <T> List<T> ofEach(KeeperClient keepers, IntFunction<Callable<T>> task) throws InterruptedException {
     var answers = new ArrayList<T>();
     for (int index = 1; index <= keepers.size(); index++) {
@@ -51,7 +51,7 @@ final class Readings {
     return answers;
   }
 
-  /** Runs {@code task} for index 1..n at the same time; the answers in that order. */
+  /** Runs {@code task} for indexes 1..n concurrently; returns the results in that order. */
   static <T> List<T> ofAll(KeeperClient keepers, IntFunction<Callable<T>> task) throws InterruptedException {
     var tasks = new ArrayList<Callable<T>>();
     for (int index = 1; index <= keepers.size(); index++) {

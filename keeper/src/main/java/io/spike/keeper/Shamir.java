@@ -10,11 +10,12 @@ import java.util.List;
 
 /**
  * Shamir's secret sharing over the scalar field of P-256, in SPIKE's share format: a share is f(index) as 32 big-endian
- * bytes, indexes count from 1, the root key is f(0).
+ * bytes, indexes start at 1, and the root key is f(0).
  *
- * <p>Two differences from SPIKE (Go), which derives the coefficients from the root key by SHA-256: ours are random, so
- * that fewer than k shards say nothing about the key even to one who knows its hash; and arithmetic on secrets is
- * constant-time ({@link P256Scalars}). Shares of both kinds combine alike, but never with each other. Pure functions.
+ * <p>There are two differences from SPIKE (Go). It derives the coefficients from the root key with SHA-256, while ours
+ * are random, so fewer than k shards reveal nothing about the key even to someone who knows its hash. And our
+ * arithmetic on secrets is constant-time ({@link P256Scalars}). Both kinds of shares are combined in the same way, but
+ * cannot be mixed. Pure functions.
  */
 public final class Shamir {
 
@@ -28,8 +29,8 @@ public final class Shamir {
   }
 
   /**
-   * A fresh deal for {@code key}, checked once by combining its first shards. Throws {@link IllegalArgumentException}
-   * for a key that {@link #checkKey} refuses or numbers that {@link ShareSet} refuses.
+   * A new share set for {@code key}, checked once by combining its first shards. Throws {@link
+   * IllegalArgumentException} if {@link #checkKey} rejects the key or {@link ShareSet} rejects the numbers.
    */
   public static ShareSet shareSet(SecretBytes key, int threshold, int shares, SecureRandom random) {
     checkKey(key);
@@ -41,7 +42,7 @@ public final class Shamir {
     var shards = shareSet.shards(key);
     try (var again = combine(shards.subList(0, threshold))) {
       if (!key.use(again::matches)) {
-        throw new IllegalStateException("the shards of a new deal do not give its key back");
+        throw new IllegalStateException("the new shards do not reconstruct their key");
       }
     } finally {
       shards.forEach(Shard::close);
@@ -50,13 +51,13 @@ public final class Shamir {
   }
 
   /**
-   * The key under {@code shards}, all of which are used: at least as many as the deal's threshold, of one deal, each
-   * under its own index. Fewer, or a foreign one among them, give a wrong key: the caller must check it. Throws
-   * {@link IllegalArgumentException} for no shard, two with one index, or a value that is not below the order.
+   * Reconstructs the key from all of {@code shards}, which must be at least the threshold, from one share set and
+   * correctly indexed. Too few shards or a foreign one yield a wrong key, so the caller must verify it. Throws {@link
+   * IllegalArgumentException} for an empty collection, a duplicate index, or a value that is not below the order.
    */
   public static SecretBytes combine(Collection<Shard> shards) {
     if (shards.isEmpty()) {
-      throw new IllegalArgumentException("there is no shard to combine");
+      throw new IllegalArgumentException("there are no shards to combine");
     }
     var indexes = new ArrayList<Integer>();
     for (var shard : shards) {
@@ -82,20 +83,20 @@ public final class Shamir {
   /** Throws {@link IllegalArgumentException} unless {@code key} has 32 bytes, big-endian below the order of P-256. */
   public static void checkKey(SecretBytes key) {
     if (key.length() != P256Scalars.BYTES) {
-      throw new IllegalArgumentException("a root key has " + P256Scalars.BYTES + " bytes, not " + key.length());
+      throw new IllegalArgumentException("a root key must be " + P256Scalars.BYTES + " bytes, not " + key.length());
     }
     boolean fits = key.use(Shamir::isBelowOrder);
     if (!fits) {
-      throw new IllegalArgumentException("the root key is not below the order of P-256");
+      throw new IllegalArgumentException("the root key must be less than the P-256 group order");
     }
   }
 
-  /** Whether {@code value} can be a key or a shard at all: 32 bytes below the order. */
+  /** Whether {@code value} is a valid key or shard: 32 bytes, below the order. */
   static boolean isScalar(SecretBytes value) {
     return value.length() == P256Scalars.BYTES && value.use(Shamir::isBelowOrder);
   }
 
-  /** The shard's value times its Lagrange coefficient at 0, which depends on indexes alone and is no secret. */
+  /** The shard's value times its Lagrange coefficient at 0, which depends only on the indexes and is public. */
   private static long[] term(Shard shard, List<Integer> indexes) {
     var numerator = BigInteger.ONE;
     var denominator = BigInteger.ONE;
@@ -111,7 +112,7 @@ public final class Shamir {
       long[] value = P256Scalars.decode(bytes, 0);
       if (!P256Scalars.isBelowOrder(value)) {
         Arrays.fill(value, 0);
-        throw new IllegalArgumentException("shard " + shard.index() + " is not below the order of P-256");
+        throw new IllegalArgumentException("shard " + shard.index() + " must be less than the P-256 group order");
       }
       long[] product = P256Scalars.multiply(value, weight);
       Arrays.fill(value, 0);
@@ -119,7 +120,7 @@ public final class Shamir {
     });
   }
 
-  /** Uniform below the order: draws again where a candidate is not, which happens once in 2^32. */
+  /** Draws uniformly below the order by rejection sampling; one candidate in 2^32 is rejected. */
   private static void drawScalar(SecureRandom random, byte[] target, int offset) {
     byte[] candidate = new byte[P256Scalars.BYTES];
     do {

@@ -3,9 +3,9 @@ package io.spike.keeper;
 import io.spike.store.crypto.SecretBytes;
 
 /**
- * One share of a root key: a point of the deal's polynomial. Closing it closes the value.
+ * One share of a root key: a point on the share set's polynomial. Closing it closes the value.
  *
- * @param index the x coordinate, 1..255, no label: under a wrong index the shard gives a wrong key without a word
+ * @param index the x coordinate, 1..255. It is not just a label: a wrong index silently yields a wrong key
  * @param value f(index) as 32 big-endian bytes
  */
 public record Shard(int index, SecretBytes value) implements AutoCloseable {
@@ -16,7 +16,7 @@ public record Shard(int index, SecretBytes value) implements AutoCloseable {
   /** Checks index and length; throws {@link IllegalArgumentException} with one sentence. */
   public Shard {
     if (index < 1 || index > MAX_INDEX) {
-      throw new IllegalArgumentException("shard index " + index + " is not in 1.." + MAX_INDEX);
+      throw new IllegalArgumentException("shard index " + index + " must be from 1 to " + MAX_INDEX);
     }
     if (value.length() != P256Scalars.BYTES) {
       throw new IllegalArgumentException("shard " + index + " has " + value.length() + " bytes instead of "
@@ -30,7 +30,7 @@ public record Shard(int index, SecretBytes value) implements AutoCloseable {
     value.close();
   }
 
-  /** The index alone. */
+  /** Shows only the index. */
   @Override
   public String toString() {
     return "Shard[" + index + "]";

@@ -21,15 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets the root key back from the Keepers: the way a node unseals without a human.
+ * Reconstructs the root key from the Keepers, so that a node can unseal automatically.
  *
- * <p>With a known deal, a shard counts under the index of the commitment it matches, whichever Keeper sent it, and one
- * that matches none is named and left out. While the root key is rotated there are two, and either gives a key. Before there
- * is a deal, a shard counts under its Keeper's place, and
- * every choice of k shards is a candidate until the caller's check accepts one. A shard that was read is kept
- * between rounds, until its Keeper answers otherwise, so that Keepers need not be up at the same moment.
+ * <p>If the share set is known, a shard gets the index of the commitment that it matches, whichever Keeper sent it; one
+ * that matches none is reported and ignored. During a root key rotation there are two share sets, and either yields a
+ * key. Before any share set is recorded, a shard gets its Keeper's index, and every combination of k shards is tried
+ * until the caller's check accepts one. A fetched shard is kept across rounds until its Keeper responds differently, so
+ * Keepers need not be up at the same time.
  *
- * <p>Thread-safe; one round at a time. {@link #close()} zeroes what was collected.
+ * <p>Thread-safe; one round at a time. {@link #close()} zeroes the collected shards.
  */
 public final class ShardCollector implements AutoCloseable {
 
@@ -41,17 +41,17 @@ public final class ShardCollector implements AutoCloseable {
   private final int threshold;
   private final Supplier<List<ShareCommitments>> shareSets;
   private final KeeperReports reports;
-  /** By root epoch, then by the Keeper's place; before there is a deal the epoch is 0. */
+  /** By root epoch, then by Keeper index; the epoch is 0 before any share set is recorded. */
   private final Map<Integer, Map<Integer, SecretBytes>> held = new TreeMap<>();
   private final Semaphore hurried = new Semaphore(0);
   private volatile int rounds;
   private volatile @Nullable Instant next;
 
   /**
-   * @param keepers stays with the caller
-   * @param threshold k while no deal is known
-   * @param shareSets those of the applied state that open it, the current one first, asked at each round; none before
-   *     initialization
+   * @param keepers the caller keeps ownership
+   * @param threshold k while no share set is known
+   * @param shareSets supplies the share sets that unseal the applied state, current first; called each round; empty
+   *     before initialization
    */
   public ShardCollector(KeeperClient keepers, int threshold, Supplier<List<ShareCommitments>> shareSets) {
     this.keepers = keepers;
@@ -61,10 +61,10 @@ public final class ShardCollector implements AutoCloseable {
   }
 
   /**
-   * How the collection goes.
+   * The progress of the collection.
    *
-   * @param rounds how often all Keepers were asked
-   * @param next when they are asked again; empty outside of {@link #collect}'s pauses
+   * @param rounds how often all Keepers were queried
+   * @param next when they are queried next; present only while {@link #collect} backs off
    * @param keepers one per Keeper, index 1 first
    */
   public record Status(int rounds, Optional<Instant> next, List<KeeperReport> keepers) {}
@@ -75,10 +75,10 @@ public final class ShardCollector implements AutoCloseable {
   }
 
   /**
-   * Asks until {@code check} accepts a key, pausing 0.5 s and then twice as long each time, up to 10 s.
+   * Retries until {@code check} accepts a key, with exponential backoff from 0.5 s to 10 s.
    *
-   * @param check looks at a candidate without keeping or closing it
-   * @return the accepted key, for the caller to close
+   * @param check tests a candidate without keeping or closing it
+   * @return the accepted key, which the caller closes
    */
   public SecretBytes collect(Predicate<SecretBytes> check) throws InterruptedException {
     long retries = 0;
@@ -96,12 +96,12 @@ public final class ShardCollector implements AutoCloseable {
     }
   }
 
-  /** Ends the present pause of {@link #collect}, because something has changed. */
+  /** Ends the current backoff of {@link #collect}, because something has changed. */
   public void hurry() {
     hurried.release();
   }
 
-  /** One round, as {@link #collect}; empty when it gave no key. */
+  /** Runs one round of {@link #collect}; empty if it yields no key. */
   public synchronized Optional<SecretBytes> attempt(Predicate<SecretBytes> check) throws InterruptedException {
     rounds++;
     List<ShareCommitments> known = shareSets.get();
@@ -133,7 +133,7 @@ public final class ShardCollector implements AutoCloseable {
     return key;
   }
 
-  /** A Keeper that holds a shard of either deal holds one. */
+  /** A Keeper counts as holding a shard if it holds one of either share set. */
   private static List<KeeperReport> better(List<KeeperReport> current, List<KeeperReport> other) {
     var merged = new ArrayList<KeeperReport>();
     for (int i = 0; i < current.size(); i++) {
@@ -184,8 +184,11 @@ public final class ShardCollector implements AutoCloseable {
       if (index.isPresent()) {
         shards.putIfAbsent(index.getAsInt(), new Shard(index.getAsInt(), value));
       } else if (latest.get(place - 1).state() == KeeperState.HOLDS_SHARD) {
-        latest.set(place - 1, KeeperReport.wrong(keepers, place, "keeper " + place + " at " + keepers.address(place)
-            + " holds a shard that is not of the deal of root epoch " + Integer.toUnsignedString(known.rootEpoch())));
+        latest.set(place - 1,
+            KeeperReport.wrong(keepers, place,
+                "Keeper " + place + " at " + keepers.address(place)
+                    + " holds a shard that does not belong to the share set of root epoch "
+                    + Integer.toUnsignedString(known.rootEpoch())));
       }
     });
     return List.copyOf(shards.values());
@@ -198,7 +201,7 @@ public final class ShardCollector implements AutoCloseable {
         shards.add(new Shard(place, value));
       } else if (latest.get(place - 1).state() == KeeperState.HOLDS_SHARD) {
         latest.set(place - 1, KeeperReport.wrong(keepers, place,
-            "keeper " + place + " at " + keepers.address(place) + " holds bytes that are no shard"));
+            "Keeper " + place + " at " + keepers.address(place) + " holds a malformed shard"));
       }
     });
     return shards;
@@ -210,7 +213,7 @@ public final class ShardCollector implements AutoCloseable {
     }
     var key = tried(shards.subList(0, needed), check);
     if (key.isEmpty()) {
-      LOG.error("{} shards match their commitments and do not give the root key", needed);
+      LOG.error("{} shards match their commitments but do not reconstruct the root key", needed);
     }
     return key;
   }
@@ -241,7 +244,7 @@ public final class ShardCollector implements AutoCloseable {
     }
   }
 
-  /** What was collected of a deal that opens nothing any more, or before there was one. */
+  /** Discards shards of obsolete share sets, and those collected before any share set was known. */
   private void forgetAllBut(List<ShareCommitments> known) {
     held.entrySet().removeIf(ofEpoch -> {
       boolean gone = known.isEmpty()

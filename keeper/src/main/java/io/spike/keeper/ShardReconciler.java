@@ -15,14 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader's duty to the Keepers: give each its shard, read it back, and go on looking after them. The verdict is always
- * the commitment's, on what the Keeper itself returned. Thread-safe; one pass at a time.
+ * The leader's periodic task for the Keepers: gives each its shard, reads it back and keeps monitoring it. A Keeper's
+ * state is always determined by checking the shard that it returns against the commitment. Thread-safe; one pass at a
+ * time.
  *
- * <p>While a new deal goes out beside an old one, each Keeper must hold a shard of both, and they are given them one Keeper
- * after the other, so that at every moment enough of them hold shards of one deal; one that has a single slot, as SPIKE's has,
- * is given the new shard alone, and only while each other one holds one of either.
+ * <p>While a new share set is distributed alongside an old one, each Keeper must hold a shard of both. Keepers are
+ * updated one at a time, so that enough of them always hold shards of one share set. A Keeper with a single slot, such
+ * as SPIKE's, gets only the new shard, and only while every other Keeper holds a shard of either set.
  *
- * <p>Shards exist only during a pass that hands some out. Other deals take a new instance.
+ * <p>Shards are in memory only during a pass that distributes some. Use a new instance for other share sets.
  */
 public final class ShardReconciler implements AutoCloseable {
 
@@ -32,7 +33,7 @@ public final class ShardReconciler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ShardReconciler.class);
 
   private final KeeperClient keepers;
-  private final List<Dealt> shareSets;
+  private final List<Distribution> shareSets;
   private final int kept;
   private final Duration again;
   private final KeeperReports reports;
@@ -40,25 +41,25 @@ public final class ShardReconciler implements AutoCloseable {
   private boolean closed;
 
   /**
-   * A deal whose shards Keepers are to hold.
+   * A share set whose shards the Keepers should hold.
    *
-   * @param commitments what the applied state commits to
-   * @param shards evaluates the deal again, index 1 first; its result is closed by who asked. An empty list when the key is
-   *     gone
+   * @param commitments the commitments in the applied state
+   * @param shards recomputes the shards, index 1 first, which the caller closes; an empty list if the key is gone
    */
-  public record Dealt(ShareCommitments commitments, Supplier<List<Shard>> shards) {}
+  public record Distribution(ShareCommitments commitments, Supplier<List<Shard>> shards) {}
 
   /**
-   * @param keepers stays with the caller; throws {@link IllegalArgumentException} unless there are as many as shards
-   * @param shareSets oldest first: one, or two while the second goes out beside the first
-   * @param kept root epoch of a deal whose shards Keepers may go on holding beside the one of {@code deals}, 0 for none
-   * @param again how often {@link #start} gives every Keeper its shard whatever it holds, as SPIKE does
+   * @param keepers the caller keeps ownership; throws {@link IllegalArgumentException} unless there is one per shard
+   * @param shareSets oldest first: one, or two while the second is distributed alongside the first
+   * @param kept root epoch of another share set whose shards Keepers may keep in addition to that of {@code shareSets},
+   *     0 for none
+   * @param again how often {@link #start} unconditionally resends every shard, as SPIKE does
    */
-  public ShardReconciler(KeeperClient keepers, List<Dealt> shareSets, int kept, Duration again) {
-    for (Dealt dealt : shareSets) {
-      if (keepers.size() != dealt.commitments.shards().size()) {
-        throw new IllegalArgumentException("there are " + keepers.size() + " keepers configured, but the deal has "
-            + dealt.commitments.shards().size() + " shards");
+  public ShardReconciler(KeeperClient keepers, List<Distribution> shareSets, int kept, Duration again) {
+    for (Distribution distribution : shareSets) {
+      if (keepers.size() != distribution.commitments.shards().size()) {
+        throw new IllegalArgumentException("found " + keepers.size() + " configured Keepers, but the share set has "
+            + distribution.commitments.shards().size() + " shards");
       }
     }
     this.keepers = keepers;
@@ -68,17 +69,17 @@ public final class ShardReconciler implements AutoCloseable {
     this.reports = new KeeperReports(keepers, LOG);
   }
 
-  /** For one deal, beside which Keepers hold nothing. */
-  public ShardReconciler(KeeperClient keepers, Dealt shareSet, Duration again) {
+  /** For a single share set; Keepers keep no other shard. */
+  public ShardReconciler(KeeperClient keepers, Distribution shareSet, Duration again) {
     this(keepers, List.of(shareSet), HeldShards.UNNAMED, again);
   }
 
   /**
-   * Why a second deal must not go out beside the first, one clause; empty when it may. Where a Keeper holds one shard, as
-   * SPIKE's does, giving it the new one takes the old one away. With 2k - 1 Keepers there are k of one deal at every moment
-   * nevertheless.
+   * Why a second share set must not be distributed alongside the first, in one clause; empty if it may. On a
+   * single-slot Keeper, such as SPIKE's, the new shard replaces the old one. With 2k - 1 Keepers, k of them still hold
+   * shards of the same set at all times.
    *
-   * @param threshold k of both
+   * @param threshold k of both sets
    */
   public static Optional<String> faultOfTwoDeals(KeeperClient keepers, int threshold) throws InterruptedException {
     if (keepers.size() >= 2 * threshold - 1) {
@@ -92,34 +93,38 @@ public final class ShardReconciler implements AutoCloseable {
     }
     return single.isEmpty()
         ? Optional.empty()
-        : Optional.of("keepers " + String.join(", ", single) + " cannot be asked, or hold no two shards at once: with "
-            + threshold + " of " + keepers.size() + " shards a rotation could leave the cluster without a root key");
+        : Optional.of("Keepers " + String.join(", ", single)
+            + " are unreachable or cannot hold two shards at once; with a threshold of " + threshold + " of "
+            + keepers.size() + " shards, a rotation could lose the root key");
   }
 
-  /** Counts wrong shards on from where another care of the same Keepers left off, so that no step of a rotation forgets them. */
+  /**
+   * Continues the wrong-shard counts of an earlier reconciler for the same Keepers, so that they survive the steps of a
+   * rotation.
+   */
   public void countOnFrom(ShardReconciler before) {
     reports.countOnFrom(before.reports);
   }
 
-  /** The newest report of each Keeper, index 1 first; never blocks. */
+  /** The latest report of each Keeper, index 1 first; never blocks. */
   public List<KeeperReport> status() {
     return reports.all();
   }
 
   /**
-   * One clause for each Keeper that returned a wrong shard since this care, or the one before it, began, repaired since or not;
-   * never blocks.
+   * One clause for each Keeper that returned a wrong shard to this reconciler or its predecessor, even if repaired
+   * since; never blocks.
    */
   public List<String> wrongShards() {
     return reports.wrongShards();
   }
 
-  /** Gives every Keeper its shard, whatever it holds, and reads it back; true when all hold theirs. */
+  /** Unconditionally sends every Keeper its shard and reads it back; true if all hold theirs. */
   public synchronized boolean distribute() throws InterruptedException {
     return handOut(this::give);
   }
 
-  /** Reads every Keeper back, and gives those that hold none or a wrong one their shard; true when all hold theirs. */
+  /** Reads every Keeper's shard and resends those that are missing or wrong; true if all hold theirs. */
   public synchronized boolean inspect() throws InterruptedException {
     pass(this::look);
     boolean repair = reports.all().stream().anyMatch(ShardReconciler::needsItsShard);
@@ -135,7 +140,7 @@ public final class ShardReconciler implements AutoCloseable {
   private boolean handOut(Gift gift) throws InterruptedException {
     List<List<Shard>> all = new ArrayList<>();
     try {
-      shareSets.forEach(dealt -> all.add(dealt.shards.get()));
+      shareSets.forEach(distribution -> all.add(distribution.shards.get()));
       return pass(index -> gift.to(index, all));
     } finally {
       all.forEach(shards -> shards.forEach(Shard::close));
@@ -143,8 +148,8 @@ public final class ShardReconciler implements AutoCloseable {
   }
 
   /**
-   * Inspects now and every {@link #PERIOD} on a thread of its own, and gives out all shards again now and then, until closed.
-   * Does nothing the second time.
+   * Starts a thread that inspects now and every {@link #PERIOD}, and periodically resends all shards, until closed. A
+   * second call does nothing.
    */
   public void start() {
     start(PERIOD);
@@ -170,7 +175,7 @@ public final class ShardReconciler implements AutoCloseable {
         Thread.sleep(period);
       }
     } catch (InterruptedException _) {
-      LOG.debug("keepers are no longer looked after by this node");
+      LOG.debug("this node stopped monitoring the Keepers");
     }
   }
 
@@ -181,8 +186,8 @@ public final class ShardReconciler implements AutoCloseable {
       }
       inspect();
     } catch (RuntimeException e) {
-      // The next round starts from nothing; Keepers without anyone to look after them would be worse.
-      LOG.error("looking after the keepers failed", e);
+      // The next round starts from scratch; leaving the Keepers unmonitored would be worse.
+      LOG.error("Keeper shard reconciliation failed", e);
     }
   }
 
@@ -193,11 +198,11 @@ public final class ShardReconciler implements AutoCloseable {
     return reports.allHold();
   }
 
-  /** The worst that is to be said of its shards. */
+  /** The worst state among the Keeper's shards. */
   private KeeperReport look(int index) throws InterruptedException {
     KeeperReport worst = KeeperReport.of(keepers, index, KeeperState.HOLDS_SHARD);
-    for (Dealt dealt : wanted(index)) {
-      KeeperReport report = look(index, dealt.commitments);
+    for (Distribution distribution : wanted(index)) {
+      KeeperReport report = look(index, distribution.commitments);
       if (report.state() != KeeperState.HOLDS_SHARD) {
         worst = report;
       }
@@ -205,8 +210,8 @@ public final class ShardReconciler implements AutoCloseable {
     return worst;
   }
 
-  /** The deals of which a Keeper can hold a shard at once. */
-  private List<Dealt> wanted(int index) throws InterruptedException {
+  /** The share sets whose shards this Keeper can hold at the same time. */
+  private List<Distribution> wanted(int index) throws InterruptedException {
     return shareSets.size() > 1 && !keepers.hasTwoSlots(index) ? List.of(shareSets.getLast()) : shareSets;
   }
 
@@ -214,7 +219,7 @@ public final class ShardReconciler implements AutoCloseable {
     return switch (Readings.read(keepers, index, shareSet.rootEpoch())) {
       case Reading.Holds(var shard) -> {
         try (shard) {
-          yield authorize(index, shareSet, shard);
+          yield evaluate(index, shareSet, shard);
         }
       }
       case Reading.Empty _ -> KeeperReport.of(keepers, index, KeeperState.EMPTY);
@@ -227,10 +232,11 @@ public final class ShardReconciler implements AutoCloseable {
       return look(index);
     }
     try {
-      for (Dealt dealt : wanted(index)) {
-        List<Shard> shards = all.get(shareSets.indexOf(dealt));
+      for (Distribution distribution : wanted(index)) {
+        List<Shard> shards = all.get(shareSets.indexOf(distribution));
         if (!shards.isEmpty()) {
-          keepers.contribute(index, shards.get(index - 1).value(), dealt.commitments.rootEpoch(), beside(dealt));
+          keepers.contribute(index, shards.get(index - 1).value(), distribution.commitments.rootEpoch(),
+              beside(distribution));
         }
       }
     } catch (KeeperException e) {
@@ -240,8 +246,8 @@ public final class ShardReconciler implements AutoCloseable {
   }
 
   /**
-   * With one slot, the new shard takes the old one's place: not while another Keeper holds neither, for with 2k - 1 that hold
-   * one there are k of one deal, and with fewer there may not be.
+   * With one slot, the new shard replaces the old one. That is unsafe while another Keeper holds neither: 2k - 1
+   * Keepers with a shard guarantee k of one share set, but fewer do not.
    */
   private boolean mayGiveUpWhatItHolds(int index) throws InterruptedException {
     if (wanted(index).size() == shareSets.size()) {
@@ -254,7 +260,7 @@ public final class ShardReconciler implements AutoCloseable {
       case HOLDS_SHARD -> {
       }
       default -> {
-        // What it holds is not known.
+        // Its shard is unknown.
         return false;
       }
     }
@@ -266,31 +272,32 @@ public final class ShardReconciler implements AutoCloseable {
     return true;
   }
 
-  private boolean holds(int index, Dealt dealt) throws InterruptedException {
-    return look(index, dealt.commitments).state() == KeeperState.HOLDS_SHARD;
+  private boolean holds(int index, Distribution distribution) throws InterruptedException {
+    return look(index, distribution.commitments).state() == KeeperState.HOLDS_SHARD;
   }
 
-  private int beside(Dealt dealt) {
-    return shareSets.stream().filter(other -> other != dealt).map(other -> other.commitments.rootEpoch()).findFirst()
+  private int beside(Distribution distribution) {
+    return shareSets.stream().filter(other -> other != distribution).map(other -> other.commitments.rootEpoch())
+        .findFirst()
         .orElse(kept);
   }
 
-  private KeeperReport authorize(int index, ShareCommitments shareSet, SecretBytes shard) {
+  private KeeperReport evaluate(int index, ShareCommitments shareSet, SecretBytes shard) {
     var match = shareSet.indexOf(shard);
     if (match.isPresent() && match.getAsInt() == index) {
       return KeeperReport.of(keepers, index, KeeperState.HOLDS_SHARD);
     }
-    String name = "keeper " + index + " at " + keepers.address(index);
+    String name = "Keeper " + index + " at " + keepers.address(index);
     return KeeperReport.wrong(keepers, index, match.isPresent()
         ? name + " holds shard " + match.getAsInt() + " instead of its own"
-        : name + " holds a shard that is not of this deal");
+        : name + " holds a shard from a different share set");
   }
 
   private static boolean needsItsShard(KeeperReport report) {
     return report.state() == KeeperState.EMPTY || report.state() == KeeperState.WRONG_SHARD;
   }
 
-  /** Stops looking after the Keepers; what they hold stays with them. Does not wait for a pass under way. */
+  /** Stops monitoring; the Keepers keep their shards. Does not wait for a pass in progress. */
   @Override
   public void close() {
     synchronized (reports) {

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One way of sharing a root key: f(x) = key + c1·x + ... + c(k-1)·x^(k-1) modulo the order of P-256. With the key it
- * gives the same shards again at any time, so it is enough to keep the coefficients. They are as secret as a
- * shard: with them any single shard gives the key. Thread-safe; {@link #close()} zeroes the coefficients.
+ * One sharing of a root key: f(x) = key + c1·x + ... + c(k-1)·x^(k-1) modulo the order of P-256. The key and the
+ * coefficients reproduce the same shards at any time, so only the coefficients are stored. They are as secret as a
+ * shard: with them, any single shard reveals the key. Thread-safe; {@link #close()} zeroes the coefficients.
  */
 public final class ShareSet implements AutoCloseable {
 
@@ -17,15 +17,17 @@ public final class ShareSet implements AutoCloseable {
   private final SecretBytes coefficients;
 
   /**
-   * Takes over {@code coefficients}: c1..c(k-1), 32 big-endian bytes each. Throws {@link IllegalArgumentException},
-   * leaving them open, unless 1 ≤ threshold ≤ shares ≤ 255 and each coefficient is below the order.
+   * Takes ownership of {@code coefficients}: c1..c(k-1), 32 big-endian bytes each. Throws {@link
+   * IllegalArgumentException}, without closing them, unless 1 ≤ threshold ≤ shares ≤ 255 and each coefficient is below
+   * the order.
    */
   public ShareSet(int threshold, int shares, SecretBytes coefficients) {
     if (shares < 1 || shares > Shard.MAX_INDEX) {
-      throw new IllegalArgumentException("the number of shares, " + shares + ", is not in 1.." + Shard.MAX_INDEX);
+      throw new IllegalArgumentException(
+          "the number of shares is " + shares + ", but must be from 1 to " + Shard.MAX_INDEX);
     }
     if (threshold < 1 || threshold > shares) {
-      throw new IllegalArgumentException("the threshold, " + threshold + ", is not in 1.." + shares);
+      throw new IllegalArgumentException("the threshold is " + threshold + ", but must be from 1 to " + shares);
     }
     if (coefficients.length() != (threshold - 1) * P256Scalars.BYTES) {
       throw new IllegalArgumentException("a threshold of " + threshold + " needs " + (threshold - 1)
@@ -37,7 +39,7 @@ public final class ShareSet implements AutoCloseable {
         boolean fits = P256Scalars.isBelowOrder(limbs);
         Arrays.fill(limbs, 0);
         if (!fits) {
-          throw new IllegalArgumentException("coefficient " + c + " is not below the order of P-256");
+          throw new IllegalArgumentException("coefficient " + c + " must be less than the P-256 group order");
         }
       }
       return null;
@@ -47,7 +49,7 @@ public final class ShareSet implements AutoCloseable {
     this.coefficients = coefficients;
   }
 
-  /** How many shards give the key. */
+  /** The number of shards needed to reconstruct the key. */
   public int threshold() {
     return threshold;
   }
@@ -57,12 +59,14 @@ public final class ShareSet implements AutoCloseable {
     return shares;
   }
 
-  /** c1..c(k-1), 32 big-endian bytes each; empty for a threshold of 1. Owned by this deal: do not close. */
+  /** c1..c(k-1), 32 big-endian bytes each; empty for a threshold of 1. Owned by this share set: do not close. */
   public SecretBytes coefficients() {
     return coefficients;
   }
 
-  /** All shards of {@code key} in this deal, index 1 first; the caller closes them. See {@link Shamir#checkKey}. */
+  /**
+   * All shards of {@code key} in this share set, index 1 first; the caller closes them. See {@link Shamir#checkKey}.
+   */
   public List<Shard> shards(SecretBytes key) {
     Shamir.checkKey(key);
     var shards = new ArrayList<Shard>();
@@ -100,9 +104,9 @@ public final class ShareSet implements AutoCloseable {
     coefficients.close();
   }
 
-  /** Numbers only. */
+  /** Shows only the counts. */
   @Override
   public String toString() {
-    return "Deal[" + threshold + " of " + shares + "]";
+    return "ShareSet[" + threshold + " of " + shares + "]";
   }
 }

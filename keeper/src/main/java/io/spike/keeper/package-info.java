@@ -1,4 +1,4 @@
-/** Shards: Shamir, the keeper server, the keeper client, unseal. */
+/** Root key shards: Shamir's secret sharing, the Keeper server and client, bootstrap and unsealing. */
 @NullMarked
 package io.spike.keeper;
 

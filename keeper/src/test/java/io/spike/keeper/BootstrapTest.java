@@ -58,17 +58,17 @@ class BootstrapTest {
       byte[] before = shard(1);
       assertThat(run(force)).isEqualTo(Outcome.ALREADY_INITIALIZED);
       assertThat(shard(1)).isEqualTo(before);
-      assertThat(progress).last().isEqualTo("already initialized, nothing changed");
+      assertThat(progress).last().isEqualTo("already initialized; nothing was changed");
     }
   }
 
   @Test
   void whatAnUnfinishedRunLeftIsRefusedByNameAndReplacedByForce() throws Exception {
     nexus.answerWith(VerifyingNexus.Mood.LATER);
-    failsAs(Kind.UNREACHABLE, () -> runFor(Duration.ofMillis(500), false), "repeat with --force");
+    failsAs(Kind.UNREACHABLE, () -> runFor(Duration.ofMillis(500), false), "retry with --force");
     byte[] left = shard(1);
     nexus.answerWith(VerifyingNexus.Mood.HONEST);
-    failsAs(Kind.CONFLICT, () -> run(false), "keeper 1 at " + Lab.address(keepers.getFirst()), "--force");
+    failsAs(Kind.CONFLICT, () -> run(false), "Keeper 1 at " + Lab.address(keepers.getFirst()), "--force");
     assertThat(shard(1)).isEqualTo(left);
     assertThat(nexus.isInitialized()).isFalse();
     assertThat(run(true)).isEqualTo(Outcome.INITIALIZED);
@@ -97,13 +97,13 @@ class BootstrapTest {
   @Test
   void aForcedRunAgainstKeepersThatNexusHasTakenUpIsRefused() throws Exception {
     lab.client(lab.nexus(), Lab.addresses(keepers)).contribute(1, Lab.filled(3), false);
-    failsAs(Kind.CONFLICT, () -> run(true), "keeper 1", "cannot replace");
+    failsAs(Kind.CONFLICT, () -> run(true), "Keeper 1", "cannot replace");
   }
 
   @Test
   void aRunWhoseKeyWasOvertakenByAnotherIsVoid() throws Exception {
     nexus.answerWith(VerifyingNexus.Mood.OVERTAKEN);
-    failsAs(Kind.CONFLICT, () -> run(false), "another root key");
+    failsAs(Kind.CONFLICT, () -> run(false), "a different root key");
   }
 
   @Test
@@ -111,7 +111,7 @@ class BootstrapTest {
     var addresses = Lab.addresses(keepers);
     var run = bootstrap(own, addresses, List.of(nexus.address()), 3, Lab.TIMEOUT, false);
     keepers.get(1).close();
-    failsAs(Kind.UNREACHABLE, run::run, "keeper 2", "repeat with --force");
+    failsAs(Kind.UNREACHABLE, run::run, "Keeper 2", "retry with --force");
     assertThat(nexus.isInitialized()).isFalse();
     keepers.set(1, lab.keeperAt(addresses.get(1).getPort()));
     assertThat(run(true)).isEqualTo(Outcome.INITIALIZED);
@@ -120,7 +120,7 @@ class BootstrapTest {
   @Test
   void aWrongHashIsFatalAtOnce() throws Exception {
     nexus.answerWith(VerifyingNexus.Mood.WRONG_HASH);
-    failsAs(Kind.WRONG_HASH, () -> run(false), "another text");
+    failsAs(Kind.WRONG_HASH, () -> run(false), "wrong verification hash");
   }
 
   @Test
@@ -143,7 +143,7 @@ class BootstrapTest {
     var addresses = Lab.addresses(keepers);
     var nodes = List.of(nexus.address());
     failsAs(Kind.CONFIGURATION, () -> bootstrap(own, addresses, nodes, 5, Lab.TIMEOUT, false).run(),
-        "3 keepers configured for 5 shards");
+        "3 Keepers for 5 shards");
     failsAs(Kind.CONFIGURATION, () -> bootstrap(own, addresses, List.of(), 3, Lab.TIMEOUT, false).run(),
         "no Nexus address");
     failsAs(Kind.WRONG_ROLE, () -> bootstrap(lab.nexus(), addresses, nodes, 3, Lab.TIMEOUT, false).run(),

@@ -77,7 +77,7 @@ class KeeperMainTest {
     }
     // No mistake in the settings, after which a service manager does not try again. No DNS is asked for an empty label.
     assertThat(failure(FAILED, "--listen", "no..host:1")).isEqualTo(
-        "spike keeper: --listen names the host 'no..host', which has no address\n");
+        "spike keeper: --listen contains host 'no..host', which cannot be resolved\n");
     registrations.setEveryone(SpiffeId.parse("spiffe://spike.ist/spike/nexus"));
     assertThat(failure(FAILED)).contains("spike keeper: the Workload API").contains("spiffe://spike.ist/spike/nexus");
     Files.delete(directory.resolve("api.sock"));

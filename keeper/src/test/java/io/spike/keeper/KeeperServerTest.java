@@ -95,7 +95,7 @@ class KeeperServerTest {
       var answer = Lab.post(nexus, base, route, "{}");
       assertThat(answer.statusCode()).as(route).isEqualTo(400);
       assertThat(answer.body()).as(route).isEqualTo(BAD);
-      assertThat(answer.headers().firstValue("X-Spike-Message")).hasValue("there is no route POST " + route);
+      assertThat(answer.headers().firstValue("X-Spike-Message")).hasValue("unknown route POST " + route);
     }
     var get = nexus.send(HttpRequest.newBuilder(base.resolve(SHARD)).build(), HttpResponse.BodyHandlers.ofString());
     assertThat(get.statusCode()).isEqualTo(400);

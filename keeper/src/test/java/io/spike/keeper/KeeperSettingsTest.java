@@ -63,13 +63,14 @@ class KeeperSettingsTest {
   void whatIsWrongIsNamed() {
     refused("unknown flag '--lisen'", MIN, "--lisen", ":1");
     refused("unknown flag 'start'", MIN, "start");
-    refused("flag --listen needs a value", MIN, "--listen");
-    refused("flag --listen is given twice", MIN, "--listen", ":1", "--listen=:2");
-    refused("--listen is 'localhost:', which is not :port or host:port", MIN, "--listen", "localhost:");
-    refused("--listen is ':70000', which is not :port or host:port", MIN, "--listen=:70000");
-    refused("SPIKE_KEEPER_HEALTH_PORT is 'x', which is not :port or host:port",
+    refused("flag --listen requires a value", MIN, "--listen");
+    refused("flag --listen is given more than once", MIN, "--listen", ":1", "--listen=:2");
+    refused("--listen is 'localhost:'; expected :port or host:port", MIN, "--listen", "localhost:");
+    refused("--listen is ':70000'; expected :port or host:port", MIN, "--listen=:70000");
+    refused("SPIKE_KEEPER_HEALTH_PORT is 'x'; expected :port or host:port",
         Map.of("SPIKE_KEEPER_HEALTH_PORT", "x"));
-    refused("SPIKE_SPIFFE_SOURCE_TIMEOUT: 'soon' is not a duration", Map.of("SPIKE_SPIFFE_SOURCE_TIMEOUT", "soon"));
+    refused("SPIKE_SPIFFE_SOURCE_TIMEOUT: 'soon' is not a valid duration",
+        Map.of("SPIKE_SPIFFE_SOURCE_TIMEOUT", "soon"));
     refused("SPIKE_DEVELOPMENT is 'yes', not true or false", Map.of("SPIKE_DEVELOPMENT", "yes"));
     refused("SPIKE_SYSTEM_LOG_LEVEL is 'loud', not DEBUG, INFO, WARN or ERROR",
         Map.of("SPIKE_SYSTEM_LOG_LEVEL", "loud"));
@@ -77,8 +78,8 @@ class KeeperSettingsTest {
         Map.of("SPIFFE_ENDPOINT_SOCKET", "unix:///s", "SPIKE_TRUST_ROOT_NEXUS", "a.b,,c.d"));
   }
 
-  private static void refused(String sentence, Map<String, String> environment, String... arguments) {
+  private static void refused(String message, Map<String, String> environment, String... arguments) {
     assertThatThrownBy(() -> KeeperSettings.parse(List.of(arguments), environment)).isInstanceOf(ConfigException.class)
-        .hasMessageStartingWith(sentence);
+        .hasMessageStartingWith(message);
   }
 }

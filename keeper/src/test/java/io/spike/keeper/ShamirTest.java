@@ -90,16 +90,16 @@ class ShamirTest {
   void shardsThatCannotBeCombinedAreRefusedByName() {
     var one = new Shard(1, SecretBytes.random(32, RANDOM));
     assertThatIllegalArgumentException().isThrownBy(() -> Shamir.combine(List.of()))
-        .withMessage("there is no shard to combine");
+        .withMessage("there are no shards to combine");
     assertThatIllegalArgumentException().isThrownBy(() -> Shamir.combine(List.of(one, one)))
         .withMessage("shard 1 is given twice");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Shamir.combine(List.of(new Shard(2, SecretBytes.copyOf(ORDER)))))
-        .withMessage("shard 2 is not below the order of P-256");
+        .withMessage("shard 2 must be less than the P-256 group order");
     assertThatIllegalArgumentException().isThrownBy(() -> new Shard(0, SecretBytes.copyOf(new byte[32])))
-        .withMessage("shard index 0 is not in 1..255");
+        .withMessage("shard index 0 must be from 1 to 255");
     assertThatIllegalArgumentException().isThrownBy(() -> new Shard(256, SecretBytes.copyOf(new byte[32])))
-        .withMessage("shard index 256 is not in 1..255");
+        .withMessage("shard index 256 must be from 1 to 255");
     assertThatIllegalArgumentException().isThrownBy(() -> new Shard(3, SecretBytes.copyOf(new byte[31])))
         .withMessage("shard 3 has 31 bytes instead of 32");
   }
@@ -110,17 +110,17 @@ class ShamirTest {
         var large = SecretBytes.copyOf(ORDER);
         var shortKey = SecretBytes.copyOf(new byte[31])) {
       assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(key, 4, 3, RANDOM))
-          .withMessage("the threshold, 4, is not in 1..3");
+          .withMessage("the threshold is 4, but must be from 1 to 3");
       assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(key, 0, 3, RANDOM))
-          .withMessage("the threshold, 0, is not in 1..3");
+          .withMessage("the threshold is 0, but must be from 1 to 3");
       assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(key, 1, 256, RANDOM))
-          .withMessage("the number of shares, 256, is not in 1..255");
+          .withMessage("the number of shares is 256, but must be from 1 to 255");
       assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(large, 2, 3, RANDOM))
-          .withMessage("the root key is not below the order of P-256");
+          .withMessage("the root key must be less than the P-256 group order");
       assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(shortKey, 2, 3, RANDOM))
-          .withMessage("a root key has 32 bytes, not 31");
+          .withMessage("a root key must be 32 bytes, not 31");
       assertThatIllegalArgumentException().isThrownBy(() -> new ShareSet(2, 3, large))
-          .withMessage("coefficient 1 is not below the order of P-256");
+          .withMessage("coefficient 1 must be less than the P-256 group order");
       assertThatIllegalArgumentException().isThrownBy(() -> new ShareSet(3, 3, key));
     }
   }
@@ -138,7 +138,7 @@ class ShamirTest {
   @Test
   void nothingSecretIsPrinted() {
     try (var key = Shamir.newKey(RANDOM); var shareSet = Shamir.shareSet(key, 2, 3, RANDOM)) {
-      assertThat(shareSet).hasToString("Deal[2 of 3]");
+      assertThat(shareSet).hasToString("ShareSet[2 of 3]");
       assertThat(shareSet.shards(key).get(1)).hasToString("Shard[2]");
     }
   }

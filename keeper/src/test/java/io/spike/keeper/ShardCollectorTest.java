@@ -48,7 +48,7 @@ class ShardCollectorTest {
       assertThat(isKey(found)).isTrue();
       assertThat(states(collector)).containsExactly(KeeperState.HOLDS_SHARD, KeeperState.EMPTY,
           KeeperState.HOLDS_SHARD, KeeperState.UNREACHABLE);
-      assertThat(collector.status().keepers().get(3).detail()).contains("keeper 4").contains("cannot be reached");
+      assertThat(collector.status().keepers().get(3).detail()).contains("Keeper 4").contains("is unreachable");
     }
   }
 
@@ -62,7 +62,7 @@ class ShardCollectorTest {
       assertThat(collector.attempt(this::isKey)).isEmpty();
       assertThat(states(collector)).containsExactly(KeeperState.WRONG_SHARD, KeeperState.HOLDS_SHARD,
           KeeperState.HOLDS_SHARD, KeeperState.UNREACHABLE);
-      assertThat(collector.status().keepers().getFirst().detail()).contains("keeper 1").contains("root epoch 1");
+      assertThat(collector.status().keepers().getFirst().detail()).contains("Keeper 1").contains("root epoch 1");
       give(1, shards.get(0));
       assertThat(collector.attempt(this::isKey)).isPresent();
     }

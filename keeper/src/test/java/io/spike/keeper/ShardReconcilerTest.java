@@ -49,7 +49,7 @@ class ShardReconcilerTest {
     try (var first = care()) {
       assertThat(first.distribute()).isTrue();
     }
-    var old = new ShardReconciler.Dealt(commitments, () -> shareSet.shards(key));
+    var old = new ShardReconciler.Distribution(commitments, () -> shareSet.shards(key));
     var fresh = secondShareSet();
     var next = fresh.commitments();
     restart(1);
@@ -84,7 +84,7 @@ class ShardReconcilerTest {
     var single = lab.opened(new SingleSlotKeeper(lab));
     var mixed = lab.client(lab.nexus(), List.of(single.address(), Lab.address(keepers.get(1)),
         Lab.address(keepers.get(2))));
-    var old = new ShardReconciler.Dealt(commitments, () -> shareSet.shards(key));
+    var old = new ShardReconciler.Distribution(commitments, () -> shareSet.shards(key));
     var fresh = secondShareSet();
     try (var first = new ShardReconciler(mixed, old, NEVER)) {
       assertThat(first.distribute()).isTrue();
@@ -106,7 +106,7 @@ class ShardReconcilerTest {
     var slots = List.of(lab.opened(new SingleSlotKeeper(lab)), lab.opened(new SingleSlotKeeper(lab)),
         lab.opened(new SingleSlotKeeper(lab)));
     var single = lab.client(lab.nexus(), slots.stream().map(SingleSlotKeeper::address).toList());
-    var old = new ShardReconciler.Dealt(commitments, () -> shareSet.shards(key));
+    var old = new ShardReconciler.Distribution(commitments, () -> shareSet.shards(key));
     var fresh = secondShareSet();
     try (var first = new ShardReconciler(single, old, NEVER)) {
       assertThat(first.distribute()).isTrue();
@@ -138,17 +138,17 @@ class ShardReconcilerTest {
     assertThat(ShardReconciler.faultOfTwoDeals(mixed, 2)).as("2k - 1 Keepers").isEmpty();
     assertThat(ShardReconciler.faultOfTwoDeals(client, 3)).as("two slots each").isEmpty();
     assertThat(ShardReconciler.faultOfTwoDeals(mixed, 3))
-        .hasValue("keepers 1, 3 cannot be asked, or hold no two shards at"
-            + " once: with 3 of 3 shards a rotation could leave the cluster without a root key");
+        .hasValue("Keepers 1, 3 are unreachable or cannot hold two shards at"
+            + " once; with a threshold of 3 of 3 shards, a rotation could lose the root key");
   }
 
-  private ShardReconciler.Dealt secondShareSet() throws Exception {
+  private ShardReconciler.Distribution secondShareSet() throws Exception {
     var nextKey = lab.opened(Shamir.newKey(Lab.RANDOM));
     var nextShareSet = lab.opened(Shamir.shareSet(nextKey, 2, 3, Lab.RANDOM));
     var shards = nextShareSet.shards(nextKey);
     var next = ShareCommitments.of(Lab.CLUSTER_ID, 2, 2, shards.stream().map(Shard::value).toList());
     shards.forEach(Shard::close);
-    return new ShardReconciler.Dealt(next, () -> nextShareSet.shards(nextKey));
+    return new ShardReconciler.Distribution(next, () -> nextShareSet.shards(nextKey));
   }
 
   private void holdsEverywhere(int epoch, ShareCommitments expected) throws Exception {
@@ -185,13 +185,13 @@ class ShardReconcilerTest {
       assertThat(care.inspect()).isTrue();
       assertThat(evaluations).hasValue(2);
       assertThat(care.wrongShards()).as("named although it is repaired").containsExactly(
-          "keeper 2 at " + client.address(2) + " returned a wrong shard once");
+          "Keeper 2 at " + client.address(2) + " returned a wrong shard once");
       try (var next = care()) {
         next.countOnFrom(care);
         client.contribute(2, shareSet.shards(key).get(2).value(), false);
         assertThat(next.inspect()).isTrue();
         assertThat(next.wrongShards()).as("counted on").containsExactly(
-            "keeper 2 at " + client.address(2) + " returned a wrong shard 2 times");
+            "Keeper 2 at " + client.address(2) + " returned a wrong shard 2 times");
         assertThat(next.status()).extracting(KeeperReport::wrongShards).containsExactly(0, 2, 0);
       }
       try (var read = client.shard(2).orElseThrow()) {
@@ -207,13 +207,13 @@ class ShardReconcilerTest {
       assertThat(care.distribute()).isFalse();
       assertThat(states(care)).containsExactly(KeeperState.HOLDS_SHARD, KeeperState.UNREACHABLE,
           KeeperState.HOLDS_SHARD);
-      assertThat(care.status().get(1).detail()).contains("keeper 2");
+      assertThat(care.status().get(1).detail()).contains("Keeper 2");
     }
   }
 
   @Test
   void withoutTheKeyCareOnlyReports() throws Exception {
-    try (var care = new ShardReconciler(client, new ShardReconciler.Dealt(commitments, List::of), NEVER)) {
+    try (var care = new ShardReconciler(client, new ShardReconciler.Distribution(commitments, List::of), NEVER)) {
       assertThat(care.inspect()).isFalse();
       assertThat(care.distribute()).isFalse();
       assertThat(states(care)).containsOnly(KeeperState.EMPTY);
@@ -236,8 +236,8 @@ class ShardReconcilerTest {
   void aDealOfAnotherSizeThanTheKeepersIsRefused() {
     var two = lab.client(lab.nexus(), List.of(URI.create("https://a:1"), URI.create("https://b:1")));
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new ShardReconciler(two, new ShardReconciler.Dealt(commitments, List::of), NEVER))
-        .withMessage("there are 2 keepers configured, but the deal has 3 shards");
+        .isThrownBy(() -> new ShardReconciler(two, new ShardReconciler.Distribution(commitments, List::of), NEVER))
+        .withMessage("found 2 configured Keepers, but the share set has 3 shards");
   }
 
   @Test
@@ -254,7 +254,7 @@ class ShardReconcilerTest {
   }
 
   private ShardReconciler care(Duration again) {
-    return new ShardReconciler(client, new ShardReconciler.Dealt(commitments, () -> {
+    return new ShardReconciler(client, new ShardReconciler.Distribution(commitments, () -> {
       evaluations.incrementAndGet();
       return shareSet.shards(key);
     }), again);

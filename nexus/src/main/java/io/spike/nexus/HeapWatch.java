@@ -12,28 +12,28 @@ import java.util.function.Consumer;
 import javax.management.NotificationEmitter;
 
 /**
- * Says when the Java heap is nearly full. Names of secrets are kept there, so it grows with them, and a collector that finds next to
- * nothing to free takes all processors again and again, without an error that would end the process.
+ * Warns when the Java heap is nearly full. Secret names live on the heap, so it grows with them. A collector that frees
+ * almost nothing keeps all processors busy without ever raising an error that ends the process.
  */
 final class HeapWatch {
 
   private static final double NEARLY_FULL = 0.9;
-  /** The JVM tells of every collection; a log wants to know now and then. */
+  /** The minimum time between warnings; the JVM reports every collection. */
   private static final Duration PAUSE = Duration.ofMinutes(10);
   private static final long MIB = 1 << 20;
 
   private HeapWatch() {}
 
-  /** Calls {@code warning} with one sentence while the heap is nearly full, every ten minutes, until the process ends. */
+  /** Calls {@code warning} at most every ten minutes while the heap is nearly full, until the process ends. */
   static void start(Consumer<String> warning) {
     start(NEARLY_FULL, warning);
   }
 
-  /** The same from another part of the heap on. */
+  /** As above, with the threshold given as a fraction of the heap. */
   static void start(double part, Consumer<String> warning) {
     ManagementFactory.getMemoryPoolMXBeans().stream()
         .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isCollectionUsageThresholdSupported())
-        // What outlives collections is in the largest.
+        // Long-lived objects are in the largest pool.
         .max(Comparator.comparingLong(pool -> pool.getUsage().getMax())).ifPresent(pool -> watch(pool, part, warning));
   }
 
@@ -45,13 +45,15 @@ final class HeapWatch {
       if (notification.getType().equals(MemoryNotificationInfo.MEMORY_COLLECTION_THRESHOLD_EXCEEDED)
           && now - next.get() >= 0) {
         next.set(now + PAUSE.toNanos());
-        warning.accept(sentence(pool.getCollectionUsage()));
+        warning.accept(message(pool.getCollectionUsage()));
       }
     }, null, null);
   }
 
-  private static String sentence(MemoryUsage left) {
-    return "the Java heap is nearly full: collections leave " + left.getUsed() / MIB + " of " + left.getMax() / MIB
-        + " MiB, and will take more and more of the processors; give this node more (-Xmx in SPIKE_JVM_OPTIONS, --heap of 'spike dev')";
+  private static String message(MemoryUsage left) {
+    return "the Java heap is nearly full: usage after garbage collection is " + left.getUsed() / MIB + " of "
+        + left.getMax() / MIB
+        + " MiB, so garbage collection will use more and more CPU; increase the heap (-Xmx in "
+        + "SPIKE_JVM_OPTIONS, or --heap for 'spike dev')";
   }
 }

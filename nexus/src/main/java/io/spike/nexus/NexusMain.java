@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
-/** {@code spike nexus}: a Nexus node as a process of its own. */
+/** {@code spike nexus}: runs a Nexus node as its own process. */
 public final class NexusMain extends ServerProcess<NexusConfig> {
 
   private NexusMain() {
@@ -49,12 +49,12 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
       log.info(config.roles().description(role));
     }
     if (config.lite()) {
-      log.info("serves the cipher alone (SPIKE_NEXUS_BACKEND_STORE=lite)");
+      log.info("serving only the cipher API (SPIKE_NEXUS_BACKEND_STORE=lite)");
     }
     if (config.backendNotApplicable()) {
       log.warn(
-          "SPIKE_NEXUS_BACKEND_STORE is '{}', which is not applicable here: this node keeps secrets in its replicated"
-              + " store, encrypted",
+          "ignoring SPIKE_NEXUS_BACKEND_STORE='{}': this node always keeps secrets encrypted in its "
+              + "replicated store",
           config.backendStore());
     }
   }
@@ -66,7 +66,7 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
       throw new IOException(tooSmall.get());
     }
     MemoryBudget.PROCESS.warning().ifPresent(log::warn);
-    // Ratis' Netty speaks through java.util.logging.
+    // Ratis' Netty logs through java.util.logging.
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
     AuditStream told = AuditStream.toStandardOutput(config.auditResources());

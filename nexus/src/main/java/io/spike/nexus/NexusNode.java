@@ -88,14 +88,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One Nexus node, from its data directory to its HTTP port. Started in this order: store, Raft, HTTP, the loops that
- * unseal and look after Keepers; closed in the other. Thread-safe.
+ * One Nexus node, from its data directory to its HTTP port. Starts the store, Raft, HTTP, and the unseal and Keeper
+ * loops in that order, and closes them in reverse. Thread-safe.
  */
 public final class NexusNode implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(NexusNode.class);
   private static final Duration MAX_RAFT_CONNECTION = Duration.ofMinutes(15);
-  private static final Duration HAND_OVER = Duration.ofSeconds(3);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
 
   private final StartedComponents parts;
   private final EventStore store;
@@ -108,12 +108,12 @@ public final class NexusNode implements AutoCloseable {
   private final Optional<PlainServer> health;
 
   /**
-   * Starts a node; a leader and the root key may be found later. Where its files are damaged it heals them first, and then
-   * this waits for as long as it needs other nodes for that.
+   * Starts a node without waiting for a leader or the root key. Damaged files are repaired first, which blocks for as
+   * long as other nodes are needed.
    *
-   * @param identity stays with the caller
-   * @param told hears of every answered request
-   * @throws IOException with one sentence that names the directory, file or address at fault; nothing runs then
+   * @param identity not closed by the node
+   * @param told receives every completed request
+   * @throws IOException naming the directory, file or address at fault; nothing is left running
    */
   public static NexusNode start(NexusConfig config, SvidSource identity, AuditStream told) throws IOException {
     return start(config, identity, told, settings -> settings);
@@ -138,7 +138,7 @@ public final class NexusNode implements AutoCloseable {
     String id = identity.current().id().toString();
     RaftSettings settings = adjusted.apply(raftSettings(config, identity));
 
-    // The store, healed first where it is damaged.
+    // The store, repaired first if it is damaged.
     refuseTakenPorts(config);
     RaftNode.refuseForeign(settings);
     // Recovery can take long, and a liveness probe must not kill the node meanwhile.
@@ -156,7 +156,7 @@ public final class NexusNode implements AutoCloseable {
 
     AuditIndex index = parts.add(store.auditIndex(directory(config, "audit"), Grants.owners(store)));
 
-    // Raft, and what reads and writes through it.
+    // Raft, and the readers and writers that use it.
     Comparisons comparisons = new Comparisons(self.name(), () -> raft().members(),
         ThreadLocalRandom.current().nextLong(), () -> store.state().raft().index());
     store.log().compareWith(comparisons::reached);
@@ -165,13 +165,13 @@ public final class NexusNode implements AutoCloseable {
     raft = parts.add(RaftNode.start(settings, store.replica(), identity,
         config.roles()::isNexus, () -> state.facts().encode(), candidates));
     state.locate(parts.add(new PeerStatusCache(raft)));
-    // What is derived from the log beside it. It is told of nothing any more before Raft, and so the log, closes.
+    // Projections. They stop receiving entries before Raft, and with it the log, closes.
     parts.add(store.projections()).add(index);
     Reader reader = new Reader(store, deadline -> raft.confirmRead(raft.shortenWithoutQuorum(deadline)), clock);
     Writer writer = new Writer(store,
         (proposal, deadline) -> raft.submit(proposal, raft.shortenWithoutQuorum(deadline)), clock, reader::confirm);
 
-    // Records of what was denied and answered.
+    // Denial and access records.
     Denials denials = parts.add(new Denials(store, writer, clock, self.name(), id, directory(config, "journal")));
     journal = parts.add(Journal.open(directory(config, "journal"), clock,
         tenant -> store.log().accesses(tenant, self.name()).start()));
@@ -186,7 +186,7 @@ public final class NexusNode implements AutoCloseable {
     HoldersShards holders = parts.add(new HoldersShards(store, raft, reader, writer, id));
     Restoration restoration = parts.add(new Restoration(store, raft, reader, writer, holders));
 
-    // What the node does by itself from here on.
+    // Periodic tasks.
     parts.add(new CheckpointTask(store, raft, clock, id));
     RootRotations rotations = new RootRotations(store, writer, keepers, config.threshold(), clock,
         config.rootRotationInterval(), id);
@@ -206,7 +206,7 @@ public final class NexusNode implements AutoCloseable {
     parts.add(new IndexCompactionTask(index, config.erasureInterval()));
     parts.add(new ComparisonTask(store, raft, comparisons, clock, pace(config.comparison())));
 
-    // What it tells of itself.
+    // Status and metrics.
     state.attach(new NodeState.Parts(() -> Optional.of(raft.status()), unsealing::reason,
         restoration::progress, erasing::obstacle,
         () -> Stream.of(comparisons.dispute(), task.wrongShards(), zones.warning(), disk.warning())
@@ -218,7 +218,7 @@ public final class NexusNode implements AutoCloseable {
     BackupSpool backups = BackupSpool.in(directory(config, "backup"), store, settings.freeSpaceMin());
     BackupTask backupTask = parts.add(new BackupTask(store, raft, backups, config.backups()));
 
-    // What it serves.
+    // Services.
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
     Authorizer authorizer = new Authorizer(config.roles(), policies(config), grants);
     NodeContext node = new NodeContext(config, id, store, raft, reader, writer, clock,
@@ -248,7 +248,7 @@ public final class NexusNode implements AutoCloseable {
       metrics.answered(line);
     }, state, reader::confirm);
 
-    // The ports, last: now others may ask.
+    // Open the ports last, when everything is ready for requests.
     http = parts.add(MtlsServer
         .start(MtlsServer.Settings.of("nexus", config.bind(), identity, _ -> true, Limits.MAX_BODY_BYTES),
             router));
@@ -257,17 +257,17 @@ public final class NexusNode implements AutoCloseable {
         : Optional.of(parts.add(MtlsServer.start(MtlsServer.Settings
             .of("nexus-vault", config.logins().vaultBind(), identity, _ -> true, Limits.MAX_BODY_BYTES)
             .withStrangers(), router.beside(List.of(vault)))));
-    // Ends before the port does, which waits for all answers.
+    // Closed before the port, which waits for all responses to finish.
     parts.add(secrets.watches());
     parts.add(probes.attach(state, metrics));
   }
 
-  /** In lite mode roles alone decide, as in SPIKE, which has no policies there. */
+  /** In lite mode only roles decide, as in SPIKE, which has no policies in that mode. */
   private Authorizer.PolicyLookup policies(NexusConfig config) {
     return config.lite() ? (_, _, _) -> Optional.empty() : store::allowing;
   }
 
-  /** Found out behind Raft, it would have cost the other nodes a member that comes and goes, perhaps their leader. */
+  /** Checked before Raft starts: a member that joins and then exits could cost the other nodes their leader. */
   private static void refuseTakenPorts(NexusConfig config) throws IOException {
     ListenAddress.refuseTaken(config.bind());
     if (config.logins().vaultBind() != null) {
@@ -294,34 +294,36 @@ public final class NexusNode implements AutoCloseable {
     try {
       Files.createDirectories(config.dataDirectory());
     } catch (IOException e) {
-      throw new IOException("data directory " + config.dataDirectory() + " cannot be used: " + e, e);
+      throw new IOException("cannot use data directory " + config.dataDirectory() + ": " + e, e);
     }
     return directory;
   }
 
-  /** SVIDs are renewed at half their life: a connection, with half its age as grace, must end before the rest is over. */
+  /**
+   * SVIDs are renewed at half their lifetime. A connection, plus half its age as grace, must close within the other
+   * half.
+   */
   private static Duration quarterLife(SvidSource identity) {
     X509Certificate svid = identity.current().chain().getFirst();
     long quarter = (svid.getNotAfter().getTime() - svid.getNotBefore().getTime()) / 4;
     return Duration.ofMillis(Math.clamp(quarter, Duration.ofSeconds(1).toMillis(), MAX_RAFT_CONNECTION.toMillis()));
   }
 
-  /** The HTTP port in use, also when 0 was asked for. */
+  /** The bound HTTP port, also when port 0 was configured. */
   public int port() {
     return http.port();
   }
 
-  /** The port for Vault's clients without a certificate; empty when there is none. */
+  /** The port for Vault clients without a certificate; empty if disabled. */
   public Optional<Integer> vaultPort() {
     return vaultHttp.map(MtlsServer::port);
   }
 
-  /** The port of the plain connector; empty when there is none. */
+  /** The plain HTTP port; empty if disabled. */
   public Optional<Integer> healthPort() {
     return health.map(PlainServer::port);
   }
 
-  /** What the node knows about itself. */
   public NodeState state() {
     return state;
   }
@@ -346,7 +348,7 @@ public final class NexusNode implements AutoCloseable {
     return raft;
   }
 
-  /** Hands leadership over, finishes the requests under way, then stops everything; idempotent. */
+  /** Transfers leadership, finishes requests in flight, then stops everything. Idempotent. */
   @Override
   public void close() {
     transferLeadership();
@@ -356,9 +358,9 @@ public final class NexusNode implements AutoCloseable {
   private void transferLeadership() {
     if (raft.status().role() == io.spike.raft.model.Role.LEADER) {
       try {
-        raft.transferLeadership(null, HAND_OVER).join();
+        raft.transferLeadership(null, TRANSFER_TIMEOUT).join();
       } catch (RuntimeException e) {
-        LOG.debug("leadership was not handed over", e);
+        LOG.debug("leadership transfer failed", e);
       }
     }
   }

@@ -5,20 +5,20 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What runs of a node, to be closed in the other order. Not thread-safe. */
+/** A node's running components, closed in reverse order. Not thread-safe. */
 final class StartedComponents implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(StartedComponents.class);
 
   private final Deque<AutoCloseable> parts = new ArrayDeque<>();
 
-  /** Takes over a part that has just started; returns it. */
+  /** Takes ownership of a started component and returns it. */
   <T extends AutoCloseable> T add(T part) {
     parts.push(part);
     return part;
   }
 
-  /** Closes the newest first, each whatever becomes of the others; idempotent. */
+  /** Closes all components, newest first, even if some fail. Idempotent. */
   @Override
   public void close() {
     while (!parts.isEmpty()) {

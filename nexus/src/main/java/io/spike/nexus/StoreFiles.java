@@ -7,7 +7,7 @@ import io.spike.store.log.Replica;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A node's store as Raft may have to heal it. */
+/** A node's store files, as Raft sees them for repair. */
 record StoreFiles(Path directory) implements ReplicaFiles<EventStore> {
 
   @Override

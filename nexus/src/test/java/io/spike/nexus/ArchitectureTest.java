@@ -113,8 +113,9 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule NO_RATIS_NO_ROCKSDB_NO_SPIFFE_LIBRARY = noClasses().should().dependOnClassesThat()
-      .resideInAnyPackage("org.apache.ratis..", "org.rocksdb..", "io.spiffe..", "io.grpc..", "com.google.protobuf..",
-          "io.spike.raft.*..");
+      .resideInAnyPackage("org.apache.ratis..", "org.rocksdb..", "io.spiffe..", "io.grpc..", "com.google.protobuf..")
+      .orShould().dependOnClassesThat(
+          resideInAPackage("io.spike.raft.*..").and(not(resideInAPackage("io.spike.raft.model"))));
 
   /** A node without a bucket then loads none of it. */
   @ArchTest

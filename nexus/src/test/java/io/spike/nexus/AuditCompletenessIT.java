@@ -151,8 +151,8 @@ class AuditCompletenessIT {
       query | {'node':'nexus1'}                    | node must be one of
       query | {'actor':'web'}                      | actor must be a SPIFFE ID
       query | {'from':9,'to':8}                    | from (9) must not be after to (8)
-      query | {'path':'a','prefix':'b'}            | path must begin with prefix
-      query | {'tenant':'a','path':'tenants/b/x'}  | the path is in tenant b
+      query | {'path':'a','prefix':'b'}            | path must start with prefix
+      query | {'tenant':'a','path':'tenants/b/x'}  | the path belongs to tenant b
       query | {'until':'1970-01-01T00:00:00Z'}     | until must be after
       uses  | {'actor':'web'}                      | actor must be a SPIFFE ID
       uses  | {'since':'2026-01-02T00:00:00Z','until':'2026-01-01T00:00:00Z'} | since must be before until

@@ -47,12 +47,14 @@ class AuditIndexRebuildIT {
 
   private static AuditPage ask(AuditTrail trail, TestCluster cluster) throws Exception {
     Authorizer authorizer = new Authorizer(cluster.roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty());
-    Permissions rights = new Permissions(authorizer,
+    Permissions permissions = new Permissions(authorizer,
         new Access(Principal.of(cluster.roles, SpiffeId.parse(TestCluster.SUPERUSER)),
             Operation.AUDIT_QUERY, ""),
         "");
-    return trail.query(new Call(rights, "asks", ReadMode.DEFAULT, Call.deadlineFromNow()), new AuditQuery(null, "", "",
-        FOLDER, "", "", "", "", "", null, null, 0, 0, "", 0, "")).value();
+    return trail
+        .query(new Call(permissions, "asks", ReadMode.DEFAULT, Call.deadlineFromNow()), new AuditQuery(null, "", "",
+            FOLDER, "", "", "", "", "", null, null, 0, 0, "", 0, ""))
+        .value();
   }
 
   @Test
@@ -69,7 +71,7 @@ class AuditIndexRebuildIT {
       for (int i = 0; i < 2; i++) {
         assertThatThrownBy(() -> ask(trail, cluster)).isInstanceOfSatisfying(Failure.class,
             e -> assertThat(e.reason()).isEqualTo(Reason.LAGGING))
-            .hasMessageMatching("the audit index is being built: [1-9][0-9]* entries are left");
+            .hasMessageMatching("the audit index is being built: [1-9][0-9]* entries remaining; retry later");
         feed(index, store, store.state().sequence() - SECRETS / 2);
       }
 

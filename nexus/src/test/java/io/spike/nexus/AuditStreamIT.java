@@ -55,7 +55,7 @@ class AuditStreamIT {
     stranger.post("/v1/store/secrets?action=get", "{\"path\":\"audited/denied\"}");
 
     assertThat(awaited(cluster, "audited/denied", 1)).singleElement().asString().contains("\"State\":\"audit-errored\"",
-        "\"Err\":\"access_unauthorized: secret get is not allowed to " + TestCluster.STRANGER + "/audited: ",
+        "\"Err\":\"access_unauthorized: secret get denied for " + TestCluster.STRANGER + "/audited: ",
         "\"Status\":401", "\"Rule\":\"\"");
   }
 

@@ -261,7 +261,8 @@ class AuditTrailIT {
     for (String route : List.of(QUERY, "/v1/audit/uses", "/v1/audit/unused", "/v1/acl/simulate")) {
       Answer refused = node.post(route, "{}", asOf);
       assertThat(refused.status()).as(route).isEqualTo(400);
-      assertThat(refused.header("X-Spike-Message")).as(route).startsWith("this question is answered as of now alone");
+      assertThat(refused.header("X-Spike-Message")).as(route)
+          .startsWith("this audit query supports only the current state");
     }
     assertThat(node.post("/v1/audit/why", "{\"reference\":\"x\"}", asOf).status()).isEqualTo(400);
     assertThat(node.post("/v1/audit/who-can", "{\"path\":\"trail/replayed\"}", asOf).status()).isEqualTo(200);

@@ -100,14 +100,14 @@ class BackupIT {
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1,
         Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_NEXUS_BACKUP_INTERVAL", "1s",
             "SPIKE_NEXUS_BACKUP_KEEP", "2"))) {
-      TestCluster.await("one is proven", () -> status(cluster).contains("\"backup\":\"proven 2"));
+      TestCluster.await("one is proven", () -> status(cluster).contains("\"backup\":\"verified 2"));
       TestCluster.await("older ones go", () -> {
         String[] names = Objects.requireNonNull(target.toFile().list());
         return names.length == 4 && Arrays.stream(names).filter(name -> name.endsWith(".proven")).count() == 2;
       });
       Path aside = data.resolve("aside");
       Files.move(target, aside);
-      TestCluster.await("a target that refuses is told", () -> status(cluster).contains(target + " is not there"));
+      TestCluster.await("a target that refuses is told", () -> status(cluster).contains(target + " does not exist"));
       write(cluster, "backup/refused", "goes on");
       Files.move(aside, target);
       TestCluster.await("it works again", () -> !status(cluster).contains(target.toString()));
@@ -119,13 +119,13 @@ class BackupIT {
     Path target = Files.createDirectory(data.resolve("target"));
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1,
         Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_NEXUS_BACKUP_INTERVAL", "24h"))) {
-      TestCluster.await("one is proven", () -> status(cluster).contains("\"backup\":\"proven 2"));
+      TestCluster.await("one is proven", () -> status(cluster).contains("\"backup\":\"verified 2"));
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/rotate", "{\"key\":\"root\"}").status())
           .isEqualTo(200);
       assertThat(status(cluster)).contains("keep the old recovery shards");
       shards(cluster);
       TestCluster.await("a new one is proven", () -> status(cluster).contains("1 older backup needs"));
-      assertThat(status(cluster)).contains("\"backup\":\"proven 2").doesNotContain("WARNING");
+      assertThat(status(cluster)).contains("\"backup\":\"verified 2").doesNotContain("WARNING");
       try (Stream<Path> files = Files.list(target);
           InputStream newest = Files.newInputStream(
               files.filter(file -> file.toString().endsWith(".backup")).max(Comparator.naturalOrder()).orElseThrow())) {
@@ -142,7 +142,8 @@ class BackupIT {
       Files.delete(data.resolve("nexus-1/backup"));
       Answer answer = cluster.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
       assertThat(answer.status()).isEqualTo(503);
-      assertThat(answer.header("X-Spike-Message")).isEqualTo("this node's disk does not take a backup");
+      assertThat(answer.header("X-Spike-Message"))
+          .isEqualTo("cannot write the backup to this node's disk; check the disk, or use another node");
     }
   }
 

@@ -169,6 +169,6 @@ class CipherRotationIT {
     assertThat(rotate(0, "No").status()).isEqualTo(400);
     Answer drops = pilot(0).post(ROTATE, "{\"key\":\"cipher\",\"dropOldRecovery\":true}");
     assertThat(drops.status()).isEqualTo(400);
-    assertThat(drops.header("X-Spike-Message")).isEqualTo("dropOldRecovery is for the root key alone");
+    assertThat(drops.header("X-Spike-Message")).isEqualTo("dropOldRecovery applies only to root key rotation");
   }
 }

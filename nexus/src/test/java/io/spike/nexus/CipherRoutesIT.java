@@ -117,7 +117,7 @@ class CipherRoutesIT {
     for (Answer answer : new Answer[]{pilot.octets(DECRYPT, blob), pilot.post(DECRYPT, decrypt(1, blob))}) {
       assertAnswer(answer, 400, "{\"plaintext\":null,\"err\":\"api_bad_request\"}");
       assertThat(answer.header("X-Spike-Message"))
-          .startsWith("ciphertext must be at most 65552 bytes, its tag included");
+          .startsWith("ciphertext must be at most 65552 bytes, including its tag");
     }
     assertAnswer(pilot.octets(ENCRYPT, new byte[3 << 20]), 400, failed);
   }
@@ -247,6 +247,6 @@ class CipherRoutesIT {
     Answer ofRoot = pilot.post(IMPORT, "{\"key\":\"" + base64(root) + "\"}");
     assertAnswer(ofRoot, 400, no + "api_bad_request\"}");
     assertThat(ofRoot.header("X-Spike-Message"))
-        .isEqualTo("key is this cluster's root key, which the cipher never uses");
+        .isEqualTo("key is this cluster's root key and cannot be imported as a cipher key");
   }
 }

@@ -129,7 +129,7 @@ class ClosedTenantIT {
   @Test
   void aGrantHasAReasonAndAnEndAndShowsToTheTenantsAuditor(TestCluster cluster) throws Exception {
     assertThat(superuser.post(GRANTS, "{\"name\":\"vaulted\",\"seconds\":60}").header("X-Spike-Message"))
-        .startsWith("reason must be said");
+        .startsWith("reason is required");
     assertThat(superuser.post(GRANTS, "{\"name\":\"vaulted\",\"reason\":\"x\",\"seconds\":86401}").status())
         .isEqualTo(400);
     assertThat(pilot.post(GRANTS, "{\"name\":\"vaulted\",\"reason\":\"x\",\"seconds\":1}").status()).isEqualTo(401);

@@ -94,7 +94,7 @@ class ClusterSealIT {
       Answer refused = pilot(cluster, 0).post(UNSEAL, "{}");
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.header("X-Spike-Reason")).isEqualTo("sealed");
-      assertThat(refused.header("X-Spike-Message")).contains("the Keepers do not give the root key");
+      assertThat(refused.header("X-Spike-Message")).contains("cannot reconstruct the root key from the Keepers");
       assertThat(cluster.node(0).state().seal()).isEqualTo(SealState.SEALED_BY_OPERATOR);
     }
   }

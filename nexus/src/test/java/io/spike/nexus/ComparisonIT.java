@@ -46,15 +46,15 @@ class ComparisonIT {
       put(cluster, sound, "after");
       await("the corrupted node fences itself", () -> cluster.halts().containsKey(corrupted));
       assertThat(cluster.halts().get(corrupted))
-          .contains("node nexus-" + (corrupted + 1) + " is fenced: its state as of position 1.")
-          .endsWith(" differs, and 2 of 3 members agree without it");
+          .contains("node nexus-" + (corrupted + 1) + " is fenced: its state at position 1.")
+          .endsWith(" differs, while 2 of 3 members agree with each other");
       assertThat(directory.resolve("nexus-" + (corrupted + 1)).resolve("raft/fence")).isNotEmptyFile();
       assertThat(cluster.leader()).isNotEqualTo(corrupted);
       for (int i = 0; i < 5; i++) {
         put(cluster, sound, "later-" + i);
       }
-      await("the others say so", () -> status(cluster, sound).contains("no answer; its state as of position 1."));
-      assertThat(status(cluster, sound)).contains("differs from what the majority holds, so it fences itself");
+      await("the others say so", () -> status(cluster, sound).contains("no response; its state at position 1."));
+      assertThat(status(cluster, sound)).contains("differs from the majority, so it will fence itself");
       assertThat(cluster.halts()).containsOnlyKeys(corrupted);
       assertThatItComesBack(cluster, corrupted, sound);
     }
@@ -80,7 +80,7 @@ class ComparisonIT {
       cluster.start(corrupted);
       // Nobody writes: what lies there is compared all the same.
       await("the corrupted node fences itself", () -> cluster.halts().containsKey(corrupted));
-      assertThat(cluster.halts().get(corrupted)).contains("is fenced: its rows from ", " differ, and 2 of 3 members");
+      assertThat(cluster.halts().get(corrupted)).contains("is fenced: its rows of ", " differ, while 2 of 3 members");
       put(cluster, sound, "after");
       assertThat(cluster.halts()).containsOnlyKeys(corrupted);
 
@@ -126,9 +126,9 @@ class ComparisonIT {
       }
       put(cluster, leader, "after");
       for (int i : List.of(leader, follower, third)) {
-        await("node " + i + " says so", () -> status(cluster, i).contains("nodes differ in state as of position 1."));
+        await("node " + i + " says so", () -> status(cluster, i).contains("nodes disagree on state at position 1."));
       }
-      assertThat(status(cluster, third)).contains("none has a majority: nexus-1 against nexus-2 against nexus-3");
+      assertThat(status(cluster, third)).contains("there is no majority: nexus-1 versus nexus-2 versus nexus-3");
       put(cluster, leader, "much-later");
       assertThat(cluster.halts()).isEmpty();
     }

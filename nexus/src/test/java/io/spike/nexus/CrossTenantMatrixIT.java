@@ -51,7 +51,7 @@ class CrossTenantMatrixIT {
   private static final int AT_ONCE = 120;
 
   /** What Vault's clients ask about one secret, and the list that it is in, in an order in which each finds what it needs. */
-  private static final List<PeerRpc> VAULT = List.of(vault(Operation.SECRET_GET, "GET data/FOLDERdb"),
+  private static final List<Query> VAULT = List.of(vault(Operation.SECRET_GET, "GET data/FOLDERdb"),
       vault(Operation.SECRET_PUT, "POST data/FOLDERdb"), vault(Operation.SECRET_NAMES, "LIST metadata/FOLDER"),
       vault(Operation.SECRET_METADATA, "GET metadata/FOLDERdb"),
       vault(Operation.SECRET_TERMS, "POST metadata/FOLDERdb"),
@@ -61,7 +61,7 @@ class CrossTenantMatrixIT {
   private RawHttps superuser;
 
   /** What can be asked of each tenant. */
-  private record PeerRpc(Operation operation, String text, Asking asking) {
+  private record Query(Operation operation, String text, Asking asking) {
 
     private interface Asking {
       Answer ask(String tenant, String sequence, RawHttps client) throws IOException;
@@ -75,9 +75,9 @@ class CrossTenantMatrixIT {
     }
   }
 
-  private static PeerRpc spike(SpikeRoute<?> route) {
+  private static Query spike(SpikeRoute<?> route) {
     String target = route.path() + (route.action().isEmpty() ? "" : "?action=" + route.action());
-    return new PeerRpc(route.operation(), target, (tenant, sequence, client) -> route.method().equals("GET")
+    return new Query(route.operation(), target, (tenant, sequence, client) -> route.method().equals("GET")
         ? client.get(target)
         : route.octets()
             ? client.octets(target, new byte[64])
@@ -85,10 +85,10 @@ class CrossTenantMatrixIT {
                 .replace("SEQUENCE", sequence)));
   }
 
-  private static PeerRpc vault(Operation operation, String text) {
+  private static Query vault(Operation operation, String text) {
     String[] request = text.split(" ", 2);
     String body = request[0].equals("POST") ? "{\"data\":{\"v\":\"taken\"},\"max_versions\":9}" : "";
-    return new PeerRpc(operation, text, (tenant, _, client) -> client.text(request[0],
+    return new Query(operation, text, (tenant, _, client) -> client.text(request[0],
         "/v1/secret/" + request[1].replace("FOLDER", tenant.isEmpty() ? root(tenant) : ""), body,
         "X-Vault-Namespace: " + tenant));
   }
@@ -172,13 +172,13 @@ class CrossTenantMatrixIT {
     String sequence = ok(superuser.post(SECRETS + "?action=get", "{\"path\":\"" + root("matrix-closed") + "db\"}"))
         .header("X-Spike-Position").substring(2);
     Map<String, String> before = state();
-    List<PeerRpc> questions = Stream.concat(cluster.node(0).spike().routes().stream()
+    List<Query> questions = Stream.concat(cluster.node(0).spike().routes().stream()
         .filter(route -> route.operation() != Operation.WATCH).map(CrossTenantMatrixIT::spike), VAULT.stream())
         .toList();
     List<Future<Optional<String>>> cells = new ArrayList<>();
     // All at once: of one caller's denials a node records ten a second by themselves, and the others together.
     try (ExecutorService all = Executors.newFixedThreadPool(AT_ONCE)) {
-      for (PeerRpc question : questions) {
+      for (Query question : questions) {
         for (String caller : callers()) {
           for (String tenant : CLOSED) {
             if (isTried(caller, question.operation, tenant)) {
@@ -194,7 +194,7 @@ class CrossTenantMatrixIT {
     for (Future<Optional<String>> cell : cells) {
       cell.get().ifPresent(leaks::add);
     }
-    Set<Operation> tried = questions.stream().map(PeerRpc::operation).collect(Collectors.toCollection(TreeSet::new));
+    Set<Operation> tried = questions.stream().map(Query::operation).collect(Collectors.toCollection(TreeSet::new));
     System.out.println("cross-tenant matrix: " + callers().size() + " callers, " + tried.size() + " operations, "
         + cells.size() + " cells tried, " + leaks.size() + " leaks");
     assertThat(leaks).isEmpty();
@@ -205,7 +205,7 @@ class CrossTenantMatrixIT {
   /** Else the matrix would show no leak whatever it asked. */
   @Test
   void whatVaultsClientsAskIsAnsweredInATenantThatIsOpen(TestCluster cluster) throws Exception {
-    for (PeerRpc question : VAULT) {
+    for (Query question : VAULT) {
       assertThat(question.asking.ask(OPEN, "", cluster.client(0, IDS + "/workload/any")).status()).as(question.text)
           .isIn(200, 204);
     }

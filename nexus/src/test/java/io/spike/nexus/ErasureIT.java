@@ -99,7 +99,7 @@ class ErasureIT {
       cluster.stop(rebuilt);
       cluster.startAgain(rebuilt);
       Awaitility.await().atMost(LIMIT).until(() -> {
-        cluster.node(leader).raft().fillLog();
+        cluster.node(leader).raft().padLog();
         return hasErased(cluster, name);
       });
       assertThat(isIn(files, destroyed)).isFalse();

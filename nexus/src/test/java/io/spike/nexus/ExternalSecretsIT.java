@@ -133,7 +133,8 @@ class ExternalSecretsIT {
     assertThat(hook(200, "ca", "", global)).as("a secret that is a value").isEqualTo("{\"value\":\"PEM\"}");
     assertThat(hook(200, "clusters/prod/global_secrets/ca", "value", "X-Vault-Token", svid)).contains("PEM");
 
-    assertThat(hook(400, "db/a b+c", "none", web)).as("no reason to delete a copy").contains("no key");
+    assertThat(hook(400, "db/a b+c", "none", web)).as("no reason to delete a copy")
+        .contains("does not contain the key");
     hook(400, "ca", "", "X-Vault-Token", svid, "X-Tenant", "No Name");
     hook(400, "ca", "", "X-Vault-Token", svid, "X-Namespace", "web");
     hook(403, "ca", "", "X-Vault-Token", svid, "X-Tenant", "other");

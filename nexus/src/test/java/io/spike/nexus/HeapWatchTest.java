@@ -15,7 +15,8 @@ class HeapWatchTest {
     // What the classes of this test hold is more than that.
     HeapWatch.start(0.000_01, told::add);
     System.gc();
-    assertThat(told.poll(20, TimeUnit.SECONDS)).startsWith("the Java heap is nearly full: collections leave ")
+    assertThat(told.poll(20, TimeUnit.SECONDS))
+        .startsWith("the Java heap is nearly full: usage after garbage collection is ")
         .contains(" MiB, ");
     System.gc();
     assertThat(told.poll(200, TimeUnit.MILLISECONDS)).as("a second warning").isNull();

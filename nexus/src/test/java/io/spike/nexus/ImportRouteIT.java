@@ -110,20 +110,20 @@ class ImportRouteIT {
     assertAnswer(follower.post(PUT, "{\"path\":\"imported/g\",\"values\":{\"v\":\"ours\"}}"), 200, "{}");
     assertAnswer(follower.post(GET, "{\"path\":\"imported/g\",\"version\":4}"), 200, "{\"data\":{\"v\":\"ours\"}}");
     refused(follower.post(IMPORT, version("imported/g", 5, ",\"destroyed\":true")), 400, "api_bad_request",
-        "a destroyed version has no values");
+        "a destroyed version must not have values");
   }
 
   @Test
   void nothingIsImportedOverOtherValuesBelowTheNewestNumberOrOnTopOfWhatWasWrittenHere() throws Exception {
     assertAnswer(follower.post(IMPORT, version("imported/d", 3, "")), 200, IMPORTED);
     refused(follower.post(IMPORT, version("imported/d", 3, ",\"values\":{\"v\":\"other\"}")), 409, "entity_exists",
-        "version 3 is here with other values");
+        "version 3 already exists with different values");
     refused(follower.post(IMPORT, version("imported/d", 2, "")), 409, "entity_exists",
-        "version 2 is not here, and the newest is 3: numbers only rise");
+        "cannot import version 2: the latest version is already 3, and version numbers can only increase");
     follower.post(PUT, "{\"path\":\"imported/d\",\"values\":{}}");
     for (String dry : new String[]{"", ",\"dryRun\":true"}) {
       refused(follower.post(IMPORT, version("imported/d", 9, dry)), 409, "entity_exists",
-          "version 4 was written here, and nothing is imported on top of that");
+          "version 4 was written in this cluster, so later versions cannot be imported");
     }
   }
 
@@ -163,7 +163,7 @@ class ImportRouteIT {
     assertAnswer(follower.post(IMPORT, version("imported/f", 4, "")), 200, IMPORTED);
     assertThat(follower.post("/v1/audit/log", "{\"kind\":\"SecretImported\"}").body())
         .contains("\"version\":4")
-        .contains("\"facts\":\"written elsewhere at 2026-01-04T08:00:00.123456789Z, keeps 3\"")
+        .contains("\"facts\":\"originally written at 2026-01-04T08:00:00.123456789Z, keeps 3\"")
         .contains("\"path\":\"imported/f\"").doesNotContain("\"v\":");
   }
 }

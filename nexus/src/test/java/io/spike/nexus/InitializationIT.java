@@ -118,7 +118,7 @@ class InitializationIT {
       contribute(cluster, lost, 1);
 
       assertThatThrownBy(() -> cluster.bootstrap(false).run()).isInstanceOf(BootstrapException.class)
-          .hasMessageContaining("keeper 1").hasMessageContaining("--force");
+          .hasMessageContaining("Keeper 1").hasMessageContaining("--force");
       assertThat(cluster.node(0).store().state().cluster()).isNull();
 
       assertThat(cluster.bootstrap(true).run()).isEqualTo(Bootstrap.Outcome.INITIALIZED);

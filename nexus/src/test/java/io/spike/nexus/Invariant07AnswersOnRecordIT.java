@@ -118,7 +118,7 @@ class Invariant07AnswersOnRecordIT {
             : access.request().startsWith("none") ? "api_not_found" : "");
       });
       Map<String, List<Long>> numbers = entries.stream().collect(Collectors.groupingBy(
-          entry -> entry.facts().replaceFirst("answers \\d+ to \\d+ of ", ""),
+          entry -> entry.facts().replaceFirst("access records \\d+ to \\d+ of ", ""),
           Collectors.flatMapping(entry -> entry.accesses().stream().map(LogEntry.Access::number),
               Collectors.toList())));
       assertThat(numbers).as("of three nodes, one of which started twice").hasSize(4);

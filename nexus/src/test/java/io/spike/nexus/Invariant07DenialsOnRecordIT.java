@@ -83,7 +83,7 @@ class Invariant07DenialsOnRecordIT {
 
       assertThat(answer.status()).as(target).isEqualTo(401);
       assertThat(answer.body()).as(target).contains("\"err\":\"access_unauthorized\"");
-      assertThat(answer.header("X-Spike-Message")).as("no reason").isEqualTo("this identity may not do that");
+      assertThat(answer.header("X-Spike-Message")).as("no reason").isEqualTo("permission denied");
       assertThat(denialsSince(cluster.shown(), before)).as(target).isNotEmpty();
       List<OpenedDescriptor> told = describedSince(cluster.shown(), before, id);
       assertThat(told).as(target).hasSize(1);

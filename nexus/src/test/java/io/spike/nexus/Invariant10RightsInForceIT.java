@@ -129,7 +129,7 @@ class Invariant10RightsInForceIT {
       Writer.Authorized authorized = overtaken(node, name, ALWAYS_TOO_LATE).on(view);
       clockAhead.set(Duration.ofHours(1));
       return authorized;
-    })).isInstanceOf(TimeoutException.class).hasMessage("the deadline passed while the write was judged again");
+    })).isInstanceOf(TimeoutException.class).hasMessage("timed out while re-authorizing the write");
     assertThat(authorizedOn).hasSize(1);
     assertNothingWritten(cluster, name);
   }
@@ -192,10 +192,10 @@ class Invariant10RightsInForceIT {
 
   private static Call call(TestCluster cluster, String path, String request) {
     Authorizer authorizer = new Authorizer(cluster.roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty());
-    Permissions rights = new Permissions(authorizer,
+    Permissions permissions = new Permissions(authorizer,
         new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.SECRET_GET, path),
         "127.0.0.1");
-    return new Call(rights, request, ReadMode.DEFAULT, soon());
+    return new Call(permissions, request, ReadMode.DEFAULT, soon());
   }
 
   /** Reads at {@code path} while a tenant begins; what the answer was judged on. */

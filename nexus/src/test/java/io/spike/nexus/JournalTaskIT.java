@@ -151,7 +151,8 @@ class JournalTaskIT {
       }
       assertThat(answer.status()).isEqualTo(503);
       assertThat(answer.header("X-Spike-Reason")).isEqualTo("overloaded");
-      assertThat(answer.header("X-Spike-Message")).isEqualTo("this node has no room to record what it answers");
+      assertThat(answer.header("X-Spike-Message")).isEqualTo(
+          "this node cannot write access records because its audit journal is full or not writable; retry on another node");
       assertThat(answer.body()).doesNotContain("canary");
 
       Files.delete(journal);

@@ -115,10 +115,10 @@ final class KvApi implements Api {
     int status = failure == UNSUPPORTED
         ? 405
         : failure.code() == ErrorCode.ACCESS_UNAUTHORIZED ? 403 : failure.code().status();
-    String sentence = failure.code() == ErrorCode.API_NOT_FOUND || failure.sentence() == null
+    String message = failure.code() == ErrorCode.API_NOT_FOUND || failure.message() == null
         ? ""
-        : "\"" + failure.sentence() + "\"";
-    return new HttpResponse(status, JSON, ("{\"errors\":[" + sentence + "]}").getBytes(UTF_8), null);
+        : "\"" + failure.message() + "\"";
+    return new HttpResponse(status, JSON, ("{\"errors\":[" + message + "]}").getBytes(UTF_8), null);
   }
 
   @Override

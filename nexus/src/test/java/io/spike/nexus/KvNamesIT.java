@@ -30,7 +30,7 @@ class KvNamesIT {
     SecretNames names = new SecretNames(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), Instant::now), 2, 2);
     assertThatThrownBy(() -> find(caller, names, "", 0)).isInstanceOf(Failure.class)
-        .hasMessageContaining("ask for pages");
+        .hasMessageContaining("paginate with limit and after");
     String after = "";
     for (String next : List.of("a", "b", "b/", "c/", "d", "e")) {
       assertThat(find(caller, names, after, 1)).containsExactly(next);

@@ -57,7 +57,7 @@ class KvRacesIT {
     other.secrets().remove(other.call(Operation.SECRET_DESTROY, path), TenantPath.parse(path));
   }
 
-  private MetadataFields terms(String path) throws Exception {
+  private MetadataFields metadata(String path) throws Exception {
     return other.secrets()
         .describe(other.call(Operation.SECRET_METADATA, path), TenantPath.parse(path), VersionSelection.NEWEST, 0)
         .value().secret().metadata();
@@ -151,7 +151,7 @@ class KvRacesIT {
 
     change(path, old -> old.withMaxVersions(7));
     remove(path);
-    assertThatThrownBy(() -> terms(path)).as("also where there are terms alone").isInstanceOf(Failure.class);
+    assertThatThrownBy(() -> metadata(path)).as("also where there are terms alone").isInstanceOf(Failure.class);
   }
 
   @Test
@@ -197,15 +197,15 @@ class KvRacesIT {
       }
       return old.withMaxVersions(7);
     });
-    assertThat(terms(path).customMetadata()).containsEntry("owner", "a");
-    assertThat(terms(path).maxVersions()).isEqualTo(7);
+    assertThat(metadata(path).customMetadata()).containsEntry("owner", "a");
+    assertThat(metadata(path).maxVersions()).isEqualTo(7);
 
     change(path, old -> old.withLifetime(0, 3_600_000_000_000L));
     other.write(path, "a", ANY);
     meanwhile.set(() -> change(path, old -> old.withCasRequired(true)));
     slow.change(path, Action.UNDELETE, List.of(1L));
-    assertThat(terms(path).expiries()).containsKey(1L);
-    assertThat(terms(path).casRequired()).isTrue();
+    assertThat(metadata(path).expiries()).containsKey(1L);
+    assertThat(metadata(path).casRequired()).isTrue();
   }
 
   @Test

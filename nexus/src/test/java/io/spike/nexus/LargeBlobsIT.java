@@ -95,7 +95,7 @@ class LargeBlobsIT {
     Answer answer = pilot.octets(DECRYPT, blob);
     assertThat(answer.status()).isEqualTo(400);
     assertThat(answer.header("X-Spike-Message"))
-        .isEqualTo("ciphertext must be at most 3000016 bytes, its tag included");
+        .isEqualTo("ciphertext must be at most 3000016 bytes, including its tag");
     assertThat(pilot.octets(ENCRYPT, bytes(100_000)).status()).isEqualTo(200);
   }
 
@@ -150,7 +150,8 @@ class LargeBlobsIT {
     Answer answer = pilot.octets(ENCRYPT, bytes(100_000));
     Files.move(aside, spool);
     assertThat(answer.status()).isEqualTo(503);
-    assertThat(answer.header("X-Spike-Message")).isEqualTo("this node has no room for a large blob");
+    assertThat(answer.header("X-Spike-Message"))
+        .isEqualTo("this node has no space to buffer a large cipher payload; retry, or use another node");
     assertThat(status(pilot)).isEqualTo(200);
   }
 

@@ -128,7 +128,7 @@ class LogRouteIT {
     LogEntry entry = seen.entries().getFirst();
     assertThat(seen.entries()).hasSize(1);
     assertThat(entry.tenantName()).isEqualTo("ciphered");
-    assertThat(entry.facts()).startsWith("answers 1 to 1 of nexus-2, started 20");
+    assertThat(entry.facts()).startsWith("access records 1 to 1 of nexus-2, started 20");
     LogEntry.Access access = entry.accesses().getFirst();
     assertThat(entry.accesses()).hasSize(1);
     assertThat(access.actor()).isEqualTo(app);

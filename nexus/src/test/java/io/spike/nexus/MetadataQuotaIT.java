@@ -47,7 +47,7 @@ class MetadataQuotaIT {
     call(follower, 200, "POST", "meta-count/secret/data/b", DATA);
 
     assertThat(call(leader, 400, "POST", "meta-count/secret/metadata/c", SMALL).body())
-        .contains("limit of secrets is 2, and it has 2");
+        .contains("limit on secrets: the limit is 2 and current usage is 2");
     assertThat(follower.post("/v1/store/secrets", "{\"path\":\"tenants/meta-count/c\",\"values\":{}}").status())
         .isEqualTo(507);
     call(follower, 200, "POST", "meta-count/secret/data/a", DATA);
@@ -67,7 +67,7 @@ class MetadataQuotaIT {
     assertThat(used).isGreaterThan(500);
     tenant("?action=update", "meta-bytes", "\"bytes\":" + used);
 
-    assertThat(call(follower, 400, "POST", "meta-bytes/secret/metadata/b", SMALL).body()).contains("limit of bytes");
+    assertThat(call(follower, 400, "POST", "meta-bytes/secret/metadata/b", SMALL).body()).contains("limit on bytes");
     call(follower, 400, "POST", "meta-bytes/secret/data/a", DATA);
     call(follower, 204, "POST", "meta-bytes/secret/metadata/a", LARGE.replace("xx", "yy"));
     call(leader, 204, "POST", "meta-bytes/secret/metadata/a", SMALL);
@@ -86,7 +86,7 @@ class MetadataQuotaIT {
         "{\"name\":\"meta-part\",\"part\":\"team\",\"limits\":{\"secrets\":1}}");
     assertThat(limited.status()).as(limited.toString()).isEqualTo(200);
 
-    assertThat(call(follower, 400, "POST", "meta-part/secret/metadata/team/b", SMALL).body()).contains("part team");
+    assertThat(call(follower, 400, "POST", "meta-part/secret/metadata/team/b", SMALL).body()).contains("scope team");
     call(follower, 204, "POST", "meta-part/secret/metadata/team-b/b", SMALL);
   }
 

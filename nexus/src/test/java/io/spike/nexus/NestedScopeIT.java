@@ -83,18 +83,18 @@ class NestedScopeIT {
     Answer refused = team.post(POLICIES, policy("leaving", pattern));
     assertThat(refused.status()).isEqualTo(400);
     assertThat(refused.header("X-Spike-Message"))
-        .isEqualTo("pathPattern can match " + example + ", which is outside of tenants/nested/team-a");
+        .isEqualTo("pathPattern can match " + example + ", which is outside tenants/nested/team-a");
   }
 
   @Test
   void aTenantsPilotNamesNoOtherTenantInAPattern() throws Exception {
     Answer refused = tenant.post(POLICIES, policy("leaving", "^tenants/(nested|coca)/.*$"));
     assertThat(refused.header("X-Spike-Message"))
-        .isEqualTo("pathPattern can match tenants/coca/x, which is outside of tenants/nested");
+        .isEqualTo("pathPattern can match tenants/coca/x, which is outside tenants/nested");
     assertThat(tenant.post(POLICIES, policy("leaving", "^tenants/nested.*$")).header("X-Spike-Message"))
         .contains("tenants/nestedx/x");
     assertThat(team.post(POLICIES, policy("unclear", "^\\\\bteam-a/")).header("X-Spike-Message"))
-        .contains("begin it with ^tenants/nested/team-a/");
+        .contains("start it with ^tenants/nested/team-a/");
   }
 
   @Test

@@ -47,7 +47,7 @@ class PolicyCheckRoutesIT {
     assertThat(pilot.post(EXPLAIN, question(APP, "explained/db", "write")).body())
         .isEqualTo("{\"allowed\":false,\"reason\":\"no policy allows write\",\"policy\":null,\"near\":[{"
             + "\"name\":\"explained\",\"version\":2,\"position\":\"" + position
-            + "\",\"missing\":\"does not permit it\"}]}");
+            + "\",\"missing\":\"does not grant this permission\"}]}");
     assertThat(pilot.post(EXPLAIN, question(TestCluster.SUPERUSER, "explained/db", "write")).body())
         .isEqualTo("{\"allowed\":true,\"reason\":\"role /spike/pilot/role/superuser\",\"policy\":null,\"near\":[]}");
     assertThat(
@@ -60,7 +60,7 @@ class PolicyCheckRoutesIT {
     String before = put("then", "^spiffe://spike\\\\.ist/explained/then$", "^then$", "read");
     put("then", "^spiffe://spike\\\\.ist/explained/other$", "^then$", "read");
     String question = question("spiffe://spike.ist/explained/then", "then", "read");
-    assertThat(pilot.post(EXPLAIN, question).body()).contains("\"allowed\":false", "is not about that caller");
+    assertThat(pilot.post(EXPLAIN, question).body()).contains("\"allowed\":false", "does not match this caller");
     assertThat(pilot.post(EXPLAIN, question, "X-Spike-As-Of: " + before).body()).contains("\"allowed\":true",
         "policy then version 1");
   }
@@ -69,10 +69,10 @@ class PolicyCheckRoutesIT {
   @CsvSource(delimiter = ';', quoteCharacter = '\'', value = {"spiffe://a/b;'';read;path must not be empty",
       "spiffe://a/b;db;delete;action must be one of read, write, list, execute, super",
       "alice;db;read;spiffeid is not a SPIFFE ID"})
-  void aBadQuestionIsRefusedWithTheField(String id, String path, String action, String sentence) throws Exception {
+  void aBadQuestionIsRefusedWithTheField(String id, String path, String action, String message) throws Exception {
     Answer answer = pilot.post(EXPLAIN, question(id, path, action));
     assertThat(answer.status()).isEqualTo(400);
-    assertThat(answer.header("X-Spike-Message")).startsWith(sentence);
+    assertThat(answer.header("X-Spike-Message")).startsWith(message);
   }
 
   @Test
@@ -86,13 +86,14 @@ class PolicyCheckRoutesIT {
     assertThat(pilot.post(LINT, bad).body()).contains("\"rule\":\"unanchored\"", "\"rule\":\"unescaped-dot\"",
         "\"rule\":\"crosses-tenants\"", "\"rule\":\"unused\"");
     assertThat(pilot.post(LINT, lint("linted c", "^spiffe://spike\\\\.ist/linted/x$", "^linted/db$")).body())
-        .contains("policy linted wide allows all that this one does");
+        .contains("policy linted wide already grants everything that this policy grants");
     put("linted d", "spiffe://spike\\\\.ist/linted/x$", "^linted/nothing$", "read");
     assertThat(pilot.post(LINT, "{}").body()).contains(
-        "{\"policy\":\"linted d\",\"rule\":\"unused\",\"text\":\"pathPattern matches the path of no secret\"}");
+        "{\"policy\":\"linted d\",\"rule\":\"unused\",\"text\":\"pathPattern does not match any existing secret\"}");
     Answer refused = pilot.post(LINT, lint("linted e", "^spiffe://a/b$", "("));
     assertThat(refused.status()).isEqualTo(400);
-    assertThat(refused.header("X-Spike-Message")).startsWith("policy 'linted e': pathPattern is not an RE2 pattern");
+    assertThat(refused.header("X-Spike-Message"))
+        .startsWith("policy 'linted e': pathPattern is not a valid RE2 pattern");
   }
 
   private static String lint(String name, String id, String path) {

@@ -91,24 +91,24 @@ class PolicyRoutesIT {
   @ParameterizedTest
   @CsvSource(delimiter = ';', quoteCharacter = '\'', value = {
       "'';^spiffe://a$;^x$;\"read\";name must not be empty",
-      "a\\tb;^spiffe://a$;^x$;\"read\";name must not hold control characters such as line ends and tabs",
+      "a\\tb;^spiffe://a$;^x$;\"read\";name must not contain control characters such as newlines and tabs",
       "p;alice;^x$;\"read\";spiffeidPattern must begin with 'spiffe://' or '^spiffe://'",
-      "p;^spiffe://a/$;^x$;\"read\";spiffeidPattern must have a trust domain, and a path behind the '/' that follows it",
-      "p;^spiffe://a_b$;^x$;\"read\";spiffeidPattern may hold only letters, digits and the characters '\\.-*()+?[]'",
+      "p;^spiffe://a/$;^x$;\"read\";spiffeidPattern must have a trust domain and must not end with the '/' that follows it",
+      "p;^spiffe://a_b$;^x$;\"read\";spiffeidPattern may contain only letters, digits and the characters '\\.-*()+?[]'",
       "p;^spiffe://a$;'';\"read\";pathPattern must not be empty",
-      "p;^spiffe://a$;a\\tb;\"read\";pathPattern must not hold control characters such as line ends and tabs",
-      "p;^spiffe://a$;^x$;'';permissions must name at least one of read, write, list, execute, super",
-      "p;^spiffe://a$;^x$;\"delete\";permissions must be of read, write, list, execute, super",
-      "p;^spiffe://a$;^(x$;\"read\";pathPattern is not an RE2 pattern: missing closing )",
-      "p;^spiffe://a[$;^x$;\"read\";spiffeidPattern is not an RE2 pattern: missing closing ]",
-      "p;^spiffe://a$;(x{1000}){1000};\"read\";pathPattern must repeat at most 1000 times",
-      "p;^spiffe://a$;acl;\"read\";pathPattern reaches the reserved path spike/system/acl by a part of it",
-      "p;spiffe://a;^spike/system/.*$;\"read\";spiffeidPattern must begin with ^ and end with $ where pathPattern reaches"})
+      "p;^spiffe://a$;a\\tb;\"read\";pathPattern must not contain control characters such as newlines and tabs",
+      "p;^spiffe://a$;^x$;'';permissions must include at least one of read, write, list, execute, super",
+      "p;^spiffe://a$;^x$;\"delete\";each permission must be one of read, write, list, execute, super",
+      "p;^spiffe://a$;^(x$;\"read\";pathPattern is not a valid RE2 pattern: missing closing )",
+      "p;^spiffe://a[$;^x$;\"read\";spiffeidPattern is not a valid RE2 pattern: missing closing ]",
+      "p;^spiffe://a$;(x{1000}){1000};\"read\";pathPattern must have at most 1000 repetitions",
+      "p;^spiffe://a$;acl;\"read\";pathPattern matches a substring of the reserved path spike/system/acl",
+      "p;spiffe://a;^spike/system/.*$;\"read\";spiffeidPattern must start with ^ and end with $ when pathPattern matches the reserved path"})
   void aBadPolicyIsRefusedWithTheFieldAndTheLimit(String name, String id, String path, String permissions,
-      String sentence) throws Exception {
+      String message) throws Exception {
     Answer answer = pilot.post(PUT, policy(name, id.replace("\\", "\\\\"), path, permissions));
     assertAnswer(answer, 400, "{\"err\":\"api_bad_request\"}");
-    assertThat(answer.header("X-Spike-Message")).startsWith(sentence);
+    assertThat(answer.header("X-Spike-Message")).startsWith(message);
   }
 
   @Test

@@ -117,7 +117,7 @@ class ProofRoutesIT {
     assertThat(refused.status()).isEqualTo(423);
     assertThat(refused.body()).contains("tenant_sealed");
     assertThat(refused.header("X-Spike-Message")).isEqualTo("entry " + sequence
-        + " is of tenant closedproof, which is sealed: it must be unsealed before this is proven");
+        + " belongs to tenant closedproof, which is sealed; unseal the tenant to create this proof");
     Answer one = superuser.post(PROVE, "{\"sequence\":" + sequence + "}");
     assertThat(one.status()).isEqualTo(200);
     assertThat(AuditCodecs.BUNDLE.decode(one.body().getBytes(UTF_8)).parts()).isEmpty();

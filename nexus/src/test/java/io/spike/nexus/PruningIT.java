@@ -47,7 +47,7 @@ class PruningIT {
       TestCluster.await("the old answers are gone", () -> !store.log().holds(answered, Part.VALUE));
       assertThat(store.log().holds(answeredLater, Part.VALUE)).isTrue();
       assertThat(client.post("/v1/audit/retention", "{\"tenant\":\"\",\"denials\":-1}").header("X-Spike-Message"))
-          .isEqualTo("answers and denials must be days from 0 to 36500");
+          .isEqualTo("the retention periods 'answers' and 'denials' must be a number of days from 0 to 36500");
       assertThat(store.log().holds(kept, Part.VALUE)).as("hidden for two days").isTrue();
       assertThat(store.log().holds(later, Part.VALUE)).isTrue();
     }

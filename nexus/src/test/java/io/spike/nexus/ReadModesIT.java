@@ -86,11 +86,11 @@ class ReadModesIT {
     NexusNode node = cluster.node(cluster.leader());
     Reader reader = new Reader(node.store(), node.raft()::confirmRead, InstantSource.system());
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), node.store()::allowing, node.store()::tenant);
-    Permissions rights = new Permissions(authorizer,
+    Permissions permissions = new Permissions(authorizer,
         new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.SECRET_GET, "any"),
         "127.0.0.1");
     List<byte[]> read = new ArrayList<>();
-    Call call = new Call(rights, "in-vain", ReadMode.DEFAULT, Instant.now().plusSeconds(60));
+    Call call = new Call(permissions, "in-vain", ReadMode.DEFAULT, Instant.now().plusSeconds(60));
 
     Optional<byte[]> found = reader.read(call, _ -> {
       read.add("a secret".getBytes(UTF_8));
@@ -139,7 +139,8 @@ class ReadModesIT {
     Answer gone = asOf(before, GET, three);
     assertThat(gone.status()).isEqualTo(410);
     assertThat(gone.body()).isEqualTo("{\"data\":null,\"err\":\"value_erased\"}");
-    assertThat(gone.header("X-Spike-Message")).isEqualTo("version 3 was there then, its value was erased since");
+    assertThat(gone.header("X-Spike-Message"))
+        .isEqualTo("version 3 existed at that time, but its value has since been erased");
     assertThat(asOf(destroyed, GET, three).status()).isEqualTo(404);
     assertData(asOf(two, GET, path), two, "v2");
 
@@ -154,7 +155,7 @@ class ReadModesIT {
     String newest = put("outside", "x");
     Answer future = asOf("1.99999999", LIST, "{}");
     assertThat(future.status()).isEqualTo(400);
-    assertThat(future.header("X-Spike-Message")).startsWith("position 1.99999999 is behind the newest, 1.");
+    assertThat(future.header("X-Spike-Message")).startsWith("position 1.99999999 is after the latest position, 1.");
     assertThat(asOf("2200-01-01T00:00:00Z", LIST, "{}").header("X-Spike-Message"))
         .isEqualTo("instant 2200-01-01T00:00:00Z is in the future");
     assertThat(asOf("1970-01-01T00:00:00Z", LIST, "{}").header("X-Spike-Message"))
@@ -189,6 +190,7 @@ class ReadModesIT {
     Answer answer = follower.post(LIST, "{}", "X-Spike-Consistency: at-least=" + beyond);
     assertThat(answer.status()).isEqualTo(503);
     assertThat(answer.header("X-Spike-Reason")).isEqualTo("lagging");
-    assertThat(answer.header("X-Spike-Message")).startsWith("this node stands at 1.").endsWith(", before " + beyond);
+    assertThat(answer.header("X-Spike-Message")).startsWith("this node is at position 1.")
+        .endsWith(" and has not reached position " + beyond);
   }
 }

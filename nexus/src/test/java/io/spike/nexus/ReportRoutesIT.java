@@ -84,9 +84,10 @@ class ReportRoutesIT {
     put(cluster, "termed/x");
     write(cluster, "/v1/tenants/parts?action=update",
         "{\"name\":\"termed\",\"part\":\"team\",\"limits\":{\"secrets\":5}}");
-    Answer terms = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text("PUT", "/v1/secret/metadata/termed/x",
+    Answer metadata = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text("PUT",
+        "/v1/secret/metadata/termed/x",
         "{\"custom_metadata\":{\"owner\":\"canary-reported\"}}");
-    assertThat(terms.status()).as(terms.body()).isEqualTo(204);
+    assertThat(metadata.status()).as(metadata.body()).isEqualTo(204);
     String end = put(cluster, "termed/last");
 
     List<Difference> found = diff(cluster, TestCluster.SUPERUSER, begin, end);
@@ -110,7 +111,7 @@ class ReportRoutesIT {
       assertThat(found).as(action).extracting(Difference::name).containsExactly("tenants/hidden/", "seen");
       assertThat(found.getFirst().entries()).isEqualTo(2);
       assertThat(List.of(found.getFirst().before(), found.getFirst().after()))
-          .containsOnly("not known: its tenant is sealed or erased");
+          .containsOnly("unknown: the tenant is sealed or erased");
     }
   }
 
@@ -132,7 +133,7 @@ class ReportRoutesIT {
     String taken = allow(cluster, "why-gave", id, "why/else");
     Answer denied = caller.post(SECRETS + "?action=get", get);
     assertThat(denied.status()).isEqualTo(401);
-    assertThat(denied.header("X-Spike-Message")).as("no more than before").isEqualTo("this identity may not do that");
+    assertThat(denied.header("X-Spike-Message")).as("no more than before").isEqualTo("permission denied");
 
     WhyAnswer answer = why(cluster, TestCluster.SUPERUSER, denied.header("X-Spike-Request-Id"));
     assertThat(answer.actor()).isEqualTo(id);
@@ -140,8 +141,8 @@ class ReportRoutesIT {
     assertThat(answer.path()).isEqualTo("why/secret");
     assertThat(answer.rule()).isEqualTo("no policy allows read");
     assertThat(answer.near()).extracting(WhyAnswer.Near::policy, WhyAnswer.Near::missing, WhyAnswer.Near::author)
-        .contains(org.assertj.core.groups.Tuple.tuple("why-gave", "is not about that path", TestCluster.SUPERUSER),
-            org.assertj.core.groups.Tuple.tuple("why-other", "is not about that caller", TestCluster.SUPERUSER));
+        .contains(org.assertj.core.groups.Tuple.tuple("why-gave", "does not match this path", TestCluster.SUPERUSER),
+            org.assertj.core.groups.Tuple.tuple("why-other", "does not match this caller", TestCluster.SUPERUSER));
     WhyAnswer.Lost lost = Objects.requireNonNull(answer.lost());
     assertThat(lost.policy()).isEqualTo("why-gave");
     assertThat(lost.version()).isEqualTo(1);

@@ -58,14 +58,14 @@ class RestoreIT {
       assertThat(restore(cluster, old, 1, shards.get(0)).body())
           .isEqualTo("{\"collected\":1,\"remaining\":1,\"restored\":false}");
       assertThat(restore(cluster, through, 1, shards.get(0)).body()).isEqualTo(
-          "{\"collected\":1,\"remaining\":1,\"restored\":false,\"note\":\"shard 1 was given before\"}");
+          "{\"collected\":1,\"remaining\":1,\"restored\":false,\"note\":\"shard 1 was already submitted\"}");
       assertThat(cluster.client(through, TestCluster.SUPERUSER).get("/v1/cluster").body())
-          .contains("restoring: 1 recovery shards given, 1 still needed");
+          .contains("restoring: 1 recovery shards submitted, 1 more needed");
 
       cluster.stop(old);
       int untouched = IntStream.range(0, 3).filter(node -> node != old && node != through).findFirst().orElseThrow();
       assertThat(restore(cluster, untouched, 3, shards.get(2)).body()).as("no shard came through this node before")
-          .startsWith("{\"collected\":1,\"remaining\":1,\"restored\":false,\"note\":\"the leader has changed, so");
+          .startsWith("{\"collected\":1,\"remaining\":1,\"restored\":false,\"note\":\"the leader changed, so");
       cluster.startAgain(old);
       assertThat(restore(cluster, old, 2, shards.get(1)).body())
           .isEqualTo("{\"collected\":2,\"remaining\":0,\"restored\":true}");
@@ -139,7 +139,7 @@ class RestoreIT {
             18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31})) {
       keepers.contribute(2, other, false);
       TestCluster.await("it is named", () -> status(cluster).contains(
-          "keeper 2 at " + keepers.address(2) + " returned a wrong shard once"));
+          "Keeper 2 at " + keepers.address(2) + " returned a wrong shard once"));
       assertThat(status(cluster)).contains("\"name\":\"keeper-2\"").doesNotContain("wrong-shard");
       URI metrics = URI.create("http://127.0.0.1:" + cluster.node(0).healthPort().orElseThrow() + "/metrics");
       try (InputStream in = metrics.toURL().openStream()) {
@@ -201,9 +201,9 @@ class RestoreIT {
     Answer wrong = restore(cluster, node, 2, mistyped);
     assertThat(wrong.status()).as(wrong.toString()).isEqualTo(400);
     assertThat(wrong.header("X-Spike-Message"))
-        .startsWith("shard 2 is not of the deal of root epoch 1: it is mistyped");
+        .startsWith("shard 2 is not valid for root epoch 1: it is mistyped");
     Answer mixedUp = restore(cluster, node, 1, shards.get(1));
     assertThat(mixedUp.status()).isEqualTo(400);
-    assertThat(mixedUp.header("X-Spike-Message")).isEqualTo("shard 2 is given as shard 1");
+    assertThat(mixedUp.header("X-Spike-Message")).isEqualTo("shard 2 was submitted with the wrong index 1");
   }
 }

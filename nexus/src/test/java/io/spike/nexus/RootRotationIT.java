@@ -47,19 +47,19 @@ class RootRotationIT {
 
       cluster.stopKeeper(2);
       Answer started = rotate(cluster, false);
-      assertThat(started.body()).isEqualTo("{\"epoch\":2,\"rotation\":\"the Keepers are given their new shards, then"
-          + " keys are wrapped anew and epoch 1 is closed; recovery shards of epoch 1 work until then\"}");
+      assertThat(started.body()).isEqualTo("{\"epoch\":2,\"rotation\":\"distributing new shards to the Keepers, then"
+          + " rewrapping keys and closing epoch 1; recovery shards of epoch 1 remain valid until then\"}");
       Answer second = rotate(cluster, false);
       assertThat(second.status()).isEqualTo(409);
-      assertThat(second.header("X-Spike-Message")).contains("is being rotated to epoch 2 already");
-      assertThat(rotate(cluster, true).header("X-Spike-Message")).contains("has not come to its end yet");
+      assertThat(second.header("X-Spike-Message")).contains("rotation to epoch 2 is already in progress");
+      assertThat(rotate(cluster, true).header("X-Spike-Message")).contains("has not finished yet");
       TestCluster.await("two Keepers hold a shard of both", () -> holds(keepers, 1, 1) && holds(keepers, 1, 2)
           && holds(keepers, 2, 1) && holds(keepers, 2, 2));
       loseNodesAndKeeper(cluster, 2);
       assertThat(get(cluster, "tenants/pepsi/db")).isEqualTo("{\"data\":{\"v\":\"1\"}}");
 
       TestCluster.await("it waits for recovery shards",
-          () -> status(cluster).contains("\"rotation\":\"waits for 'spike operator recover'"));
+          () -> status(cluster).contains("\"rotation\":\"waiting for 'spike operator recover'"));
       assertThat(holds(keepers, 3, 1)).as("the old shard stays until the rotation is closed").isTrue();
       loseNodesAndKeeper(cluster, 0);
       assertThat(status(cluster)).contains("\"rootKey\":{\"epoch\":2,\"recovery\":1,\"rotation\":");
@@ -76,7 +76,7 @@ class RootRotationIT {
       Answer closed = restore(cluster, 1, old.get(0));
       assertThat(closed.status()).isEqualTo(400);
       assertThat(closed.header("X-Spike-Message")).isEqualTo(
-          "shard 1 is of root epoch 1, which is closed: the shards of root epoch 2 are needed");
+          "shard 1 belongs to closed root epoch 1; use the shards of root epoch 2");
       assertThat(post(cluster, "/v1/operator/seal", "{}").status()).isEqualTo(200);
       assertThat(restore(cluster, 2, old.get(1)).status()).isEqualTo(400);
       assertThat(restore(cluster, 1, fresh.get(0)).status()).isEqualTo(200);
@@ -95,14 +95,14 @@ class RootRotationIT {
       put(cluster, "db", 1);
       List<byte[]> old = recover(cluster);
       assertThat(rotate(cluster, false).status()).isEqualTo(200);
-      TestCluster.await("it waits", () -> status(cluster).contains("waits for 'spike operator recover'"));
+      TestCluster.await("it waits", () -> status(cluster).contains("waiting for 'spike operator recover'"));
       assertThat(post(cluster, "/v1/operator/seal", "{}").status()).isEqualTo(200);
       assertThat(restore(cluster, 1, old.get(0)).status()).isEqualTo(200);
       assertThat(restore(cluster, 2, old.get(1)).body()).contains("\"restored\":true");
       cluster.awaitServing();
       assertThat(get(cluster, "db")).isEqualTo("{\"data\":{\"v\":\"1\"}}");
       assertThat(rotate(cluster, true).body()).as("an operator drops the old ones").isEqualTo("{\"epoch\":2}");
-      assertThat(restore(cluster, 1, old.get(0)).header("X-Spike-Message")).contains("root epoch 1, which is closed");
+      assertThat(restore(cluster, 1, old.get(0)).header("X-Spike-Message")).contains("closed root epoch 1");
     }
   }
 
@@ -143,7 +143,7 @@ class RootRotationIT {
   @Test
   void a_root_key_that_is_too_old_is_rotated_by_the_leader_and_waits_for_its_recovery_shards() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_ROOT_ROTATION_INTERVAL", "1s"))) {
-      TestCluster.await("it waits", () -> status(cluster).contains("waits for 'spike operator recover'"));
+      TestCluster.await("it waits", () -> status(cluster).contains("waiting for 'spike operator recover'"));
       assertThat(status(cluster)).contains("\"epoch\":2,\"recovery\":0");
     }
   }
@@ -153,7 +153,7 @@ class RootRotationIT {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       String root = "{\"key\":\"root\"}";
       assertThat(repeated(cluster, "r1", root)).contains("{\"epoch\":2,");
-      TestCluster.await("it waits", () -> status(cluster).contains("waits for 'spike operator recover'"));
+      TestCluster.await("it waits", () -> status(cluster).contains("waiting for 'spike operator recover'"));
       assertThat(repeated(cluster, "r1", root)).contains("{\"epoch\":2,");
       Answer another = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE,
           "{\"key\":\"root\",\"dropOldRecovery\":true}", "X-Spike-Request-Id: r1");

@@ -143,7 +143,8 @@ class ScopeIT {
 
     String asked = "{\"tenant\":\"scoped\",\"policies\":[" + policy("asked", "^scope-linted/db$") + "]}";
     for (RawHttps who : new RawHttps[]{pilot, superuser}) {
-      assertThat(allowed(who.post(lint, asked)).body()).contains("policy lint inner allows all that this one does");
+      assertThat(allowed(who.post(lint, asked)).body())
+          .contains("policy lint inner already grants everything that this policy grants");
     }
     denied(auditor.post(lint, "{}"));
     denied(auditor.post(lint, own));

@@ -129,7 +129,7 @@ class SecondApiIT {
     assertThat(superuser.text("PUT", DATA + "guarded", "{}").status()).isEqualTo(200);
     Answer no = stranger.text("GET", DATA + "guarded", "");
     assertThat(no.status()).isEqualTo(403);
-    assertThat(no.body()).isEqualTo("{\"errors\":[\"this identity may not do that\"]}");
+    assertThat(no.body()).isEqualTo("{\"errors\":[\"permission denied\"]}");
     assertThat(denied).containsExactly("guarded");
     assertThat(stranger.text("GET", DATA + "guarded", "", KvApi.TOKEN + ": s.2").body())
         .isEqualTo("{\"errors\":[\"bad token\"]}");

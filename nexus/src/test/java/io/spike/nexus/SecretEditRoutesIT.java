@@ -51,10 +51,10 @@ class SecretEditRoutesIT {
     return answer.body().replace('"', '\'');
   }
 
-  private void refused(String target, String body, int status, String sentence) throws Exception {
+  private void refused(String target, String body, int status, String message) throws Exception {
     Answer answer = pilot.post(target, body.replace('\'', '"'));
     assertThat(answer.status()).isEqualTo(status);
-    assertThat(answer.header("X-Spike-Message")).isEqualTo(sentence);
+    assertThat(answer.header("X-Spike-Message")).isEqualTo(message);
   }
 
   @Test
@@ -64,7 +64,7 @@ class SecretEditRoutesIT {
         .isEqualTo("{'version':2,'lostKeys':[],'missingKeys':['none'],'neighbours':[]}");
     assertThat(ok(GET, "{'path':'patch/a'}")).isEqualTo("{'data':{'a':'1','b':'two','d':'4'}}");
     refused(WRITE, "{'path':'patch/none','patch':true,'values':{'b':'1'}}", 404, "there is no such secret");
-    refused(WRITE, "{'path':'patch/a','values':{},'removedKeys':['a']}", 400, "removedKeys goes with a patch alone");
+    refused(WRITE, "{'path':'patch/a','values':{},'removedKeys':['a']}", 400, "removedKeys is only valid in a patch");
   }
 
   @Test

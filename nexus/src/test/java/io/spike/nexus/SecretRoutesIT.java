@@ -165,7 +165,7 @@ class SecretRoutesIT {
 
     Answer id = follower.post(PUT, "{\"path\":\"a\"}", "X-Spike-Request-Id: " + "i".repeat(129));
     assertAnswer(id, 400, "{\"err\":\"api_bad_request\"}");
-    assertThat(id.header("X-Spike-Message")).startsWith("request id ");
+    assertThat(id.header("X-Spike-Message")).startsWith("request ID ");
   }
 
   @Test
@@ -203,18 +203,18 @@ class SecretRoutesIT {
 
   @Test
   void what_is_not_routed_is_named_by_method_path_and_action() throws Exception {
-    assertThat(message(follower.post("/v1/store/secret", "{}"))).isEqualTo("there is no route POST /v1/store/secret");
+    assertThat(message(follower.post("/v1/store/secret", "{}"))).isEqualTo("unknown route POST /v1/store/secret");
     assertThat(message(follower.post("/v1/store/secrets?action=bogus", "{}")))
-        .isEqualTo("there is no route POST /v1/store/secrets?action=bogus");
+        .isEqualTo("unknown route POST /v1/store/secrets?action=bogus");
     assertThat(message(follower.get("/v1/store/secrets?action=get")))
-        .isEqualTo("GET /v1/store/secrets?action=get is no route: the method is not POST");
+        .isEqualTo("GET /v1/store/secrets?action=get is not a known route: the method must be POST");
   }
 
   @Test
   void what_is_not_routed_is_repeated_only_as_far_as_it_is_short_and_printable() throws Exception {
     String message = message(follower.post("/" + "x".repeat(2000) + "?action=a%0d%0ab%c3%a9" + "y".repeat(2000), "{}"));
 
-    assertThat(message).startsWith("there is no route POST /xxx").contains("?action=a??b?yyy").hasSizeLessThan(300)
+    assertThat(message).startsWith("unknown route POST /xxx").contains("?action=a??b?yyy").hasSizeLessThan(300)
         .matches("[ -~]+");
   }
 

@@ -162,15 +162,16 @@ class TenantKeyHoldingIT {
       ok(operator.post(GET, "{\"path\":\"tenants/other/db\"}"));
       Answer refused = operator.post("/v1/tenants?action=unseal", "{\"name\":\"held\"}");
       assertThat(refused.status()).isEqualTo(423);
-      assertThat(refused.header("X-Spike-Message")).contains("2 shards of the tenant's holders");
+      assertThat(refused.header("X-Spike-Message")).contains("2 shards from its key holders");
 
       byte[] wrong = Objects.requireNonNull(shards.get(1)).clone();
       wrong[31] ^= 1;
       assertThat(send(own, "?action=shard", 0, new TreeMap<>(Map.of(1, wrong))).header("X-Spike-Message"))
-          .isEqualTo("shard 1 is not one of this tenant's: it is mistyped, of an older key or of another tenant");
+          .isEqualTo(
+              "shard 1 is not valid for this tenant: it is mistyped, or belongs to an older key or another tenant");
       assertThat(give(own, shards, 3).remaining()).isEqualTo(1);
       assertThat(give(operator, shards, 3)).extracting(RestoreAnswer::remaining, RestoreAnswer::note)
-          .containsExactly(1L, "shard 3 was given before");
+          .containsExactly(1L, "shard 3 was already submitted");
       assertThat(operator.post(GET, "{\"path\":\"tenants/held/db\"}").status()).isEqualTo(423);
       assertThat(give(own, shards, 1).restored()).isTrue();
       awaitStatus(cluster, "the tenant is open", 200);
@@ -234,7 +235,7 @@ class TenantKeyHoldingIT {
       String one = "{\"sequence\":" + entry + "}";
       for (String own : List.of(OWN, OWN + "/role/auditor")) {
         assertThat(cluster.client(0, own).post("/v1/audit/query", "{}").header("X-Spike-Message"))
-            .isEqualTo("this node does not have the keys of the tenant yet");
+            .isEqualTo("this node does not have the tenant's keys yet; retry, or use another node");
       }
       assertThat(cluster.client(0, OWN + "/team").post("/v1/audit/prove", one).status()).isEqualTo(503);
       assertThat(operator.post("/v1/audit/span", "{\"first\":" + entry + ",\"last\":" + entry + "}").status())
@@ -248,7 +249,8 @@ class TenantKeyHoldingIT {
 
   private static void assertWhoMayNot(TestCluster cluster, SortedMap<Integer, byte[]> shards) throws Exception {
     assertThat(send(cluster.client(0, TestCluster.SUPERUSER), "", 2, shards).header("X-Spike-Message"))
-        .isEqualTo("the pilot of a tenant alone decides who holds its key: whoever deals it has seen all shards");
+        .isEqualTo(
+            "only the tenant's pilot can change who holds its key, because whoever generates the key sees all its shards");
     for (String id : List.of(TestCluster.STRANGER, OWN + "-not", OWN + "/role/auditor", OWN + "/part")) {
       for (String action : List.of("", "?action=return", "?action=shard")) {
         SortedMap<Integer, byte[]> sent = action.isEmpty() ? shards : new TreeMap<>(Map.of(1, shards.get(1)));
@@ -258,10 +260,10 @@ class TenantKeyHoldingIT {
     SortedMap<Integer, byte[]> mixed = new TreeMap<>(shards);
     mixed.put(3, shareSet(2, 3).get(3));
     assertThat(send(cluster.client(0, OWN), "", 2, mixed).header("X-Spike-Message"))
-        .isEqualTo("shard 3 does not give the same key as those before it");
+        .isEqualTo("shard 3 does not belong to the same key as the preceding shards");
     assertThat(send(cluster.client(0, OWN), "", 4, shards).header("X-Spike-Message"))
         .isEqualTo("threshold must be from 1 to the number of shards, 3, not 4");
     assertThat(cluster.client(0, OWN).post("/v1/tenants?action=seal", "{\"name\":\"held\"}").header("X-Spike-Message"))
-        .startsWith("an operator alone seals a tenant whose holders have no key");
+        .startsWith("only an operator can seal a tenant that has no tenant-held key");
   }
 }

@@ -163,7 +163,7 @@ class TenantMoveIT {
     TestCluster.await("what the part has is counted",
         () -> there.node(0).store().scopes().uncounted().isEmpty());
     assertThat(to.post(SECRETS, "{\"path\":\"tenants/moved/db/more\",\"values\":{}}").header("X-Spike-Message"))
-        .isEqualTo("part db's limit of secrets is 1, and it has 1");
+        .isEqualTo("scope db has reached its limit on secrets: the limit is 1 and current usage is 1");
 
     assertThat(get(to, "tenants/moved/db/creds", 0)).contains("value-1");
     assertThat(get(to, "tenants/moved/db/creds", 3)).contains("api_not_found");
@@ -183,7 +183,8 @@ class TenantMoveIT {
     put(from, "tenants/moved/db/creds", "theirs");
     List<TenantImportAnswer> late = take(to, export(from, "moved", line(to, "/v1/tenants/import-key")), key, false);
     assertThat(late.stream().flatMap(part -> part.notCarried().stream()).toList()).containsExactly(
-        new Loss("secret tenants/moved/db/creds from version 5 on", "version 5 is here with other values"));
+        new Loss("secret tenants/moved/db/creds, version 5 and later",
+            "version 5 already exists with different values"));
     assertThat(get(to, "tenants/moved/db/creds", 0)).contains("ours");
   }
 
@@ -256,7 +257,7 @@ class TenantMoveIT {
     List<byte[]> parts = export(from, "merged", line(to, "/v1/tenants/import-key"));
     for (boolean dryRun : List.of(true, false)) {
       assertThat(losses(take(to, parts, "", dryRun))).containsExactly("label a",
-          "audit retention in days (answers/denials)", "setting max secrets");
+          "audit retention in days (access records/denials)", "setting max secrets");
     }
     assertThat(post(to, "/v1/tenants?action=get", "{\"name\":\"merged\"}").body()).contains("\"class\":\"gold\"",
         "\"a\":\"0\"", "\"b\":\"2\"", "\"secrets\":5", "\"policies\":3");
@@ -294,11 +295,11 @@ class TenantMoveIT {
         TenantDescription.NONE, new byte[0], List.of(), List.of(), TenantSettings.NONE,
         new TreeMap<>(Map.of("", limits, "a/", limits, "team-a", limits, "x".repeat(500), limits)), new byte[0])) {
       List<byte[]> file = List.of(from.encrypt(part, ImportKey.parse(line(to, "/v1/tenants/import-key"))));
-      String why = "it is no folder that secrets can be in";
+      String why = "it is not a valid secret path prefix";
       for (boolean dryRun : List.of(true, false)) {
         assertThat(take(to, file, "", dryRun).getFirst().notCarried()).containsExactly(
-            new Loss("limits of part ", why), new Loss("limits of part a/", why),
-            new Loss("limits of part " + "x".repeat(500), why));
+            new Loss("limits of scope ", why), new Loss("limits of scope a/", why),
+            new Loss("limits of scope " + "x".repeat(500), why));
       }
     }
     assertThat(post(to, "/v1/tenants/parts?action=list", "{\"name\":\"misparted\"}").body())
@@ -421,10 +422,12 @@ class TenantMoveIT {
     assertThat(new String(part, UTF_8)).doesNotContain("sealed-up", "hidden");
     Answer foreign = from.post("/v1/tenants/import", request(part, "", false));
     assertThat(foreign.status()).isEqualTo(400);
-    assertThat(foreign.header("X-Spike-Message")).startsWith("the part is damaged, or encrypted for another cluster");
+    assertThat(foreign.header("X-Spike-Message"))
+        .startsWith("the export chunk is corrupt or was encrypted for another cluster");
     Answer other = to.post("/v1/tenants/import", request(part, line(to, "/v1/audit/key"), false));
     assertThat(other.status()).isEqualTo(409);
-    assertThat(other.header("X-Spike-Message")).isEqualTo("the part is signed by " + line(from, "/v1/audit/key"));
+    assertThat(other.header("X-Spike-Message"))
+        .isEqualTo("the export chunk is signed by a different log key than expected: " + line(from, "/v1/audit/key"));
     part[part.length / 2] ^= 1;
     assertThat(to.post("/v1/tenants/import", request(part, "", false)).status()).isEqualTo(400);
 

@@ -85,12 +85,13 @@ class TenantPartRoutesIT {
     RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
     for (String part : List.of("", "/team-a", "team-a/", "team-a//db")) {
       assertThat(limit(pilot, "parted", part, "\"secrets\":1").header("X-Spike-Message"))
-          .isEqualTo("part must be a folder inside the tenant, such as team-a or team-a/db, with no slash around it");
+          .isEqualTo(
+              "part must be a folder inside the tenant, such as team-a or team-a/db, without a leading or trailing slash");
     }
     assertThat(limit(pilot, "parted", "team-a", "\"policies\":1").header("X-Spike-Message"))
-        .isEqualTo("a part of a tenant has limits of secrets, versions, bytes, value-bytes alone");
+        .isEqualTo("a scope supports only these limits: secrets, versions, bytes, value-bytes");
     assertThat(limit(pilot, "parted", "team-a", "").header("X-Spike-Message"))
-        .isEqualTo("limits must name one at least");
+        .isEqualTo("limits must contain at least one limit");
     assertThat(limit(pilot, "parted", "team-a", "\"secrets\":-1").status()).isEqualTo(400);
     assertThat(limit(pilot, "parted", "x".repeat(500), "\"secrets\":1").status()).isEqualTo(400);
     assertThat(limit(pilot, "never-parted", "team-a", "\"secrets\":1").status()).isEqualTo(404);
@@ -135,20 +136,20 @@ class TenantPartRoutesIT {
     RawHttps pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
     assertThat(put(pilot, "doors/team-a/x").status()).isEqualTo(200);
     parts(limit(pilot, "doors", "team-a", "\"secrets\":1"));
-    String sentence = "part team-a's limit of secrets is 1, and it has 1";
+    String message = "scope team-a has reached its limit on secrets: the limit is 1 and current usage is 1";
     Answer refused = put(pilot, "doors/team-a/y");
     assertThat(refused.status()).isEqualTo(507);
     assertThat(refused.body()).contains("tenant_limit_reached");
-    assertThat(refused.header("X-Spike-Message")).isEqualTo(sentence);
+    assertThat(refused.header("X-Spike-Message")).isEqualTo(message);
     Answer imported = pilot.post("/v1/operator/import", "{\"path\":\"tenants/doors/team-a/y\",\"version\":1,"
         + "\"values\":{\"v\":\"1\"},\"createdTime\":\"2026-01-01T10:00:00Z\","
         + "\"secretCreatedTime\":\"2025-12-31T00:00:00Z\",\"maxVersions\":3}");
     assertThat(imported.status()).isEqualTo(507);
-    assertThat(imported.header("X-Spike-Message")).isEqualTo(sentence);
+    assertThat(imported.header("X-Spike-Message")).isEqualTo(message);
     Answer vault = pilot.text("POST", "/v1/secret/data/team-a/y", "{\"data\":{\"v\":\"1\"}}",
         "X-Vault-Namespace: doors");
     assertThat(vault.status()).isEqualTo(400);
-    assertThat(vault.body()).contains(sentence);
+    assertThat(vault.body()).contains(message);
     assertThat(put(pilot, "doors/team-a/x").status()).isEqualTo(200);
     assertThat(put(pilot, "doors/team-ab/y").status()).isEqualTo(200);
   }
@@ -171,6 +172,6 @@ class TenantPartRoutesIT {
     cluster.node(cluster.leader()).raft().transferLeadership(null, TestCluster.TIMEOUT).join();
     cluster.awaitServing();
     assertThat(put(pilot, "raced/team-a/more").header("X-Spike-Message"))
-        .isEqualTo("part team-a's limit of secrets is 10, and it has 10");
+        .isEqualTo("scope team-a has reached its limit on secrets: the limit is 10 and current usage is 10");
   }
 }

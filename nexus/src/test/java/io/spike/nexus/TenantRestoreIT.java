@@ -73,7 +73,7 @@ class TenantRestoreIT {
         tuple("tenants/back/deleted", 0L, 1L, Becomes.WRITE),
         tuple("tenants/back/destroyed", 0L, 1L, Becomes.LOST),
         tuple("tenants/back/new", 2L, 0L, Becomes.DELETE));
-    assertThat(told.changes().get(2).why()).startsWith("its values were destroyed, 20");
+    assertThat(told.changes().get(2).why()).startsWith("its values were destroyed at 20");
     assertThat(get("tenants/back/changed")).contains("\"v\":\"2\"");
 
     TenantRestoreAnswer done = restore(pilot, mutation("tenants/back/", then, ",\"seen\":\"" + told.seen() + "\""));

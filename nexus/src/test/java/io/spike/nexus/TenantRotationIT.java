@@ -63,10 +63,10 @@ class TenantRotationIT {
         }
       });
       Answer started = rotate(cluster, "pepsi");
-      assertThat(started.body()).startsWith("{\"epoch\":2,\"rotation\":\"what was written before is encrypted anew");
+      assertThat(started.body()).startsWith("{\"epoch\":2,\"rotation\":\"existing data is being re-encrypted");
       Answer again = rotate(cluster, "pepsi");
       assertThat(again.status()).as(again.toString()).isEqualTo(409);
-      assertThat(again.header("X-Spike-Message")).contains("is still being encrypted anew", "epoch 2");
+      assertThat(again.header("X-Spike-Message")).contains("is still being re-encrypted", "epoch 2");
       TestCluster.await("it has begun", () -> tenant(cluster, 0).reencrypted() > 0);
       cluster.node(cluster.leader()).raft().transferLeadership(null, TestCluster.TIMEOUT).join();
       for (int node = 0; node < 3; node++) {

@@ -74,7 +74,7 @@ class TenantRoutesIT {
     assertThat(pilot.post(TENANTS, "{\"name\":\"Made\"}").status()).isEqualTo(400);
     Answer unknown = pilot.post(TENANTS, "{\"name\":\"x\",\"limits\":{\"wishes\":3}}");
     assertThat(unknown.status()).isEqualTo(400);
-    assertThat(unknown.header("X-Spike-Message")).contains("there is no limit 'wishes', but secrets,");
+    assertThat(unknown.header("X-Spike-Message")).contains("unknown limit 'wishes': expected one of secrets,");
     assertThat(pilot.post(TENANTS, "{\"name\":\"x\",\"limits\":{\"secrets\":-1}}").status()).isEqualTo(400);
     assertThat(cluster.client(0, TestCluster.STRANGER).post(TENANTS, "{\"name\":\"x\"}").status()).isEqualTo(401);
   }
@@ -100,7 +100,8 @@ class TenantRoutesIT {
     Answer refused = put(pilot, "tenants/limited/b");
     assertThat(refused.status()).isEqualTo(507);
     assertThat(refused.body()).contains("tenant_limit_reached");
-    assertThat(refused.header("X-Spike-Message")).isEqualTo("this tenant's limit of secrets is 1, and it has 1");
+    assertThat(refused.header("X-Spike-Message"))
+        .isEqualTo("the tenant has reached its limit on secrets: the limit is 1 and current usage is 1");
     assertThat(act("", "{\"name\":\"begun\",\"policies\":[{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\","
         + "\"pathPattern\":\"^tenants/begun/\",\"permissions\":[\"read\"]}]}").use()).containsEntry("policies", 1L);
     assertThat(act("?action=get", "{\"name\":\"limited\"}").use())

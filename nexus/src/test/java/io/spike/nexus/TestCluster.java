@@ -215,7 +215,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     register(index, NexusNode.start(config(index), identity("spiffe://spike.ist/spike/nexus/" + (index + 1)),
         audit,
         settings -> settings.withFreeSpaceMin(needed).withClock(() -> Instant.now().plus(ahead))
-            .withHalt((sentence, cause) -> halted(index, sentence, cause))));
+            .withHalt((message, cause) -> halted(index, message, cause))));
   }
 
   /**
@@ -253,13 +253,13 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   }
 
   /** A node ends as its process would: it leads no more, answers nobody, and does not come back by itself. */
-  private void halted(int index, String sentence, Throwable cause) {
+  private void halted(int index, String message, Throwable cause) {
     NexusNode node = unregister(index);
     if (node != null) {
-      LOG.error("node {} halts: {}", index, sentence, cause);
+      LOG.error("node {} halts: {}", index, message, cause);
       Thread.ofVirtual().start(() -> {
         node.close();
-        halts.put(index, sentence);
+        halts.put(index, message);
       });
     }
   }

@@ -272,10 +272,10 @@ class VaultKvApiIT {
   @Test
   void what_cannot_be_honoured_is_refused_with_a_sentence() throws Exception {
     assertThat(call(400, "PUT", "secret/metadata/vf/cas", "{\"metadata_cas\":1}").body())
-        .contains("leave metadata_cas and metadata_cas_required out");
+        .contains("omit metadata_cas and metadata_cas_required");
     call(404, "GET", "secret/metadata/vf/cas", "");
     assertThat(call(400, "PUT", "secret/config", "{\"metadata_cas_required\":true}").body())
-        .contains("metadata has no versions here");
+        .contains("metadata versioning is not supported");
     assertThat(text(call(200, "GET", "sys/mounts/secret", ""), "data", "options", "version")).isEqualTo("2");
     assertThat(text(call(200, "GET", "sys/mounts/secret/tune", ""), "data", "options", "version")).isEqualTo("2");
     call(204, "POST", "sys/mounts/secret/tune", "{\"options\":{\"version\":\"2\"}}");
@@ -405,8 +405,10 @@ class VaultKvApiIT {
         Map.entry("sys/storage/raft/configuration", "'spike' command"), Map.entry("sys/audit/file", "'spike audit'"),
         Map.entry("sys/policies/acl/x", "'spike policy'"), Map.entry("sys/policy", "'spike policy'"),
         Map.entry("sys/leases/revoke", "no leases"), Map.entry("sys/auth/approle", "JWT-SVID"),
-        Map.entry("auth/kubernetes/login", "auth/jwt/login"), Map.entry("auth/token/accessors", "by its text"),
-        Map.entry("cubbyhole/response", "one engine"), Map.entry("identity/entity/id", "one engine"));
+        Map.entry("auth/kubernetes/login", "auth/jwt/login"),
+        Map.entry("auth/token/accessors", "with the token itself"),
+        Map.entry("cubbyhole/response", "the only secrets engine"),
+        Map.entry("identity/entity/id", "the only secrets engine"));
     for (Map.Entry<String, String> each : instead.entrySet()) {
       String path = each.getKey();
       for (String method : List.of("GET", "LIST", "PUT", "DELETE")) {
@@ -429,8 +431,8 @@ class VaultKvApiIT {
           .isEqualTo("{\"errors\":[\"response wrapping is not supported\"]}");
     }
     assertThat(call(400, "GET", "secret/data/x", "", "X-Vault-Wrap-TTL: 60").body())
-        .contains("response wrapping is not supported: leave X-Vault-Wrap-TTL out");
-    assertThat(call(400, "LIST", "sys/namespaces", "").body()).contains("a namespace is a tenant of SPIKE");
+        .contains("response wrapping is not supported: omit the X-Vault-Wrap-TTL header");
+    assertThat(call(400, "LIST", "sys/namespaces", "").body()).contains("namespaces are SPIKE tenants");
     for (String method : List.of("GET", "PUT", "DELETE")) {
       assertThat(call(400, method, "sys/namespaces/team", "").body()).contains("'spike tenant'");
       assertThat(stranger.text(method, "/v1/sys/namespaces/team", "").status()).isEqualTo(400);
@@ -449,7 +451,8 @@ class VaultKvApiIT {
     assertThat(text(call(200, "GET", "sys/internal/ui/mounts", ""), "data", "secret", "secret/", "options"))
         .isEqualTo("{\"version\":\"2\"}");
     assertThat(call(400, "GET", "sys/mounts/kv/tune", "").body()).contains("No secret engine mount at kv/\"");
-    assertThat(text(call(400, "POST", "sys/mounts/other", "{\"type\":\"kv\"}"), "errors")).contains("one engine");
+    assertThat(text(call(400, "POST", "sys/mounts/other", "{\"type\":\"kv\"}"), "errors"))
+        .contains("only KV version 2");
 
     Answer health = call(200, "GET", "sys/health", "");
     assertThat(text(health, "sealed")).isEqualTo("false");

@@ -164,7 +164,7 @@ class VaultLoginIT {
       HttpResponse<String> refused = call(0, "POST", "auth/token/create", "{\"ttl\":\"" + ttl + "\"}", "X-Vault-Token",
           login);
       assertThat(refused.statusCode()).isEqualTo(400);
-      assertThat(refused.body()).contains("field \\\"ttl\\\": it is no duration");
+      assertThat(refused.body()).contains("field \\\"ttl\\\": expected a duration");
     }
   }
 

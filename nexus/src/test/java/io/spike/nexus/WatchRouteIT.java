@@ -168,7 +168,7 @@ class WatchRouteIT {
       }
       Answer refused = operator.get(ofOne);
       assertThat(refused.status()).isEqualTo(503);
-      assertThat(refused.header("X-Spike-Message")).isEqualTo("the tenant of what is to be watched does not serve now");
+      assertThat(refused.header("X-Spike-Message")).isEqualTo("the watched tenant is currently unavailable");
 
       write(cluster, "/v1/tenants?action=" + act[1], "{\"name\":\"watch-shut\"}");
       try (Lines lines = operator.lines(ofOne)) {

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
-/** What a node holds of the Raft log and of snapshots, for whoever must be rid of something in it. Thread-safe. */
+/** Access to a node's Raft log and snapshot files, for erasing data from them. Thread-safe. */
 public final class RaftFiles {
 
   private final RaftSettings settings;
@@ -28,39 +28,42 @@ public final class RaftFiles {
     this.inheritance = inheritance;
   }
 
-  /** Takes a snapshot now, unless the newest one covers everything; the Raft index it covers. */
+  /** Takes a snapshot now, unless the newest one covers everything; returns the Raft index that it covers. */
   public CompletableFuture<Long> triggerSnapshot() {
     return snapshots.take();
   }
 
-  /** The lowest Raft index that any file of the Raft log may hold; what is below is gone from this node's log. */
+  /** The lowest Raft index that any Raft log file may hold; earlier entries are gone from this node's log. */
   public long firstInLog() throws IOException {
     return LogCheck.firstIndex(log);
   }
 
   /**
-   * Takes a snapshot of what is applied now and deletes every older one, and what was fetched in vain. Blocks; false while
-   * nothing was applied since the newest, a peer reads an older one, or one is being fetched.
+   * Snapshots the applied state and deletes all older snapshots and abandoned downloads. Blocks. Returns false if
+   * nothing was applied since the newest snapshot, a peer is reading an older one, or one is being fetched.
    */
   public boolean renewSnapshots() throws IOException {
     return install.dropRemains() && snapshots.renew();
   }
 
-  /** Deletes what was kept of files that were damaged or given up. */
-  public void deleteSetAside() throws IOException {
+  /** Deletes quarantined files. */
+  public void deleteQuarantined() throws IOException {
     new Quarantine(settings).delete();
   }
 
   /**
-   * Whether files of this node came from another one, which may not have erased from them what this node had erased: 0 for no,
-   * else a number that is another one whenever more came. Remembered over restarts until {@link #inheritanceErased}; never
-   * blocks.
+   * Whether this node received files from another node, which may still hold data that this node had erased. 0 if not;
+   * otherwise a number that changes whenever more files arrive. Persists across restarts until {@link
+   * #inheritanceErased}; never blocks.
    */
   public long inherited() {
     return inheritance.newest();
   }
 
-  /** What came from other nodes until {@link #inherited} answered {@code seen} is erased; nothing changes when more came since. */
+  /**
+   * Records that the files received up to the time {@link #inherited} returned {@code seen} have been purged. Does
+   * nothing if more arrived since.
+   */
   public void inheritanceErased(long seen) throws IOException {
     inheritance.erased(seen);
   }

@@ -102,8 +102,8 @@ import org.slf4j.LoggerFactory;
 /**
  * One node of a Raft group that replicates a {@link Replica}. Thread-safe.
  *
- * <p>What is chained to a future of this class must not block: it may run on a thread of a peer's connection, or before others
- * who wait are answered. Never on a thread on which Ratis applies.
+ * <p>Callbacks on this class's futures must not block: they may run on a peer connection's thread, or ahead of other
+ * waiting callers. They never run on Ratis' apply thread.
  */
 public final class RaftNode implements AutoCloseable {
 
@@ -144,15 +144,16 @@ public final class RaftNode implements AutoCloseable {
   private volatile boolean closing;
 
   /**
-   * Starts a node: checks the directory, recovers the log, listens. Returns at once; a leader may be found later.
+   * Starts a node: checks the directory, recovers the log and listens. Returns without waiting for a leader.
    *
-   * @param settings how to take part
-   * @param replica driven from now on, and closed with this node; left open when this method fails
-   * @param identity for mTLS with the peers, both directions; rotation is picked up
+   * @param settings the node's settings
+   * @param replica driven from now on and closed with this node; left open if this method fails
+   * @param identity for mTLS with peers in both directions; rotation is picked up
    * @param peers which SPIFFE IDs are nodes of this cluster
-   * @param facts what this node tells its peers about itself; asked often, so it must not block, and be small
-   * @param candidates whom to hand leadership to
-   * @throws IOException with one sentence that names the file, directory or address; no thread is left behind
+   * @param facts supplies the status that this node reports to its peers; called often, so it must be small and must
+   *     not block
+   * @param candidates chooses the target of a leadership transfer
+   * @throws IOException with one sentence that names the file, directory or address; no thread is left running
    */
   public static RaftNode start(RaftSettings settings, Replica replica, SvidSource identity, Predicate<SpiffeId> peers,
       Supplier<byte[]> facts, TransferCandidates candidates) throws IOException {
@@ -175,8 +176,8 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Throws when the directory holds another cluster or another node; changes nothing. For what must not be opened beside a
-   * foreign Raft log.
+   * Throws if the directory belongs to another cluster or node; changes nothing. Call it before opening anything that
+   * must not be used with a foreign Raft log.
    *
    * @throws IOException with one sentence that names the directory and its owner
    */
@@ -196,7 +197,7 @@ public final class RaftNode implements AutoCloseable {
     timer = new ScheduledThreadPoolExecutor(1,
         Thread.ofPlatform().daemon().name("raft-timer-" + settings.self()).factory());
     timer.setRemoveOnCancelPolicy(true);
-    // Once this node is closed, whoever waits has been told so.
+    // Once this node is closed, all waiters have already been failed.
     timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     SslContext tls = Transport.client(identity, peers);
     addresses = new AddressBook(this::address);
@@ -268,7 +269,7 @@ public final class RaftNode implements AutoCloseable {
         orders, joining, lone, replacements, leaderWatch, () -> closing, executor);
   }
 
-  /** Who votes until the log says otherwise. A node that was replaced does not know, and waits until it is taken in. */
+  /** The initial voters, until the log has a configuration. A replaced node has none and waits until it is added. */
   private List<RaftPeer> firstVoters() {
     return self.generation() > 0
         ? List.of()
@@ -289,7 +290,7 @@ public final class RaftNode implements AutoCloseable {
     return Objects.requireNonNull(members.all().get(id), id);
   }
 
-  /** Lambdas made in the constructor run only after the group is there, and what is made behind it. */
+  /** Lambdas created in the constructor run only after the group, and the fields after it, are initialized. */
   private RatisGroup group() {
     return group;
   }
@@ -311,40 +312,40 @@ public final class RaftNode implements AutoCloseable {
       stopOwnThreads();
       throw RatisServers.startFailure(settings, directory, e);
     }
-    watch.noteMeta();
+    watch.copyMetaFiles();
     members.configured(group.members());
     leaderWatch.start();
     timer.scheduleWithFixedDelay(waiters::expire, 20, 20, TimeUnit.MILLISECONDS);
     timer.scheduleWithFixedDelay(submitter::expire, 20, 20, TimeUnit.MILLISECONDS);
     timer.scheduleWithFixedDelay(() -> executor.execute(watch::look), 1, 1, TimeUnit.SECONDS);
-    LOG.info("node {} of group {} listens on {}:{}", self, settings.groupId(), settings.bindHost(),
+    LOG.info("node {} of Raft group {} is listening on {}:{}", self, settings.groupId(), settings.bindHost(),
         settings.me().port());
   }
 
   /**
-   * Has a proposal decided and applied, whichever node leads. The same bytes may reach the log more than once when an
-   * attempt's fate is unknown: the replica must recognise a request it has seen.
+   * Submits a proposal to the current leader to be decided and applied. If an attempt's outcome is unknown, the same
+   * bytes may reach the log more than once, so the replica must deduplicate requests.
    *
-   * @param proposal as {@link io.spike.store.log.BatchFrame} carries it; not changed afterwards by the caller
-   * @param deadline attempts go on until then
-   * @return the outcome that {@link Replica#apply} gave for it; fails with {@link UnavailableException}, at the deadline at the
-   *         latest; what is chained to it must not block
+   * @param proposal as {@link io.spike.store.log.BatchFrame} carries it; the caller must not modify it afterwards
+   * @param deadline retries continue until then
+   * @return the outcome from {@link Replica#apply}; fails with {@link UnavailableException} by the deadline; callbacks
+   *     must not block
    */
   public CompletableFuture<byte[]> submit(byte[] proposal, Instant deadline) {
     return proposals.submit(proposal, deadline);
   }
 
   /**
-   * Waits until reading the local replica is linearizable: it then reflects every write acknowledged by any node before
-   * this call. Fails with {@link UnavailableException}; then another node may be asked.
+   * Waits until a read of the local replica is linearizable, that is, reflects every write that any node acknowledged
+   * before this call. Fails with {@link UnavailableException}, after which the caller may try another node.
    *
-   * @param deadline at latest; it fails earlier when this node cannot confirm although it should be able to
+   * @param deadline fails by then, or earlier if this node cannot confirm although it should be able to
    */
   public CompletableFuture<@Nullable Void> confirmRead(Instant deadline) {
     return reads.confirm(deadline);
   }
 
-  /** Waits until the local replica stands at {@code raftIndex} or later; fails with LAGGING at the deadline. */
+  /** Waits until the local replica has applied {@code raftIndex}; fails with LAGGING at the deadline. */
   public CompletableFuture<@Nullable Void> awaitApplied(long raftIndex, Instant deadline) {
     return reads.awaitApplied(raftIndex, deadline);
   }
@@ -361,14 +362,14 @@ public final class RaftNode implements AutoCloseable {
     return soon.isBefore(deadline) ? soon : deadline;
   }
 
-  /** What this node knows; no network. */
+  /** This node's local view; makes no network call. */
   public RaftStatus status() {
     Role role = group.role();
     return new RaftStatus(settings.self(), role, role == Role.CLOSED ? null : group.leader(), group.leads(),
         group.term(), replica.applied().index(), group.committed(), install.underWay());
   }
 
-  /** How far each voter's clock is ahead of the middle one, by name; a leader alone knows, and has learnt it lately. */
+  /** How far each voter's clock is ahead of the median, by name, from recent measurements. Known only on the leader. */
   public Map<String, Duration> clockOffsets() {
     return group.leads()
         ? clocks.offsets().entrySet().stream().collect(
@@ -376,20 +377,20 @@ public final class RaftNode implements AutoCloseable {
         : Map.of();
   }
 
-  /** Names of those that have a vote by Raft's configuration, as this node knows it; empty where it knows none. */
+  /** The voters' names in the Raft configuration known to this node; empty if it has none. */
   public Set<String> members() {
     return group.voters().current().stream().map(voter -> PeerName.parse(voter).name())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Where the member of this name is reached by the others, {@code host:port}; empty where there is none. */
+  /** The {@code host:port} at which peers reach the named member; empty if there is no such member. */
   public Optional<String> addressOf(String name) {
     return Optional.ofNullable(members.address(name));
   }
 
   /**
-   * Asks every member about itself, this node included; never fails. Those of the settings come first, in their order, the
-   * others behind them.
+   * Collects every member's self-report, including this node's; never fails. Configured members come first, in their
+   * order, followed by the others.
    */
   public CompletableFuture<List<PeerReport>> peers(Duration timeout) {
     return reports.ask(timeout);
@@ -397,20 +398,21 @@ public final class RaftNode implements AutoCloseable {
 
   private SelfReport self() {
     long clock = ClockGuard.nanos(settings.clock().instant());
-    // The term last: it must be no older than the rest.
+    // Read the term last: it must be no older than the rest.
     Role role = group.role();
     return new SelfReport(self.generation(), group.term(), role, replica.applied().index(), clock, facts.get());
   }
 
-  /** Nodes that run and are no members yet, asked about themselves; never fails. */
+  /** Running nodes that are not members yet, with their self-reports; never fails. */
   public CompletableFuture<List<Newcomer>> newcomers(Duration timeout) {
     return orders.newcomers(timeout);
   }
 
   /**
-   * Has the leader do what an operator wants of the members.
+   * Sends an operator's membership request to the leader.
    *
-   * @return why it is refused, one sentence; empty when it is done, or on its way. Fails with {@link UnavailableException}
+   * @return one sentence on why it was refused; empty if it is done or in progress. Fails with {@link
+   *     UnavailableException}
    */
   public CompletableFuture<Optional<String>> order(MembershipRequest order, Instant deadline) {
     return submitter.run(Deadline.at(deadline), limit -> toLeader(order, limit), proposals::again)
@@ -429,71 +431,73 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Hands leadership over; no proposal is lost, those waiting go to the new leader. Fails with
-   * {@link UnavailableException} when this node does not lead or the other one does not take over in time, which a change of
-   * members in progress may use up.
+   * Transfers leadership. No proposal is lost: queued ones go to the new leader. Fails with {@link
+   * UnavailableException} if this node is not the leader or the target does not take over in time; a membership change
+   * in progress may use up that time.
    *
-   * @param to name of a member, or null for the best of the {@link TransferCandidates}
+   * @param to a member's name, or null for the best of the {@link TransferCandidates}
    */
   public CompletableFuture<@Nullable Void> transferLeadership(@Nullable String to, Duration timeout) {
     return transfer.to(to, timeout);
   }
 
   /**
-   * Sets what answers the questions that {@link #askOthers} of other nodes asks; until then they get no answer.
+   * Sets the handler for other nodes' {@link #askOthers} requests, which get no response until then.
    *
-   * @param answers must not block; what it throws is logged, and the other side gets no answer
+   * @param answers must not block; if it throws, the exception is logged and the caller gets no response
    */
   public void answerOthers(UnaryOperator<byte[]> answers) {
     upper.answerWith(answers);
   }
 
-  /** Asks every other member a question of the layer above; the answers of those that gave one in time. Never fails. */
+  /**
+   * Broadcasts an application request to all other members and returns the responses that arrive in time. Never fails.
+   */
   public CompletableFuture<List<byte[]>> askOthers(byte[] question, Duration timeout) {
     return upper.askAll(question, timeout);
   }
 
   /**
-   * Sets what does the tasks that {@link #ask} of other nodes brings; until then they are refused.
+   * Sets the handler for other nodes' {@link #ask} tasks, which are refused until then.
    *
-   * @param work runs on a thread of its own and may block; what it throws is logged, and the other side does not learn what
-   *     became of its task
+   * @param work runs on its own thread and may block; if it throws, the exception is logged and the outcome is unknown
+   *     to the caller
    */
   public void doTasks(UnaryOperator<byte[]> work) {
     upper.workWith(work);
   }
 
   /**
-   * Has one other member do a task of the layer above. Fails with {@link UnavailableException}, its outcome unknown when the
-   * task may have arrived. What is sent passes through buffers that nobody wipes.
+   * Runs an application task on another member. Fails with {@link UnavailableException}, with an unknown outcome if the
+   * task may have arrived. The data passes through buffers that are not wiped.
    *
-   * @param peer its name; {@link IllegalArgumentException} when it is no other member
+   * @param peer its name; {@link IllegalArgumentException} if it is not another member
    */
   public CompletableFuture<byte[]> ask(String peer, byte[] task, Duration timeout) {
     return upper.ask(peer, task, timeout);
   }
 
   /**
-   * Ends this node's part in the group for good, since what it holds must not be trusted: leaves a durable mark that no later
-   * start passes, then ends the process through {@link Halt}. May be called from any thread, more than once.
+   * Permanently stops this node from participating, because its state cannot be trusted. Writes a durable marker that
+   * blocks later starts, then exits through {@link Halt}. May be called from any thread, more than once.
    *
-   * @param reason one sentence; it stands in the mark, in the log and in what a later start says
+   * @param reason one sentence, shown in the marker, in the log and at later starts
    */
   public void fence(String reason) {
     try {
       Marker.fence(settings).set(reason);
     } catch (IOException e) {
-      // Whatever found this out finds it out again after the restart.
-      LOG.error("the fence of {} could not be written", settings.directory(), e);
+      // Whatever detected the fault will detect it again after the restart.
+      LOG.error("cannot write the fence marker in {}", settings.directory(), e);
     }
     settings.halt().end("node " + settings.self() + " is fenced: " + reason, new IllegalStateException(reason));
   }
 
   /**
-   * Ends the process since files of the store do not hold what was written, and has the next start rebuild it. May be called
-   * from any thread, more than once, also while a node starts.
+   * Exits the process because the store is corrupt, and makes the next start rebuild it. May be called from any thread,
+   * more than once, even during startup.
    *
-   * @param settings of the node
+   * @param settings the node's settings
    * @param damage one sentence that names the store
    */
   public static void storeDamaged(RaftSettings settings, DamagedException damage) {
@@ -505,28 +509,28 @@ public final class RaftNode implements AutoCloseable {
     return RatisMeters.of(self);
   }
 
-  /** What this node holds of the Raft log and of snapshots. */
+  /** This node's Raft log and snapshot files. */
   public RaftFiles files() {
     return files;
   }
 
   /**
-   * Writes so many empty entries that all the Raft log holds now leaves it with the next snapshot, on this node and on every
-   * other one. Blocks for seconds; callers go on meanwhile. Fails with {@link UnavailableException} when this node does not
-   * lead.
+   * Pads the Raft log with enough empty entries that the next snapshot purges all current entries, on every node.
+   * Blocks for seconds; other callers are not blocked. Fails with {@link UnavailableException} if this node is not the
+   * leader.
    */
-  public void fillLog() throws UnavailableException {
+  public void padLog() throws UnavailableException {
     if (!group.leads()) {
-      throw new UnavailableException(Reason.NOT_LEADER, "this node does not lead");
+      throw new UnavailableException(Reason.NOT_LEADER, "this node is not the leader");
     }
     try {
       new LogPadding(settings, group::append, () -> clockRounds.stamp(group.term()).join()).fill();
     } catch (CompletionException e) {
-      throw new UnavailableException(Reason.NOT_LEADER, "the Raft log could not be filled: " + e.getMessage());
+      throw new UnavailableException(Reason.NOT_LEADER, "cannot pad the Raft log: " + e.getMessage());
     }
   }
 
-  /** Has the leader append an empty entry, so that there is something new to cover. */
+  /** Makes the leader append an empty entry, so that a snapshot has something new to cover. */
   public void advance() {
     if (group.leads()) {
       batcher.nudge();
@@ -535,13 +539,13 @@ public final class RaftNode implements AutoCloseable {
     reads.nudgeLeader();
   }
 
-  /** Hands leadership over if it can, stops, and closes the replica; idempotent. */
+  /** Transfers leadership if possible, stops, and closes the replica; idempotent. */
   @Override
   public void close() {
     if (!closed.get() && group.leads() && !members.clients().isEmpty()) {
       transferLeadership(null, TRANSFER_ON_CLOSE).handle((_, error) -> {
         if (error != null) {
-          LOG.info("closing without a successor: {}", error.getMessage());
+          LOG.info("shutting down without transferring leadership: {}", error.getMessage());
         }
         return null;
       }).join();
@@ -549,18 +553,18 @@ public final class RaftNode implements AutoCloseable {
     closeNow();
   }
 
-  /** Stops without handing leadership over, as near to a crash as one process allows; for tests. */
+  /** For tests: stops without transferring leadership, as close to a crash as is possible in one process. */
   public void closeNow() {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
     closing = true;
     leaderWatch.close();
-    batcher.refuseQueued(Reason.CLOSED, "this node closes");
+    batcher.refuseQueued(Reason.CLOSED, "this node is shutting down");
     install.interrupt();
     snapshots.close();
     RatisServers.closeQuietly(server);
-    watch.noteMeta();
+    watch.copyMetaFiles();
     submitter.close();
     waiters.close();
     stopOwnThreads();
@@ -572,23 +576,23 @@ public final class RaftNode implements AutoCloseable {
     }
   }
 
-  /** For tests: who has a vote, to Raft. */
+  /** For tests: the voters in the Raft configuration. */
   public Voters voters() {
     return group.voters();
   }
 
-  /** For tests: how many proposals to this peer were not waited for. */
+  /** For tests: how many proposals to this peer were abandoned. */
   int givenUp(String peer) {
     PeerClient client = members.client(peer);
     return client == null ? 0 : client.givenUp();
   }
 
-  /** For tests: what saw leaders end. */
+  /** For tests: the dead-leader detector. */
   public LeaderWatch leaderWatch() {
     return leaderWatch;
   }
 
-  /** For tests that end Ratis behind our back. */
+  /** For tests that stop Ratis without this node's knowledge. */
   RaftServer ratis() {
     return server;
   }

@@ -30,18 +30,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a node's files into a state that it can start from, without a human.
+ * Automatically repairs a node's files so that it can start.
  *
- * <p>Damaged Raft files, or a fence, mean that what this node promised may be lost: it asks the leader to be replaced, and
- * moves its files aside only once it may. A damaged store beside sound Raft files costs no promise: {@link StoreRebuild}
- * puts a snapshot in its place. Both happen before the node listens, so that it shows as not running until it is well.
+ * <p>Corrupt Raft files or a fence mean that this node may have lost its vote or acknowledged entries. It asks the
+ * leader to replace it, and quarantines its files only once the leader consents. A corrupt store with intact Raft files
+ * loses neither: {@link StoreRebuild} replaces it with a snapshot. Both happen before the node listens, so it appears
+ * to be down until it is healthy.
  */
 public final class Recovery {
 
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
-  /** A store that is damaged again as soon as it was rebuilt will not get better by itself. */
+  /** A store that is corrupt again right after each rebuild will not recover without help. */
   private static final int ATTEMPTS = 3;
-  /** How often nodes that listen are asked whether there is a group, before one begins without their answer. */
+  /** How often listening peers are asked whether a group exists, before this node starts without their response. */
   private static final int BEGINNINGS = 15;
 
   private final RaftSettings settings;
@@ -51,8 +52,8 @@ public final class Recovery {
   /**
    * Does nothing yet.
    *
-   * @param settings of the node
-   * @param identity for mTLS with the peers, from whom consent and snapshots come
+   * @param settings the node's settings
+   * @param identity for mTLS with the peers, which provide consent and snapshots
    * @param peers which SPIFFE IDs are nodes of this cluster
    */
   public Recovery(RaftSettings settings, SvidSource identity, Predicate<SpiffeId> peers) {
@@ -62,11 +63,11 @@ public final class Recovery {
   }
 
   /**
-   * Opens the replica's files, after healing what is damaged. Blocks for as long as that takes, which may be until other
-   * nodes are back; interrupt it to give up.
+   * Repairs any corruption, then opens the replica's files. Blocks as long as needed, possibly until other nodes are
+   * back; interrupt it to give up.
    *
-   * @return what {@link ReplicaFiles#open} opened, ready for {@link RaftNode#start}
-   * @throws IOException with one sentence that names the file or directory, for anything that is no damage
+   * @return the result of {@link ReplicaFiles#open}, ready for {@link RaftNode#start}
+   * @throws IOException for failures other than corruption, with one sentence that names the file or directory
    */
   public <R extends AutoCloseable> R open(ReplicaFiles<R> files) throws IOException {
     for (int attempt = 1;; attempt++) {
@@ -109,7 +110,7 @@ public final class Recovery {
     }
   }
 
-  /** Whether this node holds nothing, and has promised nothing, under the id that its directory gives it. */
+  /** Whether this node has no data and has never voted or acknowledged anything under its directory's ID. */
   private static boolean isBlank(NodeDirectory directory, ReplicaFiles<?> files) throws IOException {
     Path vote = directory.log().resolve("raft-meta");
     return directory.self().generation() == 0 && !Files.exists(files.directory())
@@ -118,34 +119,36 @@ public final class Recovery {
   }
 
   /**
-   * Asks a group that exists already who this node is in it: one that starts late, one that lost its directory, or none yet. Where
-   * nobody knows of a group this is its beginning.
+   * Asks an existing group who this node is: a late starter, a member that lost its directory, or not a member yet. If
+   * no peer knows of a group, this is a new one.
    */
   private void begin(NodeDirectory directory) throws IOException {
     PeerName now = directory.self();
     try (PeerBroadcast questions = questions()) {
       if (questions.names().isEmpty()) {
-        Marker.alone(settings).set("the directory was empty, and there was nobody to ask");
+        Marker.alone(settings).set("the data directory was empty and no peers were configured");
         return;
       }
       if (!exists(questions)) {
         return;
       }
-      // A cluster of an older version does not know, and takes a node for what its settings make it.
+      // An older cluster does not support the request, and identifies a node only by its settings.
       boolean old = questions.ask(PeerRpc.Kind.BEGIN, new byte[0]).stream()
           .allMatch(answer -> answer.refusal().equals(PeerRpc.UNKNOWN_KIND));
       int generation = old
           ? 0
-          : consent(questions, PeerRpc.Kind.BEGIN, new AdmissionRequest(now, "its directory is empty"));
+          : consent(questions, PeerRpc.Kind.BEGIN, new AdmissionRequest(now, "its data directory is empty"));
       if (generation > 0) {
-        LOG.warn("node {} begins in a cluster that exists, with what other nodes hold", now.name());
-        new Inheritance(settings).begin("the node began with what other nodes hold");
+        LOG.warn("node {} is joining an existing cluster and will copy its data from the other nodes", now.name());
+        new Inheritance(settings).begin("the node joined with data copied from other nodes");
         directory.become(new PeerName(now.name(), generation));
       }
     }
   }
 
-  /** Whether others have a group already. Whoever listens is waited for, since on a busy machine an answer may take long. */
+  /**
+   * Whether the peers already have a group. Waits for every listening peer, since a busy machine may respond slowly.
+   */
   private boolean exists(PeerBroadcast questions) throws IOException {
     for (int attempt = 1;; attempt++) {
       List<PeerBroadcast.Answer> answers = questions.ask(PeerRpc.Kind.VOTERS, new byte[0]);
@@ -157,12 +160,13 @@ public final class Recovery {
       if (silent.isEmpty() || attempt == BEGINNINGS) {
         return false;
       }
-      LOG.info("node {} waits for an answer of {}, to learn whether there is a cluster", settings.self(), silent);
+      LOG.info("node {} is waiting for a response from {} to determine whether a cluster already exists",
+          settings.self(), silent);
       StoreRebuild.pause();
     }
   }
 
-  /** What only shows beside the store: entries that it holds and the Raft log lost. */
+  /** Corruption that shows only in comparison with the store: entries that it holds but the Raft log lost. */
   private <R extends AutoCloseable> Optional<String> mismatch(NodeDirectory directory, ReplicaFiles<R> files, R opened)
       throws IOException {
     try {
@@ -188,7 +192,7 @@ public final class Recovery {
   }
 
   private void rebuild(NodeDirectory directory, ReplicaFiles<?> files, String damage) throws IOException {
-    // Should this process end on the way, the next one goes on with it.
+    // If this process dies midway, the next one continues the rebuild.
     Marker.rebuildStore(settings).set(damage);
     boolean inherited = isInherited();
     try (PeerBroadcast questions = questions()) {
@@ -202,14 +206,14 @@ public final class Recovery {
 
   private void replace(NodeDirectory directory, ReplicaFiles<?> files, String damage) throws IOException {
     PeerName now = directory.self();
-    LOG.error("node {} must be replaced: {}; it asks the leader, and touches nothing until it may", now, damage);
-    // Who began alone does not know which generation the others take it for.
+    LOG.error("node {} must be replaced: {}; its data stays untouched until the leader approves", now, damage);
+    // A node that started alone does not know which generation the others expect.
     PeerRpc.Kind kind = Marker.alone(settings).reason().isPresent() ? PeerRpc.Kind.BEGIN : PeerRpc.Kind.GIVE_UP;
     PeerName next;
     try (PeerBroadcast questions = questions()) {
       next = new PeerName(now.name(), Math.max(1, consent(questions, kind, new AdmissionRequest(now, damage))));
     }
-    // Should this process end from here on, the fence has the next one ask again, as whatever it finds itself to be.
+    // If this process dies from here on, the fence makes the next one ask again, under whichever identity it finds.
     Marker.fence(settings).set(damage);
     boolean inherited = isInherited();
     Quarantine kept = new Quarantine(settings);
@@ -218,19 +222,22 @@ public final class Recovery {
     if (inherited) {
       kept.delete();
     }
-    // All that it will hold comes from others.
-    new Inheritance(settings).begin("the node started anew, with what other nodes hold");
+    // All its data will come from other nodes.
+    new Inheritance(settings).begin("the node was replaced and copied its data from other nodes");
     directory.become(next);
     Marker.rebuildStore(settings).clear();
     Marker.alone(settings).clear();
     Marker.fence(settings).clear();
-    LOG.warn("node {} comes back empty, as generation {}: {}; {}", now.name(), next.generation(), damage,
+    LOG.warn("node {} is rejoining with an empty store as generation {}: {}; {}", now.name(), next.generation(), damage,
         inherited
-            ? "what it held came from another node, and is not kept"
-            : "what it held is kept in " + raft + " and " + store);
+            ? "its previous data came from another node and was discarded"
+            : "its previous data is kept in " + raft + " and " + store);
   }
 
-  /** What came from other nodes is not kept beside: it may hold what this node had erased, and would not be erased there. */
+  /**
+   * Files received from other nodes are not quarantined: they may hold data that this node had erased, and would not be
+   * purged there.
+   */
   private boolean isInherited() throws IOException {
     return Marker.inherited(settings).reason().isPresent();
   }
@@ -251,7 +258,7 @@ public final class Recovery {
       List<String> refusals = new ArrayList<>();
       answers.forEach(answer -> refusals.add("node " + answer.peer() + ": " + answer.refusal()));
       if (!refusals.equals(said)) {
-        LOG.warn("node {} waits for consent, since {}; {}", request.who(), request.reason(),
+        LOG.warn("node {} is waiting for the leader's approval to rejoin ({}); {}", request.who(), request.reason(),
             String.join("; ", refusals));
         said = refusals;
       }

@@ -14,8 +14,8 @@ import java.nio.file.StandardOpenOption;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
- * What a node's Raft directory holds beyond its store, for when the majority is lost and nobody can say any more what was agreed. Reads
- * alone. The node must not run; the directory is locked while this is open.
+ * Read-only access to the Raft entries that a node holds beyond its store, for recovery after quorum loss, when it is
+ * no longer known what was committed. The node must be stopped; the directory is locked while this is open.
  */
 public final class Survivor implements AutoCloseable {
 
@@ -27,22 +27,22 @@ public final class Survivor implements AutoCloseable {
     this.file = file;
   }
 
-  /** Of the node with this Raft directory; throws with one sentence where there is none, or it runs. */
+  /** Opens a node's Raft directory; throws with one sentence if there is none or the node is running. */
   public static Survivor of(Path directory) throws IOException {
     if (!Files.exists(directory.resolve("owner"))) {
-      throw new IOException(directory + " is not the Raft directory of a node");
+      throw new IOException(directory + " is not a node's Raft directory");
     }
     FileChannel file = FileChannel.open(directory.resolve("lock"), StandardOpenOption.WRITE);
     try {
       if (!isFree(file)) {
-        throw new IOException("the node of " + directory + " runs: stop it first");
+        throw new IOException("the node that uses " + directory + " is running; stop it first");
       }
       try (DirectoryStream<Path> groups = Files.newDirectoryStream(directory, Files::isDirectory)) {
         for (Path group : groups) {
           return new Survivor(group, file);
         }
       }
-      throw new IOException(directory + " holds no Raft log");
+      throw new IOException(directory + " contains no Raft log");
     } catch (IOException | RuntimeException e) {
       file.close();
       throw e;
@@ -54,15 +54,16 @@ public final class Survivor implements AutoCloseable {
     try {
       return file.tryLock() != null;
     } catch (OverlappingFileLockException _) {
-      // A node in this very process.
+      // A node in this same process.
       return false;
     }
   }
 
   /**
-   * Brings a copy of the node's store up to the end of its Raft log: also what may never have been agreed, since it may have been.
+   * Applies the rest of the Raft log to a copy of the node's store. This includes entries that may be uncommitted,
+   * since they may also have been committed.
    *
-   * @return how many entries of the log it lacked
+   * @return the number of log entries that the copy lacked
    */
   public long complete(Replica copy) throws IOException {
     SnapshotDirectory snapshots = new SnapshotDirectory(group.resolve("sm"), group.resolve("tmp"));
@@ -77,7 +78,7 @@ public final class Survivor implements AutoCloseable {
         return;
       }
       if (entry.getIndex() > next && next > 0) {
-        throw new IOException("the Raft log in " + group + " lacks entry " + next);
+        throw new IOException("the Raft log in " + group + " is missing entry " + next);
       }
       RaftPosition at = new RaftPosition(entry.getTerm(), entry.getIndex());
       if (entry.hasStateMachineLogEntry()) {
@@ -90,7 +91,7 @@ public final class Survivor implements AutoCloseable {
     return applied[0];
   }
 
-  /** Lets the node start again. */
+  /** Unlocks the directory, so that the node can start again. */
   @Override
   public void close() throws IOException {
     file.close();

@@ -2,8 +2,8 @@
  * Replication on Apache Ratis, with batching, linearizable reads, snapshot transfer and membership changes.
  * Entry point: {@link io.spike.raft.RaftNode}.
  *
- * <p>Of the other modules only the benchmarks import {@code org.apache.ratis}, and no type of Ratis or of the libraries shaded
- * into it appears in a public signature here.
+ * <p>Of the other modules, only the benchmarks import {@code org.apache.ratis}, and no Ratis or Ratis-shaded type
+ * appears in a public signature here.
  */
 @NullMarked
 package io.spike.raft;

@@ -46,7 +46,7 @@ class AskOthersIT {
       List<String> others = cluster.names().stream().filter(name -> !name.equals(asker)).toList();
       byte[] task = "work".getBytes(StandardCharsets.UTF_8);
       assertThatThrownBy(() -> cluster.node(asker).ask(others.get(0), task, TIMEOUT).join())
-          .hasRootCauseInstanceOf(UnavailableException.class).hasMessageContaining("has just started");
+          .hasRootCauseInstanceOf(UnavailableException.class).hasMessageContaining("is still starting");
       cluster.node(others.get(0)).doTasks(work -> (text(work) + " done").getBytes(StandardCharsets.UTF_8));
       assertThat(text(cluster.node(asker).ask(others.get(0), task, TIMEOUT).join())).isEqualTo("work done");
       cluster.node(others.get(0)).doTasks(_ -> {

@@ -71,14 +71,14 @@ class MembershipIT {
       await(cluster, "node-1", "node-2");
       join(cluster, "node-2", "node-3");
       await(cluster, "node-1", "node-2", "node-3");
-      assertThat(order(cluster, "node-3", MembershipRequest.Kind.ADD, "node-3")).contains("is a member already");
+      assertThat(order(cluster, "node-3", MembershipRequest.Kind.ADD, "node-3")).contains("is already a member");
 
       // Whoever leads may leave, too: another one leads first.
       String leader = cluster.leader();
       String left = leader.equals("node-1") ? "node-3" : leader;
       assertThat(order(cluster, "node-1", MembershipRequest.Kind.REMOVE, left)).isEmpty();
       Awaitility.await().atMost(TIMEOUT).until(() -> cluster.halts().stream()
-          .anyMatch(halt -> halt.startsWith(left + ": node " + left + " is no member")));
+          .anyMatch(halt -> halt.startsWith(left + ": node " + left + " was removed from the cluster")));
       enough.set(true);
       int written = load.join();
       cluster.kill(left);
@@ -201,7 +201,7 @@ class MembershipIT {
       cluster.write("node-2", "meanwhile");
       cluster.startHealing("node-1");
       Awaitility.await().atMost(TIMEOUT)
-          .until(() -> cluster.halts().stream().anyMatch(halt -> halt.contains("it began alone")));
+          .until(() -> cluster.halts().stream().anyMatch(halt -> halt.contains("it started as a single-node cluster")));
       cluster.kill("node-1");
       cluster.startHealing("node-1");
       awaitVoter(cluster, "node-1.2");
@@ -231,13 +231,13 @@ class MembershipIT {
       assertThat(cluster.write("node-1", "restored")).isEqualTo(1);
       cluster.startHealing("node-2");
       Awaitility.await().atMost(TIMEOUT).until(() -> !said.list.isEmpty());
-      assertThat(said.list).singleElement().asString().contains("node-2", "does not lead");
+      assertThat(said.list).singleElement().asString().contains("node-2", "a non-leader");
       assertThat(cluster.write("node-1", "goes on")).isEqualTo(2);
       assertThat(cluster.halts()).isEmpty();
 
       cluster.startHealing("node-3");
       Awaitility.await().atMost(TIMEOUT)
-          .until(() -> cluster.halts().stream().anyMatch(halt -> halt.contains("it began alone")));
+          .until(() -> cluster.halts().stream().anyMatch(halt -> halt.contains("it started as a single-node cluster")));
       assertThat(said.list).as("told once").hasSize(1);
     } finally {
       logger.detachAppender(said);

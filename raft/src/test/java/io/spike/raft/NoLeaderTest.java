@@ -72,7 +72,7 @@ class NoLeaderTest {
       for (int attempt = 0; attempt < 100; attempt++) {
         machine.notifyExtendedNoLeader(RoleInfoProto.getDefaultInstance());
       }
-      assertThat(warnings(said)).hasSize(1).first().asString().startsWith("no leader is there");
+      assertThat(warnings(said)).hasSize(1).first().asString().startsWith("no leader for an extended period");
 
       machine.notifyLeaderChanged(RaftGroupMemberId.valueOf(OTHER, RaftGroupId.randomId()), OTHER);
       machine.notifyExtendedNoLeader(RoleInfoProto.getDefaultInstance());

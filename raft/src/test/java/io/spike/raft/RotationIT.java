@@ -54,7 +54,7 @@ class RotationIT {
       try (DevSvidSource peer = cluster.authority().svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus/other"));
           PeerChannel channel = new PeerChannel(settings.me().raftAddress(), Transport.client(peer, _ -> true),
               Grpc.addressedTo(settings.groupId(), name))) {
-        assertThatThrownBy(() -> askNewest(channel)).hasMessageContaining("the newest snapshot here covers");
+        assertThatThrownBy(() -> askNewest(channel)).hasMessageContaining("this node's latest snapshot at index");
         cluster.identityOf(name).replaceBundles(
             Map.of("spike.ist", DevAuthority.create("spike.ist", Duration.ofHours(1)).x509Bundle()));
         assertThatThrownBy(() -> askNewest(channel)).hasMessageContaining("UNAUTHENTICATED");

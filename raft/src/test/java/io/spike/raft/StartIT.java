@@ -119,7 +119,8 @@ class StartIT {
           .hasMessageContaining("node " + sibling);
       try (ServerSocket taken = new ServerSocket(right.me().port(), 1, InetAddress.getLoopbackAddress())) {
         assertThatThrownBy(() -> cluster.start(name)).isInstanceOf(IOException.class)
-            .hasMessageContaining("127.0.0.1:" + taken.getLocalPort()).hasMessageContaining("listened on");
+            .hasMessageContaining("127.0.0.1:" + taken.getLocalPort())
+            .hasMessageContaining("cannot listen on Raft address");
       }
       // A store that is ahead of a wiped Raft directory means a lost vote.
       FileTrees.delete(right.directory());

@@ -99,7 +99,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
         .forEach(entry -> add(members, name, entry.getKey(), entry.getValue()));
     return tune.apply(RaftSettings.of(group, name, members, root.resolve(name).resolve("raft"))
         .withElection(Duration.ofMillis(500), Duration.ofMillis(1000)).withFreeSpaceMin(0)
-        .withHalt((sentence, cause) -> halts.add(name + ": " + sentence + ": " + cause.getMessage())));
+        .withHalt((message, cause) -> halts.add(name + ": " + message + ": " + cause.getMessage())));
   }
 
   /** Settings name these alone, and the node that they are for; all for none. */

@@ -70,7 +70,7 @@ class TransferIT {
           writer.get();
         } catch (java.util.concurrent.ExecutionException e) {
           // Writers through the closed node are told so.
-          assertThat(e).hasMessageContaining("closes");
+          assertThat(e).hasMessageContaining("is shutting down");
         }
       }
       cluster.read(next);
@@ -121,7 +121,7 @@ class TransferIT {
     try (TestCluster cluster = TestCluster.started(directory)) {
       assertThatThrownBy(
           () -> cluster.node(cluster.follower()).transferLeadership(null, Duration.ofSeconds(1)).join())
-          .hasMessageContaining("does not lead");
+          .hasMessageContaining("is not the leader");
       assertThatThrownBy(
           () -> cluster.node(cluster.leader()).transferLeadership("node-9", Duration.ofSeconds(1)).join())
           .hasMessageContaining("node-9");

@@ -24,13 +24,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Records of what nodes answered: encrypted while they wait on the node's disk, many of them in one entry, and read out of it.
- * Thread-safe. While the store is sealed, records can be encrypted for later; all else throws {@link SealedException}.
+ * Encrypts access records while they wait on the node's disk, packs them into log entries and reads them back.
+ * Thread-safe. While the store is sealed, records can still be encrypted for later; everything else throws {@link
+ * SealedException}.
  */
 public final class Accesses {
 
   private static final int SYSTEM = 0;
-  /** Before a waiting record: what opens it. */
+  /** Prefix of a pending record: which key decrypts it. */
   private static final byte BY_NAME_KEY = 1;
   private static final byte BY_SEAL_TIME_KEY = 2;
 
@@ -43,15 +44,15 @@ public final class Accesses {
   }
 
   /**
-   * A record on its way into the log.
+   * A record that is not yet in the log.
    *
-   * @param tenant among whose records it will be
+   * @param tenant the tenant whose records it belongs to
    * @param encrypted not copied
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record EncryptedRecord(int tenant, byte[] encrypted) {
 
-    /** The tenant alone. */
+    /** Shows only the tenant. */
     @Override
     public String toString() {
       return "EncryptedRecord[" + Integer.toUnsignedString(tenant) + "]";
@@ -59,10 +60,11 @@ public final class Accesses {
   }
 
   /**
-   * Encrypts a record for the time until it is in the log; takes microseconds. A node without keys does so for the system tenant.
+   * Encrypts a record for storage until it is in the log; takes microseconds. A sealed node can do this only for the
+   * system tenant.
    *
-   * @param tenant by name; the system tenant stands for one that is not known, or has no keys in memory
-   * @throws SealedException when there is no key, and the record is another tenant's or there is no cluster yet
+   * @param tenant tenant name; the system tenant is used if it is unknown or its keys are not in memory
+   * @throws SealedException if there is no key and the record is another tenant's, or the cluster is not initialized
    */
   public EncryptedRecord encrypt(String tenant, AccessRecord record) {
     byte[] content = record.encode();
@@ -94,14 +96,14 @@ public final class Accesses {
     return switch (encrypted[0]) {
       case BY_NAME_KEY -> Unsealing.keys(unsealed.get(), tenant).decryptWaiting(marked);
       case BY_SEAL_TIME_KEY -> decryptBySealTimeKey(marked);
-      default -> throw new UnopenableException("no key of number " + encrypted[0] + " is known");
+      default -> throw new UnopenableException("unknown key type " + encrypted[0]);
     };
   }
 
   /**
-   * Encrypts so that this cluster's nodes can open it once they have keys again.
+   * Encrypts content so that this cluster's nodes can decrypt it once unsealed.
    *
-   * @throws SealedException when there is no cluster yet
+   * @throws SealedException if the cluster is not initialized
    */
   public byte[] encryptToSealTimeKey(byte[] content) {
     Cluster cluster = log.state().cluster();
@@ -111,7 +113,7 @@ public final class Accesses {
     return Hpke.encrypt(cluster.sealPublicKey(), info(cluster.clusterId()), content);
   }
 
-  /** What {@link #encryptToSealTimeKey} encrypted. */
+  /** Reverses {@link #encryptToSealTimeKey}. */
   public byte[] decryptBySealTimeKey(byte[] encrypted) throws UnopenableException {
     Unsealed open = unsealed.get();
     try (SecretBytes key = open.keys().sealTimeKey()) {
@@ -126,13 +128,13 @@ public final class Accesses {
   }
 
   /**
-   * Encrypts the control entry that holds records of a tenant.
+   * Builds the control proposal that stores a tenant's access records.
    *
    * @param caller this node, with the reason as policy
-   * @param node its name
-   * @param start of its process
-   * @param first number of the first record; the others follow without a gap
-   * @param records as {@link #decrypt} gives them
+   * @param node the node's name
+   * @param start identifies the node's process start
+   * @param first number of the first record; the others are consecutive
+   * @param records as returned by {@link #decrypt}
    */
   public byte[] propose(int tenant, Caller caller, String node, long start, long first, List<byte[]> records) {
     Unsealed open = unsealed.get();
@@ -143,9 +145,9 @@ public final class Accesses {
   }
 
   /**
-   * The records that an entry holds, in the order of their numbers; none for an entry of another kind.
+   * The records in an entry, ordered by number; empty for other entry kinds.
    *
-   * @throws IllegalStateException when they do not open, or are not those that the entry commits to
+   * @throws IllegalStateException if they cannot be decrypted or do not match the entry's commitment
    */
   public List<AccessRecord> in(Entry entry) {
     Optional<AccessFrame> frame = frame(entry);
@@ -163,7 +165,7 @@ public final class Accesses {
     return records;
   }
 
-  /** The same as the entry commits to them; empty for an entry of another kind. */
+  /** The records in the form that the entry commits to; empty for other entry kinds. */
   public Optional<AccessFrame> frame(Entry entry) {
     Unsealed open = unsealed.get();
     if (!(entry.event() instanceof AuditEvent.AccessRecorded event)) {
@@ -171,10 +173,10 @@ public final class Accesses {
     }
     try {
       byte[] stored = log.payload(entry.header().sequence(), Part.VALUE)
-          .orElseThrow(() -> new UnopenableException("they were removed"));
+          .orElseThrow(() -> new UnopenableException("the records were removed"));
       AccessFrame frame = AccessFrame.decode(event.first(), open.opener().value(entry.header(), stored));
       if (frame.last() != event.last() || !Arrays.equals(frame.root(), event.root())) {
-        throw new UnopenableException("the entry commits to others");
+        throw new UnopenableException("the records do not match the entry's commitment");
       }
       return Optional.of(frame);
     } catch (UnopenableException e) {
@@ -184,6 +186,6 @@ public final class Accesses {
 
   private static IllegalStateException unopened(Entry entry, UnopenableException e) {
     return new IllegalStateException(
-        "the records of entry " + entry.header().sequence() + " do not open: " + e.getMessage(), e);
+        "cannot decrypt the access records of entry " + entry.header().sequence() + ": " + e.getMessage(), e);
   }
 }

@@ -13,12 +13,13 @@ import io.spike.store.secret.VersionEntries;
 import java.util.List;
 
 /**
- * What the log says to commands that are being encrypted.
+ * The log state available to commands while they are encrypted.
  *
- * @param keys of the tenant that they go to
- * @param scopes at least as new as {@code judgedBy}: where one is newer, the log refuses what was judged before it
- * @param authorizedBy the view that allowed them
- * @param nextTenant the number that a tenant gets which they create
+ * @param keys keys of the target tenant
+ * @param scopes at least as new as {@code authorizedBy}; if a scope is newer, the log rejects what was authorized
+ *     before it
+ * @param authorizedBy the view that the commands were authorized against
+ * @param nextTenant the number for a tenant that they create
  */
 record AtEncryption(LogStore log, TenantKeys keys, TenantScopes scopes, LogState authorizedBy, int nextTenant)
     implements

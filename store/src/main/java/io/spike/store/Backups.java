@@ -29,9 +29,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Writes backups of an unsealed store, and proves them. Thread-safe.
+ * Writes and verifies backups of an unsealed store. Thread-safe.
  *
- * <p>What needs a key throws {@link SealedException} while the store is sealed.
+ * <p>Methods that need a key throw {@link SealedException} while the store is sealed.
  */
 public final class Backups {
 
@@ -45,16 +45,16 @@ public final class Backups {
     this.unsealed = unsealed;
   }
 
-  /** Whether the log can have a backup yet: it must be able to say that it goes on in another cluster epoch. */
+  /** Whether backups are possible yet: the log must be able to record the start of a new cluster epoch. */
   public boolean possible() {
     return log.state().initialized().featureLevel() >= FeatureLevel.EPOCHS;
   }
 
   /**
-   * Writes all of the log as it is now, signed; does not close {@code file}. The log goes on meanwhile, but removed values stay in
-   * the store's files.
+   * Writes a signed copy of the current log; does not close {@code file}. Writes continue meanwhile, but removed values
+   * stay in the store's files.
    *
-   * @throws IllegalStateException when it took so long that the store could not wait any more
+   * @throws IllegalStateException if it took longer than the store could wait
    */
   public Backup write(OutputStream file) throws IOException, InterruptedException {
     Unsealed open = unsealed.get();
@@ -72,11 +72,11 @@ public final class Backups {
         }
       }), file);
     } catch (UnopenableException e) {
-      throw new IllegalStateException("the log key does not open: " + e.getMessage(), e);
+      throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }
   }
 
-  /** The comparison of nodes holds rows, too, for some seconds. */
+  /** Replica comparison also pins rows, for a few seconds. */
   private LogCopy copy() throws InterruptedException {
     while (true) {
       Optional<LogCopy> copy = log.copy();
@@ -88,38 +88,38 @@ public final class Backups {
   }
 
   /**
-   * Restores a backup of this cluster into a store that is thrown away, and proves it: it is whole and signed, its entries lead to the
-   * state that it has, and the root key opens its keys and names.
+   * Test-restores a backup of this cluster into a scratch store. Verifies that it is complete and signed, that
+   * replaying its entries yields its state, and that the root key decrypts its keys and names.
    *
-   * @param scratch a directory that does not exist yet; left for the caller to delete
-   * @throws DamagedException with one clause when anything of that is not so
+   * @param scratch a directory that does not exist yet; the caller deletes it
+   * @throws DamagedException if a check fails; the message is one clause
    */
   public Backup rehearse(InputStream file, Path scratch) throws IOException {
     try (EventStore trial = EventStore.open(scratch.resolve("store"))) {
       Backup backup = fill(trial.replica(), file);
       LogState state = trial.state();
       if (!backup.signed() || state.cluster() == null) {
-        throw new DamagedException("it is not signed, or does not fill an empty log", null);
+        throw new DamagedException("the backup is not signed, or cannot be restored into an empty log", null);
       }
       LogState replayed = EventLogReplay.replay(trial.log(), state.sequence(), scratch.resolve("replay"));
       if (!Arrays.equals(replayed.root(), state.root())) {
-        throw new DamagedException("its entries do not lead to the state that it has", null);
+        throw new DamagedException("replaying the backup's entries does not produce its stored state", null);
       }
       boolean opens = state.initialized().sealed() || trial.unseal(unsealed.get().keys().root().key().duplicate());
-      if (!opens || trial.leftOut() > unsealed.get().leftOut().count()) {
-        throw new DamagedException("the root key of this cluster does not open it", null);
+      if (!opens || trial.skipped() > unsealed.get().skipped().count()) {
+        throw new DamagedException("the backup cannot be decrypted with this cluster's root key", null);
       }
       return backup;
     }
   }
 
-  /** Fills an empty log, as the Raft log of an empty cluster does it, with nobody else there. */
+  /** Restores into an empty log as an empty cluster's Raft log would, but without replication. */
   public static Backup fill(Replica empty, InputStream file) throws IOException {
     long[] index = {empty.applied().index()};
     return BackupFile.read(file, (part, proposal) -> {
       byte[] reply = empty.apply(new RaftPosition(1, ++index[0]), BatchFrame.encode(0, List.of(proposal)));
       if (Outcome.decode(BatchFrame.outcomes(reply).getFirst()) instanceof Outcome.Refused refused) {
-        throw new DamagedException("part " + part.number() + " is refused: " + refused.refusal(), null);
+        throw new DamagedException("chunk " + part.number() + " was rejected: " + refused.refusal(), null);
       }
     });
   }

@@ -27,9 +27,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Makes the proposals by which nodes run the cluster, beside those of rotations. Thread-safe.
+ * Builds the control proposals that nodes submit to run the cluster, except those for rotations. Thread-safe.
  *
- * <p>What needs a key throws {@link SealedException} while the store is sealed.
+ * <p>Methods that need a key throw {@link SealedException} while the store is sealed.
  */
 public final class ControlProposals {
 
@@ -43,7 +43,7 @@ public final class ControlProposals {
     this.unsealing = unsealing;
   }
 
-  /** Notes that all Keepers hold their shard of the deal of {@code rootEpoch}. */
+  /** Records that every Keeper holds its shard of the share set of {@code rootEpoch}. */
   public byte[] distributed(Caller caller, int rootEpoch) {
     return encrypted(caller, new ClusterEvent.ShardsDistributed(rootEpoch));
   }
@@ -57,32 +57,32 @@ public final class ControlProposals {
     return encrypted(caller, new ClusterEvent.FeatureLevelRaised(cluster().featureLevel() + 1));
   }
 
-  /** Has all nodes wipe their keys until told otherwise. */
+  /** Seals the cluster: all nodes wipe their keys until it is unsealed. */
   public byte[] seal(Caller caller) {
     return encrypted(caller, new ClusterEvent.Sealed());
   }
 
-  /** Notes that the recovery shards of the current deal are handed out. */
+  /** Records that recovery shards of the current share set were issued. */
   public byte[] recoveryShardsGiven(Caller caller) {
     return encrypted(caller, new ClusterEvent.RecoveryShardsGiven(unsealing.open().keys().root().epoch()));
   }
 
-  /** Notes that an operator has a node join the group of those that vote, or leave it. */
+  /** Records that an operator adds or removes a voting member. */
   public byte[] memberChanged(Caller caller, boolean joins, String node) {
     return encrypted(caller, new ClusterEvent.MemberChanged(joins, node));
   }
 
   /**
-   * Lets nodes hold keys again; the store may be sealed, and stays as it is.
+   * Allows nodes to hold keys again. Works on a sealed store and does not unseal it.
    *
-   * @param rootKey the right one; stays with the caller
-   * @param reason what the record shall say besides, empty for nothing
-   * @throws IllegalStateException when it is not
+   * @param rootKey the cluster's root key; the caller keeps ownership
+   * @param reason additional text for the audit record, or empty
+   * @throws IllegalStateException if the root key is wrong
    */
   public byte[] unseal(SecretBytes rootKey, Caller caller, KeySource source, String reason) {
     LogState now = log.state();
     RootKeys opened = unsealing.rootKeys(now.initialized(), rootKey)
-        .orElseThrow(() -> new IllegalStateException("this is not the root key"));
+        .orElseThrow(() -> new IllegalStateException("the key is not this cluster's root key"));
     int epoch = Objects.requireNonNull(now.tenants().get(SYSTEM), "there is no system tenant").keyEpoch();
     try (HoldersKeys none = new HoldersKeys(); KeyRing brief = new KeyRing(log, opened, none, new SkippedEntries())) {
       log.keys((sequence, stored) -> {
@@ -96,10 +96,10 @@ public final class ControlProposals {
   }
 
   /**
-   * Signs the head of the Merkle tree as it is now, and records it.
+   * Signs and records the current Merkle tree head.
    *
    * @param caller this node, with the reason as policy
-   * @throws IllegalStateException when the cluster is not initialized, or the log key does not open
+   * @throws IllegalStateException if the cluster is not initialized or the log key cannot be decrypted
    */
   public byte[] checkpoint(Caller caller) {
     Unsealed open = unsealing.open();
@@ -110,13 +110,13 @@ public final class ControlProposals {
       SignedCheckpoint signed = SignedCheckpoint.sign(checkpoint, cluster.logPublicKey(), key);
       return encrypted(caller, new LogEvent.Checkpointed(signed.note()));
     } catch (UnopenableException e) {
-      throw new IllegalStateException("the log key does not open: " + e.getMessage(), e);
+      throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }
   }
 
   /**
-   * Notes that the files of {@code node} hold nothing that entries up to {@code upTo} removed; with 0, that what it said before
-   * holds no longer. A sealed node can make it too.
+   * Records that the files of {@code node} hold nothing that entries up to {@code upTo} removed; 0 withdraws the node's
+   * earlier reports. Works while sealed.
    */
   public byte[] erasure(String node, long upTo) {
     return ControlEncrypter.keyless(cluster().rootEpoch(), NodeErasure.stream(node),
@@ -124,7 +124,7 @@ public final class ControlProposals {
   }
 
   /**
-   * Has the state root recorded, and all nodes compare what they hold. A sealed node can make it too.
+   * Records the state root, which makes all nodes compare their state. Works while sealed.
    *
    * @param scrub rows to compare byte by byte as well
    */

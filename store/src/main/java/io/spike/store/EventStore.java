@@ -41,10 +41,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's store as its server sees it: the replicated log, and, while unsealed, keys, names and values.
+ * The server's interface to one node's store: the replicated log and, while unsealed, keys, names and values.
  *
- * <p>Thread-safe. Whatever needs a key throws {@link SealedException} while the store is sealed, and so does what is asked about a tenant
- * that the log does not seal and whose keys are not here yet. A read reflects at least the view that {@link #state()} gave before it.
+ * <p>Thread-safe. Methods that need a key throw {@link SealedException} while the store is sealed, and for a tenant
+ * that is unsealed in the log but whose keys this node does not have yet. A read is at least as new as any view that
+ * {@link #state()} returned before it.
  */
 public final class EventStore implements AutoCloseable {
 
@@ -92,7 +93,10 @@ public final class EventStore implements AutoCloseable {
     log.follow(projections);
   }
 
-  /** Opens or creates the store in {@code directory}; throws {@link IOException} with one sentence that names it. */
+  /**
+   * Opens or creates the store in {@code directory}. An {@link IOException} has a one-sentence message that names the
+   * directory.
+   */
   public static EventStore open(Path directory) throws IOException {
     return open(directory, DiskWatch.NONE);
   }
@@ -102,7 +106,7 @@ public final class EventStore implements AutoCloseable {
     return new EventStore(LogStore.open(directory, watch));
   }
 
-  /** What replication drives. */
+  /** The interface that replication drives. */
   public Replica replica() {
     return log;
   }
@@ -112,47 +116,47 @@ public final class EventStore implements AutoCloseable {
     return log;
   }
 
-  /** What is derived from the log beside it, and may lag. */
+  /** Asynchronous projections of the log, which may lag. */
   public Projections projections() {
     return projections;
   }
 
-  /** What nodes propose to run the cluster. */
+  /** Builds control proposals. */
   public ControlProposals control() {
     return control;
   }
 
-  /** The steps of a rotation of the root key. */
+  /** Root key rotation. */
   public RootRotation rootRotation() {
     return rootRotation;
   }
 
-  /** The steps of rotations of tenants' keys. */
+  /** Tenant key rotation. */
   public TenantRotation tenantRotation() {
     return tenantRotation;
   }
 
-  /** The steps by which erased tenants lose keys and payloads. */
+  /** Removes the keys and payloads of erased tenants. */
   public TenantErasure tenantErasure() {
     return tenantErasure;
   }
 
-  /** Tenants whose keys open by a key of their holders alone. */
+  /** Tenant-held keys. */
   public TenantHolders tenantHolders() {
     return tenantHolders;
   }
 
-  /** What no reader was given for the history time. */
+  /** Finds values that have been unreadable for the history period. */
   public PrunableValues prunable() {
     return prunable;
   }
 
-  /** Records that are older than their tenant keeps them. */
+  /** Finds audit records past their tenant's retention period. */
   public ExpiredRecords expired() {
     return expired;
   }
 
-  /** What is kept beside secrets. */
+  /** Metadata records. */
   public StoredMetadata notes() {
     return notes;
   }
@@ -162,29 +166,29 @@ public final class EventStore implements AutoCloseable {
     return metadataLimits;
   }
 
-  /** Parts of tenants that have limits of their own. */
+  /** Scopes that have their own limits. */
   public StoredScopes scopes() {
     return scopes;
   }
 
-  /** What nodes answered. */
+  /** Access records. */
   public Accesses accesses() {
     return accesses;
   }
 
-  /** Copies of all of it, in files. */
+  /** Writes and verifies backups. */
   public Backups backups() {
     return backups;
   }
 
-  /** Tenants on their way to another cluster. */
+  /** Encrypts and decrypts tenant export chunks. */
   public TenantParts tenantParts() {
     return tenantParts;
   }
 
   /**
-   * An index of who did what, in a directory of its own. It is told of the log once it is given to {@link #projections()}, and stays
-   * with the caller, who closes it after this.
+   * Opens the audit index in its own directory. It receives entries once it is registered with {@link #projections()}.
+   * The caller owns it and closes it after this store.
    */
   public AuditIndex auditIndex(Path directory, AuditIndex.PolicyOwners owners) throws IOException {
     return AuditIndex.open(directory, log, unsealing::open, owners);
@@ -200,16 +204,16 @@ public final class EventStore implements AutoCloseable {
     return log.state();
   }
 
-  /** As {@link LogStore#rightsAreThoseOf(LogState)}. */
-  public boolean rightsAreThoseOf(LogState view) {
-    return log.rightsAreThoseOf(view);
+  /** As {@link LogStore#hasPermissionsOf(LogState)}. */
+  public boolean hasPermissionsOf(LogState view) {
+    return log.hasPermissionsOf(view);
   }
 
   /**
-   * The same of the rights alone that {@link #allowing} takes for {@code path}: those of the system tenant, and of the tenant
-   * that it is in. So nobody reads again because rights of another tenant changed.
+   * Checks only the permissions that {@link #allowing} uses for {@code path}: those of the system tenant and of the
+   * path's tenant. A change in another tenant therefore does not force a read to be retried.
    */
-  public boolean rightsAreThoseOf(LogState view, String path) {
+  public boolean hasPermissionsOf(LogState view, String path) {
     return policies.areThoseOf(view, path);
   }
 
@@ -226,12 +230,12 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * Opens all keys and learns all names; the log goes on meanwhile. Does nothing when unsealed already.
+   * Decrypts all keys and loads all names while the log keeps applying. Does nothing if already unsealed.
    *
-   * @param rootKey taken over, closed if it is not the right one
-   * @return false when {@code rootKey} matches the key-check value of no open epoch of the applied state, an operator
-   *     sealed the cluster, or a key was rotated meanwhile: then another attempt may do
-   * @throws IllegalStateException when the cluster is not initialized, or the store is damaged
+   * @param rootKey ownership passes to the store, which closes it if it is wrong
+   * @return false if {@code rootKey} matches the key-check value of no open epoch in the applied state, an operator
+   *     sealed the cluster, or a key was rotated meanwhile, in which case a retry may succeed
+   * @throws IllegalStateException if the cluster is not initialized or the store is corrupt
    */
   public boolean unseal(SecretBytes rootKey) {
     return unsealing.unseal(rootKey);
@@ -242,7 +246,7 @@ public final class EventStore implements AutoCloseable {
     unsealing.seal();
   }
 
-  /** Whether {@code candidate} is a root key that opens the applied state; constant-time. */
+  /** Whether {@code candidate} is a valid root key for the applied state; constant-time. */
   public boolean isRootKey(SecretBytes candidate) {
     Cluster cluster = log.state().initialized();
     return cluster.openEpochs().stream()
@@ -257,29 +261,32 @@ public final class EventStore implements AutoCloseable {
   /** The cipher keys of a tenant that this view knows; still owned by the store. */
   public CipherKeys cipherKeys(int tenant) {
     return unsealing.open().keys().cipherOf(tenant)
-        .orElseThrow(() -> new SealedException("the cipher keys of tenant " + tenant + " are not open"));
+        .orElseThrow(() -> new SealedException("the cipher keys of tenant " + tenant + " are not loaded"));
   }
 
-  /** Whether what a tenant has opens here, and all of it is known: not where it is sealed, or the key of its holders is not here yet. */
+  /**
+   * Whether this node can decrypt a tenant's data and has loaded all of it. False if the tenant is sealed or its
+   * tenant-held key is not here yet.
+   */
   public boolean isOpen(int tenant) {
     return !unsealing.open().isClosed(tenant);
   }
 
-  /** How many entries do not open, so that this node does without them: 1000 at most, 0 while sealed. */
-  public int leftOut() {
+  /** Number of entries that this node skips because it cannot decrypt them: at most 1000, 0 while sealed. */
+  public int skipped() {
     Unsealed open = unsealing.find();
-    return open == null ? 0 : open.leftOut().count();
+    return open == null ? 0 : open.skipped().count();
   }
 
   // ---- writing
 
   /**
-   * Encrypts wishes of one caller in one tenant into a proposal.
+   * Encrypts one caller's mutations in one tenant into a proposal.
    *
-   * @param tenant number; that of a {@link TenantMutation} is 0
+   * @param tenant tenant number; 0 for a {@link TenantMutation}
    * @param requestId as the client sent it
    * @param validUntil nanoseconds since 1970
-   * @param authorizedBy the view whose rights allowed the wish
+   * @param authorizedBy the view that the mutations were authorized against
    */
   public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedBy,
       List<Mutation> mutations) {
@@ -287,9 +294,9 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * As the other {@code encrypt}.
+   * Like the other {@code encrypt}, for mutations that create a tenant.
    *
-   * @param nextTenant the number of a tenant that the wishes create; the log takes it where no other is missing before it
+   * @param nextTenant the new tenant's number; the log accepts it only if it leaves no gap
    */
   public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedBy,
       int nextTenant,
@@ -306,7 +313,7 @@ public final class EventStore implements AutoCloseable {
   // ---- policies
 
   /**
-   * The policy in force that allows it; empty when none does.
+   * The active policy that grants the permission; empty if none does.
    *
    * @param caller SPIFFE ID
    * @param path SPIKE path as the caller sent it, valid or not
@@ -315,27 +322,27 @@ public final class EventStore implements AutoCloseable {
     return policies.allowing(caller, path, wanted);
   }
 
-  /** The policies in force of a tenant. */
+  /** A tenant's active policies. */
   public PolicySet policies(int tenant) {
     return policies.of(tenant);
   }
 
-  /** Why policies in force do or do not allow something, with the decision that {@link #allowing} makes. */
+  /** Explains why the active policies allow or deny a request, with the decision that {@link #allowing} makes. */
   public Explanation explain(String caller, String path, Permission wanted) {
     return policies.explain(caller, path, wanted);
   }
 
   /**
-   * The newest change up to {@code sequence} that took away what a policy had allowed; empty where none ever had. Another policy may
-   * have gone on allowing it.
+   * The latest change up to {@code sequence} that revoked a policy's grant of this permission; empty if no policy ever
+   * granted it. Another policy may still grant it.
    */
   public Optional<RevokedPermission> lost(String caller, String path, Permission wanted, long sequence) {
     return policies.lost(caller, path, wanted, sequence);
   }
 
   /**
-   * Whether any policy in force allows it at {@code place}, the path of a secret or of a folder, or anywhere below; so it is where
-   * nobody can tell.
+   * Whether any active policy grants the permission at or below {@code place}, a secret or folder path. Also true if
+   * that cannot be determined.
    *
    * @param place as sent, valid or not; empty for everywhere
    */
@@ -344,25 +351,25 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * The policies that allow no more what they allowed until {@code entry}, one of the log: the version that it ended, or all of the
-   * system tenant's in a tenant that it closed to them. Empty where it ended nothing, or what it ended is not kept.
+   * The policies whose grants {@code entry} ended: the version that it superseded or deleted, or all of the system
+   * tenant's if it closed a tenant to them. Empty if it ended nothing or the ended version is no longer stored.
    */
   public Optional<PolicySet> endedBy(Entry entry) {
     return policies.endedBy(entry);
   }
 
   /**
-   * One version of a policy, in force or not; empty when none of that number was written up to {@code sequence}. It
-   * explains, it decides nothing.
+   * One version of a policy, active or not; empty if it had not been written by {@code sequence}. For explanations
+   * only, never for authorization.
    */
   public Optional<ActivePolicy> policyVersion(int tenant, String name, long version, long sequence) {
     return policies.version(tenant, name, version, sequence);
   }
 
   /**
-   * What happened to a policy, newest first, a page of it; see {@link PolicyHistory#of}.
+   * One page of a policy's history, newest first; see {@link PolicyHistory#of}.
    *
-   * @return empty when nothing was ever written under that name, or {@code from} is not an entry about it
+   * @return empty if no policy of that name was ever written, or {@code from} is not one of its entries
    */
   public Optional<PolicyHistory> policyHistory(int tenant, String name, long from, int limit) {
     return policies.history(tenant, name, from, limit);
@@ -380,7 +387,7 @@ public final class EventStore implements AutoCloseable {
     return unsealing.open().tenants().name(number);
   }
 
-  /** What people say of a tenant; nothing where that was removed. */
+  /** A tenant's description; empty if it was removed. */
   public TenantDescription describe(Tenant tenant) {
     long entry = tenant.life().described();
     Optional<byte[]> stored = entry == 0 ? Optional.empty() : log.payload(entry, Part.VALUE);
@@ -389,7 +396,7 @@ public final class EventStore implements AutoCloseable {
           ? TenantDescription.NONE
           : TenantDescription.decode(unsealing.open().opener().value(log.requireEntry(entry).header(), stored.get()));
     } catch (UnopenableException e) {
-      throw new IllegalStateException("the description of entry " + entry + " does not open: " + e.getMessage(), e);
+      throw new IllegalStateException("cannot decrypt the description in entry " + entry + ": " + e.getMessage(), e);
     }
   }
 
@@ -404,9 +411,9 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * The value of a version: JSON text, null or an object; the caller wipes it.
+   * The value of a version as JSON text (null or an object); the caller wipes it.
    *
-   * @return empty when the value was removed from the log
+   * @return empty if the value was removed from the log
    */
   public Optional<byte[]> value(Secret.Version version) {
     return secrets.value(version);
@@ -418,27 +425,31 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * The first SPIKE path, as of {@code view}, that begins with {@code prefix} and is not before {@code from}: finding it takes no
-   * longer the more secrets there are.
+   * The first SPIKE path, as of {@code view}, that begins with {@code prefix} and does not sort before {@code from}.
+   * Does not scan the other secrets.
    */
   public Optional<String> firstPath(String prefix, String from, LogState view) {
     return secrets.firstPath(prefix, from, view.sequence());
   }
 
-  /** Whether {@code condition} holds for any SPIKE path that begins with {@code prefix}; asked in order, until it does. */
+  /**
+   * Whether {@code condition} holds for any SPIKE path that begins with {@code prefix}. Tests paths in order and stops
+   * at the first match.
+   */
   public boolean anyPath(String prefix, Predicate<String> condition) {
     return secrets.anyPath(prefix, condition);
   }
 
   /**
-   * The store as of an entry, or, inside a proposal's run of entries, as of the entry before that run.
+   * The store as of an entry. For a sequence in the middle of a proposal's entries, as of the entry before that
+   * proposal.
    *
-   * @param sequence of an entry that the view holds
-   * @throws IllegalArgumentException for any other
+   * @param sequence an entry in the current view
+   * @throws IllegalArgumentException for any other sequence
    */
   public Past asOf(long sequence) {
     if (sequence < 1 || sequence > log.state().sequence()) {
-      throw new IllegalArgumentException("sequence " + sequence + " is not among those applied, 1 to "
+      throw new IllegalArgumentException("sequence " + sequence + " is outside the applied range, 1 to "
           + log.state().sequence());
     }
     Header header = log.requireEntry(sequence).header();
@@ -450,27 +461,30 @@ public final class EventStore implements AutoCloseable {
    * The newest sequence whose log time is not after {@code instant}; 0 before the first entry.
    *
    * @param instant nanoseconds since 1970
-   * @param view whose newest entry is what every later instant means
+   * @param view later instants resolve to its newest entry
    */
   public long sequenceAt(long instant, LogState view) {
     return log.sequenceAt(instant, view.sequence());
   }
 
   /**
-   * Who, what and why of the entry at {@code sequence}, with what proves it.
+   * The descriptor (who, what, why) of the entry at {@code sequence}, with the data to verify its commitment.
    *
-   * @return empty when there is no such entry, or its descriptor was removed
+   * @return empty if there is no such entry or its descriptor was removed
    */
   public Optional<OpenedDescriptor> descriptor(long sequence) {
     return opened(sequence, Part.DESCRIPTOR, (opener, header, stored) -> opener.openedDescriptor(header, stored));
   }
 
-  /** What the policy says that the entry at {@code sequence} brought, as committed to, with what proves it; of no other entry. */
+  /**
+   * The policy text that the entry at {@code sequence} wrote, in committed form and with the data to verify the
+   * commitment; empty for other entries.
+   */
   public Optional<Payload.Opened> policyText(long sequence) {
     return opened(sequence, Part.VALUE, (opener, header, stored) -> opener.policyText(header, stored));
   }
 
-  /** Opens a part of an entry. */
+  /** Decrypts one payload of an entry. */
   @FunctionalInterface
   private interface Opening<T> {
     T open(EntryOpener opener, Header header, byte[] stored) throws UnopenableException;
@@ -482,9 +496,9 @@ public final class EventStore implements AutoCloseable {
       try {
         return opening.open(open.opener(), log.requireEntry(sequence).header(), stored);
       } catch (UnopenableException e) {
-        // Without the tenant's keys nothing is wrong with the entry.
+        // Missing tenant keys do not mean that the entry is corrupt.
         Unsealing.keys(open, log.requireEntry(sequence).header().tenant());
-        throw new IllegalStateException(part + " of entry " + sequence + " does not open: " + e.getMessage(), e);
+        throw new IllegalStateException(part + " of entry " + sequence + " cannot be decrypted: " + e.getMessage(), e);
       }
     });
   }

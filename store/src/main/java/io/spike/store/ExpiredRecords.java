@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Finds records of answers and denials that are older than their tenant keeps them. It walks over the log, up to the entries that are as
- * old as that. Thread-safe.
+ * Finds access and denial records that are past their tenant's retention period, by scanning the log up to the entries
+ * of that age. Thread-safe.
  */
 public final class ExpiredRecords {
 
@@ -31,40 +31,40 @@ public final class ExpiredRecords {
     this.unsealed = unsealed;
   }
 
-  /** Records of one tenant, by its number. */
+  /** One kind of record in one tenant. */
   public record Place(int tenant, Records which) {}
 
-  /** How many days each stays, of those that do not stay for ever and whose tenant has its keys. */
-  public Map<Place, Integer> terms() {
-    Map<Place, Integer> terms = new LinkedHashMap<>();
+  /** Retention in days for each tenant and kind of record. Omits unlimited retention and tenants without keys. */
+  public Map<Place, Integer> metadata() {
+    Map<Place, Integer> metadata = new LinkedHashMap<>();
     for (int tenant : new TreeMap<>(log.state().tenants()).keySet()) {
       RetentionHead head = log.retention(tenant);
       for (Records which : Records.values()) {
         if (head.days(which) > 0 && unsealed.get().keys().of(tenant).isPresent()) {
-          terms.put(new Place(tenant, which), head.days(which));
+          metadata.put(new Place(tenant, which), head.days(which));
         }
       }
     }
-    return terms;
+    return metadata;
   }
 
-  /** The newest entry that is {@code days} old, by the log's clock; 0 for none. */
+  /** The newest entry that is at least {@code days} old in log time; 0 if none. */
   public long end(LogState view, int days) {
     return log.sequenceAt(view.logTime() - Duration.ofDays(days).toNanos(), view.sequence());
   }
 
   /**
-   * Entries behind {@code from}, up to {@code upTo}, that tell of records which stay for {@code days} and are still there.
+   * Entries after {@code from}, up to {@code upTo}, that still hold records with a retention of {@code days}.
    *
-   * @param terms as {@link #terms} gave them
+   * @param metadata the result of {@link #metadata}
    */
-  public Map<Place, List<Long>> find(Map<Place, Integer> terms, int days, long from, long upTo) {
+  public Map<Place, List<Long>> find(Map<Place, Integer> metadata, int days, long from, long upTo) {
     Map<Place, List<Long>> found = new LinkedHashMap<>();
     for (long sequence = from + 1; sequence <= upTo; sequence++) {
       Header header = log.requireEntry(sequence).header();
       for (Records which : Records.values()) {
         Place place = new Place(header.tenant(), which);
-        if (which.areIn(header.kind()) && terms.getOrDefault(place, 0) == days
+        if (which.areIn(header.kind()) && metadata.getOrDefault(place, 0) == days
             && sequence > log.retention(header.tenant()).removed(which)) {
           found.computeIfAbsent(place, _ -> new ArrayList<>()).add(sequence);
         }
@@ -74,7 +74,7 @@ public final class ExpiredRecords {
   }
 
   /**
-   * The control entry that removes the records of these entries, at most {@link RetentionHead#MAX_REMOVED}.
+   * Builds the control proposal that removes the records of these entries, at most {@link RetentionHead#MAX_REMOVED}.
    *
    * @param caller this node, with the reason as policy
    */

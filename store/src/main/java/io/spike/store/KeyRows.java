@@ -14,9 +14,9 @@ final class KeyRows {
   private KeyRows() {}
 
   /**
-   * The keys that the entry at {@code sequence} brought, from their stored form.
+   * Decodes the keys that the entry at {@code sequence} added.
    *
-   * @throws IllegalStateException when they are not what the entry commits to
+   * @throws IllegalStateException if they do not match the entry's commitment
    */
   static List<WrappedKey> read(LogStore log, long sequence, byte[] stored) {
     try {

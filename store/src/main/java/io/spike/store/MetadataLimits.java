@@ -48,7 +48,7 @@ public final class MetadataLimits {
     return mutation.command().kind().subject() == Subject.NOTE && path(mutation).isPresent();
   }
 
-  /** The secret that a request is about. */
+  /** The path of the secret that a mutation affects. */
   private static Optional<String> path(Mutation mutation) {
     return switch (mutation.command().kind().subject()) {
       case SECRET -> Optional.of(mutation.path());
@@ -79,7 +79,7 @@ public final class MetadataLimits {
   /**
    * The limit that a proposal would exceed on this node's state; empty if none.
    *
-   * @param proposal {@code wishes}, encrypted
+   * @param proposal {@code mutations}, encrypted
    */
   public Optional<Refusal> refusal(int tenant, List<Mutation> mutations, byte[] proposal) {
     Optional<List<Use>> byCommand = UsePreview.of(log,

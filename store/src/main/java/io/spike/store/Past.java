@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The store as it was when one entry was its newest. Thread-safe; good for as long as the store is unsealed: entries never
- * change, so neither does what this tells. Only a value may have been removed since ({@link EventStore#value}).
+ * A read-only view of the store as of one entry. Thread-safe, and valid while the store is unsealed. Entries are
+ * immutable, so results never change, except that a value may have been removed since ({@link EventStore#value}).
  */
 public final class Past {
 
@@ -27,7 +27,7 @@ public final class Past {
     this.sequence = sequence;
   }
 
-  /** Of the newest entry that counts; 0 for the time before the first. */
+  /** Sequence of the newest entry in this view; 0 before the first entry. */
   public long sequence() {
     return sequence;
   }
@@ -43,7 +43,10 @@ public final class Past {
     return past(tenant, path).map(SecretPast::state);
   }
 
-  /** The version that readers got, 0 being the current one; empty when there was none. Cheaper than the whole state. */
+  /**
+   * The version as a read would have returned it (0 means current); empty if there was none. Cheaper than loading the
+   * whole state.
+   */
   public Optional<Secret.Version> version(int tenant, String path, long number) {
     return past(tenant, path).flatMap(past -> past.live(number));
   }
@@ -52,17 +55,20 @@ public final class Past {
     return secrets.secret(tenant, path).flatMap(head -> SecretPast.of(head, sequence, store.log()::requireEntry));
   }
 
-  /** The policies of a tenant that were in force, by name. They explain what was decided then, they decide nothing. */
+  /**
+   * The tenant's policies that were active, sorted by name. For explaining past decisions only, never for
+   * authorization.
+   */
   public List<ActivePolicy> policies(int tenant) {
     return policies.at(tenant, sequence);
   }
 
-  /** The policy of that name, if it was in force. */
+  /** The named policy, if it was active. */
   public Optional<ActivePolicy> policy(int tenant, String name) {
     return policies.at(tenant, name, sequence);
   }
 
-  /** Why the policies that were in force did or did not allow something. */
+  /** Explains why the policies active at that time allowed or denied a request. */
   public Explanation explain(String caller, String path, Permission wanted) {
     return policies.explain(caller, path, wanted, sequence);
   }

@@ -30,10 +30,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the values that no reader was given for the history time. Thread-safe.
+ * Finds values that have been unreadable for the whole history period. Thread-safe.
  *
- * <p>Each version that readers lose has an entry that took it from them, so it walks over the log, up to the entries that are
- * as old as that, and never over the secrets: once it is there, a day costs what was written on one.
+ * <p>Every version becomes unreadable through some entry, so this scans the log up to the entries of that age instead
+ * of scanning secrets. Once it has caught up, a day's work is proportional to a day's writes.
  */
 public final class PrunableValues {
 
@@ -48,29 +48,29 @@ public final class PrunableValues {
   }
 
   /**
-   * What one step found.
+   * The result of one scan step.
    *
-   * @param upTo the entry that it came to
-   * @param mutations to have values pruned, by the number of their tenant; at most one for a secret
+   * @param upTo the last entry scanned
+   * @param mutations prune mutations by tenant number; at most one per secret
    */
   public record Step(long upTo, Map<Integer, List<Mutation>> mutations) {}
 
-  /** Which secret. */
+  /** Identifies a secret. */
   private record Place(int tenant, Blinded stream) {}
 
-  /** The versions that readers of one secret lost: those hidden, and those dropped with the entry that did it. */
+  /** A secret's unreadable versions: hidden ones, and dropped ones with the entry that dropped them. */
   private record Lost(TreeSet<Long> hidden, Map<Long, Long> dropped) {}
 
-  /** The newest entry that is as old as the history time, by the log's clock; 0 for none. */
+  /** The newest entry that is at least as old as the history period, in log time; 0 if none. */
   public long end(LogState view) {
     return log.sequenceAt(view.logTime() - PruneDecider.HISTORY, view.sequence());
   }
 
   /**
-   * Goes on behind entry {@code from}, up to {@code end} at most.
+   * Scans the entries after {@code from}, up to {@code end} at most.
    *
-   * @param end as {@link #end} gave it, greater than {@code from}
-   * @param most entries to go over, at most
+   * @param end the result of {@link #end}, greater than {@code from}
+   * @param most maximum number of entries to scan
    * @throws SealedException while the store is sealed
    */
   public Step step(long from, long end, int most) {
@@ -82,7 +82,7 @@ public final class PrunableValues {
     }
     long over = log.requireEntry(end).header().logTime();
     Map<Integer, List<Mutation>> mutations = new TreeMap<>();
-    // What does not serve takes nothing; a later leader begins anew.
+    // A tenant that is not serving accepts no writes; a later leader scans from the start again.
     found.keySet().removeIf(place -> Optional.ofNullable(log.state().tenants().get(place.tenant))
         .filter(tenant -> tenant.state() == Tenant.State.ACTIVE).isEmpty());
     found.forEach((place, lost) -> mutation(open, place, lost, over)
@@ -107,7 +107,7 @@ public final class PrunableValues {
     }
   }
 
-  /** To prune what is left of them; a version that came back, or was hidden again later than {@code over}, is not due. */
+  /** Prunes the remaining values. A version that was restored, or hidden again after {@code over}, is not due. */
   private Optional<Mutation> mutation(Unsealed open, Place place, Lost lost, long over) {
     Secret head = log.secret(place.tenant, place.stream).orElseThrow();
     TreeSet<Long> entries = new TreeSet<>();
@@ -129,7 +129,7 @@ public final class PrunableValues {
             .map(path -> Mutation.of(path, new SecretCommand.PruneVersions(List.copyOf(entries), List.copyOf(drops))));
   }
 
-  /** Empty where it cannot be told: one faulty proposer must not keep the values of all others. */
+  /** Empty if the path cannot be determined: one faulty proposer must not block the pruning of all other values. */
   private Optional<String> path(Unsealed open, Place place, Secret head) {
     Header named = log.requireEntry(head.named()).header();
     try {
@@ -138,9 +138,9 @@ public final class PrunableValues {
           .isPresent()) {
         return Optional.of(path);
       }
-      LOG.error("entry {} names another secret than its own, whose history is kept", head.named());
+      LOG.error("entry {} contains the path of a different secret; not pruning its history", head.named());
     } catch (UnopenableException e) {
-      LOG.error("entry {} does not open, and the history of its secret is kept: {}", head.named(), e.getMessage());
+      LOG.error("cannot decrypt entry {}; not pruning the history of its secret: {}", head.named(), e.getMessage());
     }
     return Optional.empty();
   }

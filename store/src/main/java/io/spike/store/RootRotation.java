@@ -25,13 +25,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The steps of a rotation of the root key, encrypted as proposals, and what is known of the deals of root keys. Thread-safe.
+ * Builds the proposals for a root key rotation and reads the share sets of root keys. Thread-safe.
  *
- * <p>What needs a key throws {@link SealedException} while the store is sealed.
+ * <p>Methods that need a key throw {@link SealedException} while the store is sealed.
  */
 public final class RootRotation {
 
-  /** Rows of wrapped keys become one with each rotation: so large at most, far below what fits an entry. */
+  /** Each rotation merges rows of wrapped keys. This caps a merged row far below the entry size limit. */
   private static final int MAX_KEYS = 2048;
   private static final Logger LOG = LoggerFactory.getLogger(RootRotation.class);
 
@@ -44,24 +44,24 @@ public final class RootRotation {
   }
 
   /**
-   * Encrypts the control entry that makes another root key current.
+   * Builds the control proposal that makes a new root key current.
    *
-   * @param rootEpoch of the next root key, which the commitments are bound to
-   * @param key the next root key; stays with the caller
-   * @param threshold k of its deal
-   * @param shardCommitments of shards 1..n of its deal
-   * @param coefficients c1..c(k-1) of its deal; stay with the caller
-   * @param dropsOldRecovery whether it may be closed although nobody was given recovery shards of the new deal
+   * @param rootEpoch epoch of the new root key, which the commitments are bound to
+   * @param key the new root key; the caller keeps ownership
+   * @param threshold k of its share set
+   * @param shardCommitments commitments of shards 1..n
+   * @param coefficients c1..c(k-1) of its share set; the caller keeps ownership
+   * @param dropsOldRecovery whether the rotation may close before recovery shards of the new share set are issued
    * @param requestId see {@link #earlier}
-   * @throws IllegalStateException when {@code rootEpoch} is not the next one
+   * @throws IllegalStateException if {@code rootEpoch} is not the next epoch
    */
   public byte[] proposeStart(int rootEpoch, SecretBytes key, int threshold, List<byte[]> shardCommitments,
       SecretBytes coefficients, Caller caller, boolean dropsOldRecovery, String requestId) {
     Unsealed open = unsealed.get();
     RootKey current = open.keys().root();
     if (rootEpoch != current.epoch() + 1) {
-      throw new IllegalStateException("root epoch " + Integer.toUnsignedString(rootEpoch) + " is not the next one: "
-          + Integer.toUnsignedString(current.epoch()) + " is current");
+      throw new IllegalStateException("root epoch " + Integer.toUnsignedString(rootEpoch)
+          + " does not follow the current epoch " + Integer.toUnsignedString(current.epoch()));
     }
     try (RootKey next = new RootKey(key.duplicate(), current.clusterId(), rootEpoch);
         SecretBytes old = coefficients(current.epoch())) {
@@ -72,10 +72,10 @@ public final class RootRotation {
   }
 
   /**
-   * Encrypts the control entry that has the next keys wrapped by the current root key.
+   * Builds the control proposal that rewraps the next keys with the current root key.
    *
-   * @param rows of how many entries at most
-   * @return empty when none is left
+   * @param rows maximum number of entries whose keys are rewrapped
+   * @return empty if none are left
    */
   public Optional<byte[]> proposeRewrap(Caller caller, int rows) {
     Unsealed open = unsealed.get();
@@ -107,23 +107,24 @@ public final class RootRotation {
     try {
       wrapping = open.keys().roots().of(key.rootEpoch());
     } catch (UnopenableException e) {
-      throw new IllegalStateException("a key of tenant " + key.tenant() + " does not open: " + e.getMessage(), e);
+      throw new IllegalStateException("cannot unwrap a key of tenant " + key.tenant() + ": " + e.getMessage(), e);
     }
     if (KeyRing.mayBring(broughtBy, key)) {
       try (SecretBytes opened = wrapping.unwrap(key)) {
         return open.keys().root().wrap(key.type(), key.tenant(), key.keyEpoch(), opened);
       } catch (UnopenableException _) {
-        LOG.error("a key of tenant {} does not open, and goes along as it is", Integer.toUnsignedString(key.tenant()));
+        LOG.error("cannot unwrap a key of tenant {}; keeping it without rewrapping",
+            Integer.toUnsignedString(key.tenant()));
       }
     }
-    // Of no use to anybody before, and as little after: the rotation of all others must not wait for it for ever.
+    // The key is unusable either way, and must not block the rotation of all other keys.
     return new WrappedKey(key.type(), key.tenant(), key.keyEpoch(), open.keys().root().epoch(), key.encrypted());
   }
 
   /**
-   * Encrypts the control entry that ends the rotation.
+   * Builds the control proposal that closes the rotation.
    *
-   * @param dropsOldRecovery whether to end it although nobody was given recovery shards of the new deal
+   * @param dropsOldRecovery whether to close it before recovery shards of the new share set are issued
    * @param requestId see {@link #earlier}
    */
   public byte[] proposeClose(Caller caller, boolean dropsOldRecovery, String requestId) {
@@ -136,17 +137,17 @@ public final class RootRotation {
     }
   }
 
-  /** What the newest rotation has to do with a request. */
+  /** How a request relates to the latest rotation. */
   public enum Earlier {
-    /** Nothing. */
+    /** Unrelated. */
     NONE,
-    /** It was started, or ended, by it: its answer was lost, and it is not to be done again. */
+    /** This request started or closed it. The response was lost; do not execute it again. */
     THE_SAME,
-    /** It was started, or ended, by another request of the same caller, under the same id. */
+    /** A different request with the same caller and request ID started or closed it. */
     ANOTHER
   }
 
-  /** Whether {@code caller} asked under this id before, and for the same. */
+  /** Whether {@code caller} used this request ID before, and whether for the same request. */
   public Earlier earlier(Caller caller, String requestId, boolean dropsOldRecovery) {
     TenantKeys keys = keys(unsealed.get());
     Blinded request = keys.request(requestId);
@@ -181,9 +182,9 @@ public final class RootRotation {
   }
 
   /**
-   * The coefficients c1..c(k-1) of the deal of an open epoch, 32 bytes each; the caller closes them.
+   * The coefficients c1..c(k-1) of an open epoch's share set, 32 bytes each; the caller closes them.
    *
-   * @throws IllegalStateException when the log holds none, or they do not open
+   * @throws IllegalStateException if the log has none or they cannot be decrypted
    */
   public SecretBytes coefficients(int rootEpoch) {
     Unsealed open = unsealed.get();
@@ -194,7 +195,7 @@ public final class RootRotation {
           .forEach(shareSets::add);
       return true;
     });
-    String fault = "the log holds none";
+    String fault = "not found in the log";
     for (WrappedKey shareSet : shareSets) {
       try {
         return open.keys().roots().unwrap(shareSet);
@@ -203,10 +204,10 @@ public final class RootRotation {
       }
     }
     throw new IllegalStateException(
-        "there is no deal of root epoch " + Integer.toUnsignedString(rootEpoch) + ": " + fault);
+        "cannot load the share set of root epoch " + Integer.toUnsignedString(rootEpoch) + ": " + fault);
   }
 
-  /** All root epochs there ever were, newest first, from the facts of the log alone. */
+  /** All root epochs, newest first, read from the log's unencrypted facts. */
   public List<RootEpoch> epochs() {
     List<RootEpoch> epochs = new ArrayList<>();
     for (long sequence = cluster().last(); sequence != 0;) {
@@ -225,7 +226,7 @@ public final class RootRotation {
     return epochs;
   }
 
-  /** When the current root key became that, log time, nanoseconds since 1970. */
+  /** Log time at which the root key became current, in nanoseconds since 1970. */
   public long since() {
     return log.requireEntry(cluster().root().since()).header().logTime();
   }

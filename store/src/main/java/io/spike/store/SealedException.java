@@ -1,9 +1,9 @@
 package io.spike.store;
 
-/** The store is sealed, or was sealed while the call ran: its keys are not in memory. Never says that data is absent. */
+/** The store is sealed, or was sealed during the call: its keys are not in memory. Never means that data is absent. */
 public final class SealedException extends RuntimeException {
 
-  /** With one sentence for the log. */
+  /** Takes a one-sentence message for the operational log. */
   public SealedException(String message) {
     super(message);
   }

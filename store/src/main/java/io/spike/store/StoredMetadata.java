@@ -9,7 +9,7 @@ import io.spike.store.projection.Unsealed;
 import java.util.List;
 import java.util.Optional;
 
-/** Notes as they are now. Thread-safe; throws {@link SealedException} while sealed. */
+/** Reads current metadata records. Thread-safe; throws {@link SealedException} while sealed. */
 public final class StoredMetadata {
 
   private static final int SYSTEM = 0;
@@ -18,9 +18,9 @@ public final class StoredMetadata {
   private final Unsealing unsealing;
 
   /**
-   * A note.
+   * A metadata record.
    *
-   * @param sequence of the entry that holds it
+   * @param sequence the entry that holds it
    * @param text as it was written
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -31,7 +31,7 @@ public final class StoredMetadata {
     this.unsealing = unsealing;
   }
 
-  /** Sequence of the entry that holds the note of this name; 0 where it was never written. */
+  /** Sequence of the entry that holds the named record; 0 if it was never written. */
   public long sequence(int tenant, String name) {
     return log.note(tenant, Unsealing.keys(unsealing.open(), tenant).stream(Subject.NOTE, name))
         .map(MetadataHead::decode)
@@ -55,24 +55,24 @@ public final class StoredMetadata {
     return paths;
   }
 
-  /** The text in the entry at {@code sequence}, which holds a note. */
+  /** The text of the metadata record in the entry at {@code sequence}. */
   public byte[] text(long sequence) {
     Unsealed open = unsealing.open();
     try {
       return open.opener().value(log.requireEntry(sequence).header(),
-          log.payload(sequence, Part.VALUE).orElseThrow(() -> new UnopenableException("it was removed")));
+          log.payload(sequence, Part.VALUE).orElseThrow(() -> new UnopenableException("the payload was removed")));
     } catch (UnopenableException e) {
-      throw new IllegalStateException("note of entry " + sequence + " does not open: " + e.getMessage(), e);
+      throw new IllegalStateException("cannot decrypt the metadata in entry " + sequence + ": " + e.getMessage(), e);
     }
   }
 
-  /** The note of this name; empty where it was never written. */
+  /** The named record; empty if it was never written. */
   public Optional<Note> find(int tenant, String name) {
     long sequence = sequence(tenant, name);
     return sequence == 0 ? Optional.empty() : Optional.of(new Note(sequence, text(sequence)));
   }
 
-  /** What proves that this cluster made a token which says {@code claims}: 32 bytes. */
+  /** The 32-byte MAC that proves this cluster issued a token with these {@code claims}. */
   public byte[] tokenMac(byte[] claims) {
     return Unsealing.keys(unsealing.open(), SYSTEM).tokenMac(claims);
   }

@@ -30,8 +30,8 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
- * Policies, now and earlier, and what they decide. Thread-safe; throws {@link SealedException} while sealed, and where it takes those of a
- * tenant whose keys are not here yet.
+ * Reads and evaluates current and past policies. Thread-safe; throws {@link SealedException} while sealed, or if it
+ * needs the policies of a tenant whose keys this node does not have yet.
  */
 final class StoredPolicies {
 
@@ -54,27 +54,30 @@ final class StoredPolicies {
         : open.policies().allowing(caller, path, tenant, wanted));
   }
 
-  /** A tenant that is closed to operators is closed to the policies that they write, too: its own alone decide. */
+  /** A tenant that is closed to operators is also closed to their policies: only its own apply. */
   private boolean isClosed(int tenant) {
     return Optional.ofNullable(log.state().tenants().get(tenant))
         .filter(record -> record.settings().is(TenantSetting.CLOSED_TO_OPERATOR)).isPresent();
   }
 
-  /** As {@link EventStore#rightsAreThoseOf(LogState, String)}. */
+  /** As {@link EventStore#hasPermissionsOf(LogState, String)}. */
   boolean areThoseOf(LogState view, String path) {
-    if (log.rightsAreThoseOf(view)) {
+    if (log.hasPermissionsOf(view)) {
       return true;
     }
     Unsealed open = unsealing.find();
-    return open != null && log.rightsAreThoseOf(view, SYSTEM) && log.rightsAreThoseOf(view, tenantOf(open, path));
+    return open != null && log.hasPermissionsOf(view, SYSTEM) && log.hasPermissionsOf(view, tenantOf(open, path));
   }
 
-  /** Whose policies decide besides the system tenant's: nobody's, where that stands for a tenant that is not there. */
+  /**
+   * The tenant whose policies apply in addition to the system tenant's. An unknown tenant maps to the system tenant, so
+   * none are added.
+   */
   static int tenantOf(Unsealed open, String path) {
     return TenantPath.find(path).flatMap(place -> open.tenants().number(place.tenant())).orElse(SYSTEM);
   }
 
-  /** Those in force of a tenant. */
+  /** A tenant's active policies. */
   PolicySet of(int tenant) {
     Unsealed open = unsealing.open();
     return open.ofTenant(tenant, () -> open.policies().of(tenant));
@@ -86,7 +89,7 @@ final class StoredPolicies {
     return Explanation.of(deciding(tenant, isClosed(tenant), this::of), caller, path, wanted);
   }
 
-  /** The same by the policies that were in force at {@code sequence}. */
+  /** Explains a request using the policies that were active at {@code sequence}. */
   Explanation explain(String caller, String path, Permission wanted, long sequence) {
     Unsealed open = unsealing.open();
     int tenant = tenantOf(open, path);
@@ -100,7 +103,7 @@ final class StoredPolicies {
         : closed ? List.of(sets.apply(tenant)) : List.of(sets.apply(SYSTEM), sets.apply(tenant));
   }
 
-  /** Sequence of the entry by which a tenant was closed to operators at {@code sequence}; 0 where it was open to them. */
+  /** Sequence of the entry that closed the tenant to operators, as of {@code sequence}; 0 if it was open. */
   private long closing(int tenant, long sequence) {
     return Optional.ofNullable(log.state().tenants().get(tenant))
         .map(head -> SettingPast.of(head, TenantSetting.CLOSED_TO_OPERATOR, sequence, log::requireEntry))
@@ -110,7 +113,7 @@ final class StoredPolicies {
   /** As {@link EventStore#allowsWithin}. */
   boolean allowsWithin(String caller, String place, Permission wanted) {
     Unsealed open = unsealing.open();
-    // A place may be a whole tenant, which is no secret's path.
+    // The location may be a whole tenant, which is not a valid secret path.
     String inner = place + "/any";
     int tenant = tenantOf(open, inner);
     boolean holdsTenants = place.isEmpty() || TenantPath.find(inner).isEmpty();
@@ -121,7 +124,7 @@ final class StoredPolicies {
           return true;
         }
       } catch (SealedException e) {
-        // What one tenant's policies say matters only where no other's allow it.
+        // This tenant's policies matter only if no other tenant's policies allow the request.
         unknown = e;
       }
     }
@@ -135,7 +138,7 @@ final class StoredPolicies {
   Optional<PolicySet> endedBy(Entry entry) {
     return switch (entry.event()) {
       case PolicyEvent _ -> versionBefore(entry.header());
-      // What the system tenant's policies allow in a tenant ends where that is closed to those who write them.
+      // Closing a tenant to operators ends what the system tenant's policies grant in it.
       case TenantEvent.TenantChanged e when e.changes().is(TenantSetting.CLOSED_TO_OPERATOR) ->
         unsealing.open().tenants().name(e.tenant()).map(name -> PolicySet.of(name, of(SYSTEM).all()));
       default -> Optional.empty();
@@ -173,9 +176,10 @@ final class StoredPolicies {
   }
 
   /**
-   * Walks a policy's stream back to its newest version that allowed something and was ended before {@code sequence}.
+   * Walks a policy's stream back to the newest version that granted the permission and ended before {@code sequence}.
    *
-   * @param closing sequence of the entry that ended whatever was in force, and let nothing newer allow it; 0 for none
+   * @param closing sequence of the entry that ended the active version and blocks newer ones from granting it; 0 if
+   *     none
    */
   private Optional<RevokedPermission> lastAllowing(Unsealed open, Policy head, long sequence, long closing,
       Predicate<ActivePolicy> allows) {
@@ -196,7 +200,7 @@ final class StoredPolicies {
     return Optional.empty();
   }
 
-  /** The policies of a tenant, by name, as they were in force at {@code sequence}. */
+  /** A tenant's policies that were active at {@code sequence}, sorted by name. */
   List<ActivePolicy> at(int tenant, long sequence) {
     Unsealed open = unsealing.open();
     return open.ofTenant(tenant, () -> {
@@ -207,7 +211,7 @@ final class StoredPolicies {
     });
   }
 
-  /** One of them. */
+  /** The named policy, if it was active at {@code sequence}. */
   Optional<ActivePolicy> at(int tenant, String name, long sequence) {
     Unsealed open = unsealing.open();
     return open.ofTenant(tenant, () -> head(open, tenant, name).flatMap(head -> past(open, head, sequence)));

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Parts of tenants that are counted by themselves, with their limits. Thread-safe; throws {@link SealedException} while sealed. */
+/**
+ * Reads scopes: tenant folders with their own usage counters and limits. Thread-safe; throws {@link SealedException}
+ * while sealed.
+ */
 public final class StoredScopes {
 
   private final LogStore log;
@@ -31,24 +34,24 @@ public final class StoredScopes {
   }
 
   /**
-   * One of them.
+   * A scope.
    *
-   * @param folder inside the tenant, such as {@code team-a}
+   * @param folder relative to the tenant, such as {@code team-a}
    */
   public record Scope(String folder, TenantSettings limits, Use use) {}
 
-  /** Those of a tenant, by folder; also such as have no limit any more. */
+  /** A tenant's scopes, sorted by folder, including those that no longer have a limit. */
   public List<Scope> of(int tenant) {
     return unsealed.get().scopes().of(tenant).entrySet().stream()
         .map(each -> scope(each.getKey(), new TenantScopes.Place(tenant, each.getValue()))).toList();
   }
 
-  /** The one at a folder of a tenant; empty where there is none. */
+  /** The scope at a tenant's folder; empty if there is none. */
   public Optional<Scope> find(int tenant, String folder) {
     return place(tenant, folder).map(place -> scope(folder, place));
   }
 
-  /** Where the one at a folder of a tenant is counted; empty where there is none. */
+  /** Identifies the usage counters of the scope at a tenant's folder; empty if there is none. */
   public Optional<TenantScopes.Place> place(int tenant, String folder) {
     return Optional.ofNullable(unsealed.get().scopes().of(tenant).get(folder))
         .map(scope -> new TenantScopes.Place(tenant, scope));
@@ -64,23 +67,23 @@ public final class StoredScopes {
     return unsealed.get().scopes().folder(new TenantScopes.Place(tenant, scope));
   }
 
-  /** Those whose use is without what was there before their first entry. */
+  /** Scopes whose usage does not yet include the secrets that existed before their first entry. */
   public Set<TenantScopes.Place> uncounted() {
     return unsealed.get().scopes().uncounted();
   }
 
   /**
-   * Counts what was there before: as of the first entry of the scope, so that it does not matter when that is done, or what is written
-   * meanwhile. Takes as long as it takes to look at all its secrets.
+   * Counts the secrets that existed before the scope, as of its first entry, so the result does not depend on timing or
+   * concurrent writes. Visits every secret in the scope.
    *
-   * @return the wish that puts it into the log; empty where the scope is not known any more
+   * @return the mutation that records the count; empty if the scope is no longer known
    */
   public Optional<Mutation> count(TenantScopes.Place place) {
     Unsealed open = unsealed.get();
-    // Parts are learned before names are, so there is no looking in between.
+    // Scopes are updated before names, so do not read between the two.
     Optional<Before> before = log.standingStill(() -> before(open, place));
     if (unsealed.get() != open) {
-      throw new SealedException("the store was sealed meanwhile");
+      throw new SealedException("the store was sealed during the request");
     }
     if (before.isEmpty()) {
       return Optional.empty();
@@ -88,7 +91,7 @@ public final class StoredScopes {
     TenantKeys keys = Unsealing.keys(open, place.tenant());
     Use use = Use.NONE;
     for (String path : before.get().paths) {
-      // What an entry says its secret is called leads nowhere when its proposer was at fault.
+      // The name in an entry may resolve to nothing if its proposer was faulty.
       Optional<Secret> then = log.secret(place.tenant(), keys.stream(Subject.SECRET, TenantPath.parse(path).path()))
           .flatMap(now -> SecretPast.of(now, before.get().end, log::requireEntry)).map(SecretPast::state);
       use = use.plus(then.map(this::use).orElse(Use.NONE));
@@ -97,9 +100,9 @@ public final class StoredScopes {
   }
 
   /**
-   * What was there before a scope began.
+   * The secrets that existed before a scope was created.
    *
-   * @param end sequence of its first entry
+   * @param end sequence of the scope's first entry
    * @param paths SPIKE paths of the secrets in it
    */
   private record Before(String folder, long end, List<String> paths) {}

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Secrets as they are now: their state, values and paths. Thread-safe; throws {@link SealedException} while sealed, and for those of a tenant
- * whose keys are not here yet. Paths of several tenants are told without that one's.
+ * Reads the current state, values and paths of secrets. Thread-safe; throws {@link SealedException} while sealed, and
+ * for a tenant whose keys this node does not have yet. Listings that span tenants omit such a tenant.
  */
 final class StoredSecrets {
 
@@ -46,15 +46,19 @@ final class StoredSecrets {
       try {
         return open.opener().value(header, stored);
       } catch (UnopenableException e) {
-        // They may have gone meanwhile.
+        // The keys may have been wiped meanwhile.
         Unsealing.keys(open, header.tenant());
-        throw new IllegalStateException("value of entry " + version.sequence() + " does not open: " + e.getMessage(),
+        throw new IllegalStateException(
+            "cannot decrypt the value in entry " + version.sequence() + ": " + e.getMessage(),
             e);
       }
     });
   }
 
-  /** SPIKE paths that begin with {@code prefix}, sorted as strings, of secrets whose first entry is not behind {@code upTo}. */
+  /**
+   * SPIKE paths that begin with {@code prefix}, sorted as strings, of secrets whose first entry is at or before {@code
+   * upTo}.
+   */
   List<String> paths(String prefix, long upTo) {
     return names(prefix, secrets -> secrets.find(prefix, upTo));
   }
@@ -69,13 +73,16 @@ final class StoredSecrets {
     return names(prefix, secrets -> secrets.anyMatch(prefix, condition));
   }
 
-  /** What {@code read} finds below {@code prefix}, unless the names went meanwhile: then it may have found none. */
+  /**
+   * Runs {@code read} below {@code prefix}. Fails if the names were wiped meanwhile, since the result could then be
+   * wrongly empty.
+   */
   private <T> T names(String prefix, Function<KnownPaths, T> read) {
     Unsealed open = unsealing.open();
-    // One more character makes a path in the tenant of a prefix that has nothing behind the name.
+    // The extra character turns a prefix that ends at the tenant name into a path in that tenant.
     T found = open.ofTenant(StoredPolicies.tenantOf(open, prefix + "-"), () -> read.apply(open.secrets()));
     if (unsealing.find() != open) {
-      throw new SealedException("the store was sealed, or its state replaced, while names were read");
+      throw new SealedException("the store was sealed or replaced while listing secrets");
     }
     return found;
   }

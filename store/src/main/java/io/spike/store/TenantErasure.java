@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The steps by which tenants that were erased lose keys and payloads. Thread-safe. */
+/** Builds the proposals that remove the keys and payloads of erased tenants. Thread-safe. */
 public final class TenantErasure {
 
   private static final int SYSTEM = 0;
@@ -33,10 +33,10 @@ public final class TenantErasure {
   }
 
   /**
-   * The control entry that takes the next keys of a tenant, or the payloads of its next entries.
+   * Builds the control proposal that removes a tenant's next keys, or the payloads of its next entries.
    *
    * @param caller this node, with the reason as policy
-   * @return empty once nothing is left in the state; files may still have it
+   * @return empty once nothing is left in the state; files may still hold the data
    * @throws SealedException while the store is sealed
    */
   public Optional<byte[]> next(Tenant tenant, Caller caller) {
@@ -64,9 +64,10 @@ public final class TenantErasure {
   }
 
   /**
-   * The control entry that says that it is done, once the files of all these nodes are rid of what was removed; empty before.
+   * Builds the control proposal that certifies the erasure; empty until all these nodes have purged the removed data
+   * from their files.
    *
-   * @param nodes all members, by name
+   * @param nodes names of all members
    */
   public Optional<byte[]> certificate(Tenant tenant, Caller caller, Collection<String> nodes) {
     var erasures = log.erasures();

@@ -21,8 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Tenants whose keys lie under a key of their own holders besides the root key (ADR-0036). Thread-safe; what needs keys throws
- * {@link SealedException} while the store is sealed.
+ * Manages tenants whose keys are wrapped by a tenant-held key in addition to the root key (ADR-0036). Thread-safe;
+ * methods that need keys throw {@link SealedException} while the store is sealed.
  */
 public final class TenantHolders {
 
@@ -35,12 +35,13 @@ public final class TenantHolders {
   }
 
   /**
-   * The wish to have a tenant's keys lie under a key that its holders have in shards; refused as
-   * {@link io.spike.store.proposal.Refusal.NothingNew} where the tenant's keys have changed meanwhile: then another one may do.
+   * Builds the mutation that wraps a tenant's keys with a key whose shards its key holders have. It is rejected as
+   * {@link io.spike.store.proposal.Refusal.NothingNew} if the tenant's keys changed meanwhile; a new mutation may then
+   * succeed.
    *
-   * @param name of the tenant
-   * @param shareSet of {@code key}, whose root epoch is {@link HoldersKey#EPOCH}
-   * @param key 32 bytes; stays with the caller
+   * @param name the tenant's name
+   * @param shareSet share set of {@code key}, with root epoch {@link HoldersKey#EPOCH}
+   * @param key 32 bytes; the caller keeps ownership
    */
   public Mutation hold(int number, String name, ShareCommitments shareSet, SecretBytes key) {
     byte[] clusterId = cluster().clusterId();
@@ -51,7 +52,10 @@ public final class TenantHolders {
     }
   }
 
-  /** The wish to have a tenant's keys lie under the root key alone again; refused as that of {@link #hold}. */
+  /**
+   * Builds the mutation that wraps a tenant's keys with only the root key again; can be rejected like that of {@link
+   * #hold}.
+   */
   public Mutation giveBack(int number, String name) {
     return move(number, name, 0, new byte[0], List.of(), unsealing.open().keys().root()::wrap);
   }
@@ -80,11 +84,11 @@ public final class TenantHolders {
     try (SecretBytes opened = open.keys().open(key)) {
       return wrapping.wrap(key.type(), key.tenant(), key.keyEpoch(), opened);
     } catch (UnopenableException e) {
-      throw new SealedException("a key of tenant " + key.tenant() + " does not open: " + e.getMessage());
+      throw new SealedException("cannot unwrap a key of tenant " + key.tenant() + ": " + e.getMessage());
     }
   }
 
-  /** What tells the shards of a tenant's holders from all others; empty where there are none. */
+  /** The commitments that identify the shards of a tenant-held key; empty if the tenant has none. */
   public Optional<ShareCommitments> shareSet(Tenant tenant) {
     return moved(tenant).map(moved -> ShareCommitments.ofStored(cluster().clusterId(), HoldersKey.EPOCH,
         moved.threshold(), moved.shardCommitments()));
@@ -97,13 +101,14 @@ public final class TenantHolders {
   }
 
   /**
-   * Takes the key of a tenant's holders, and opens the tenant unless the log seals it: then the entry that ends the seal does.
+   * Accepts a tenant-held key and unseals the tenant on this node. If the log has the tenant sealed, that happens when
+   * its unseal entry is applied.
    *
-   * @param key stays with the caller
-   * @return false when it is not the right one
+   * @param key the caller keeps ownership
+   * @return false if the key is wrong
    */
   public boolean take(int number, SecretBytes key) {
-    // Nothing may come between looking at the log and keeping the key.
+    // Checking the log and storing the key must be atomic.
     return log.standingStill(() -> {
       Tenant tenant = tenant(number);
       byte[] clusterId = cluster().clusterId();
@@ -124,20 +129,21 @@ public final class TenantHolders {
   }
 
   /**
-   * Has this node have the key of a tenant's holders as soon as the entry of {@link #hold} is applied, until {@link #expectNoMore}.
+   * Stages a tenant-held key, until {@link #expectNoMore}, so that this node has it as soon as the entry from {@link
+   * #hold} is applied.
    *
-   * @param key stays with the caller
+   * @param key the caller keeps ownership
    */
   public void expect(int number, SecretBytes key) {
     unsealing.holders().expect(number, new HoldersKey(key.duplicate(), cluster().clusterId()));
   }
 
-  /** Wipes what {@link #expect} was given; what the log has by now stays. */
+  /** Wipes the key staged by {@link #expect}; a key that the log already uses is kept. */
   public void expectNoMore(int number) {
     unsealing.holders().expectNoMore(number);
   }
 
-  /** Wipes the key of the holders of a tenant that the log seals. */
+  /** Wipes the tenant-held key of a tenant that the log has sealed. */
   public void forget(int number) {
     log.standingStill(() -> {
       if (tenant(number).isWithoutKeys()) {
@@ -147,23 +153,26 @@ public final class TenantHolders {
     });
   }
 
-  /** The key of a tenant's holders, for another node; the caller closes it. Empty where it is not here. */
+  /** A tenant-held key to send to another node; the caller closes it. Empty if this node does not have it. */
   public Optional<SecretBytes> key(int number) {
     Unsealed open = unsealing.find();
-    // Who asks may have applied an entry that this node has not.
+    // The requesting node may have applied an entry that this node has not.
     return open == null
         ? Optional.empty()
         : unsealing.holders().expected(number)
             .or(() -> open.keys().holdersKey(number).map(held -> held.key().duplicate()));
   }
 
-  /** Whether this node has the key of a tenant's holders. */
+  /** Whether this node has the tenant-held key. */
   public boolean isHere(int number) {
     Unsealed open = unsealing.find();
     return open != null && open.keys().holdersKey(number).isPresent();
   }
 
-  /** Tenants that the log does not seal, and whose holders' key this node lacks; opens on the way what it can. */
+  /**
+   * Tenants that are unsealed in the log but whose tenant-held key this node lacks. As a side effect, unseals those
+   * that it can.
+   */
   public List<Tenant> lacking() {
     Unsealed open = unsealing.find();
     if (open == null) {
@@ -176,7 +185,7 @@ public final class TenantHolders {
         if (tenant.isHeld() && open.keys().holdersKey(tenant.number()).isEmpty()) {
           lacking.add(tenant);
         } else if (open.isClosed(tenant.number())) {
-          // Its keys went back under the root key, or the rest of it came before that of the holders.
+          // Its keys are wrapped by only the root key again, or the rest arrived before the tenant-held key.
           log.standingStill(() -> {
             openUnlessSealed(unsealing.open(), tenant(tenant.number()));
             return tenant;

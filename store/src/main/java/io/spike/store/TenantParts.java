@@ -25,8 +25,8 @@ import java.util.Collection;
 import java.util.function.Supplier;
 
 /**
- * Encrypts the parts of a tenant that moves to another cluster, signed by the key of the log that they come from, and decrypts those that are
- * for this one. Thread-safe; throws {@link SealedException} while the store is sealed.
+ * Signs and encrypts tenant export chunks, using the source log's key to sign, and decrypts chunks addressed to this
+ * cluster. Thread-safe; throws {@link SealedException} while the store is sealed.
  */
 public final class TenantParts {
 
@@ -38,7 +38,7 @@ public final class TenantParts {
     this.unsealed = unsealed;
   }
 
-  /** What others encrypt for, so that this cluster alone can open it. */
+  /** This cluster's public key for tenant imports. */
   public ImportKey importKey() {
     return new ImportKey(cluster().sealPublicKey());
   }
@@ -52,10 +52,10 @@ public final class TenantParts {
   }
 
   /**
-   * Where parts come from that show a tenant as of an entry.
+   * The origin of the chunks that export a tenant as of an entry.
    *
-   * @param sequence of an entry that the view holds
-   * @param file {@link Origin#FILE} bytes, the same for all parts of one file
+   * @param sequence an entry in the current view
+   * @param file {@link Origin#FILE} bytes, the same for all chunks of one file
    */
   public Origin origin(String tenant, long sequence, byte[] file) {
     Cluster cluster = cluster();
@@ -67,11 +67,11 @@ public final class TenantParts {
           new LogPosition(cluster.clusterEpoch(), sequence),
           log.requireEntry(sequence).header().logTime(), tenant, file);
     } catch (UnopenableException e) {
-      throw new IllegalStateException("the log key does not open: " + e.getMessage(), e);
+      throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }
   }
 
-  /** Signs and encrypts a part; it stays with the caller. */
+  /** Signs and encrypts a chunk; the caller keeps ownership of it. */
   public byte[] encrypt(TenantPart part, ImportKey taker) {
     byte[] content = part.encode();
     byte[] signed = {};
@@ -80,7 +80,7 @@ public final class TenantParts {
           .setSignature(ByteString.copyFrom(Ed25519.sign(key, text(taker, content)))).build().toByteArray();
       return Hpke.encrypt(taker.publicKey(), Labels.TENANT_PART.bytes(), signed);
     } catch (UnopenableException e) {
-      throw new IllegalStateException("the log key does not open: " + e.getMessage(), e);
+      throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     } finally {
       Crypto.wipe(content);
       Crypto.wipe(signed);
@@ -88,9 +88,10 @@ public final class TenantParts {
   }
 
   /**
-   * Signs that of the entries from {@code first} to {@code last} those of {@code sequences} are the tenant's, and no others.
+   * Signs the statement that, of the entries from {@code first} to {@code last}, exactly {@code sequences} belong to
+   * the tenant.
    *
-   * @param size of the tree whose root says which log it is
+   * @param size size of the tree whose root identifies the log
    * @return 64 bytes
    */
   public byte[] signHistory(long size, int tenant, long first, long last, Collection<Long> sequences) {
@@ -102,11 +103,11 @@ public final class TenantParts {
     try (SecretBytes key = unsealed.get().keys().logKey()) {
       return Ed25519.sign(key, text.array());
     } catch (UnopenableException e) {
-      throw new IllegalStateException("the log key does not open: " + e.getMessage(), e);
+      throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }
   }
 
-  /** What is signed; nothing else that a log's key signs begins like it. */
+  /** The signed text. Its prefix differs from everything else that the log key signs. */
   private static byte[] text(ImportKey taker, byte[] content) {
     byte[] label = Labels.TENANT_PART.bytes();
     byte[] hash = Crypto.sha256(content);
@@ -115,9 +116,10 @@ public final class TenantParts {
   }
 
   /**
-   * Decrypts a part that is for this cluster, and finds that the key signed it which it names; whose that is, nobody but the caller can say.
+   * Decrypts a chunk addressed to this cluster and verifies its signature against the key that it names. The caller
+   * must decide whether to trust that key.
    *
-   * @throws UnopenableException with one clause when it is not so
+   * @throws UnopenableException if either fails; the message is one clause
    */
   public TenantPart decrypt(byte[] encrypted) throws UnopenableException {
     byte[] signed;
@@ -133,11 +135,11 @@ public final class TenantParts {
       TenantPart part = TenantPart.decode(content);
       if (!isSigned(part.origin(), text(importKey(), content), in.getSignature().toByteArray())) {
         part.close();
-        throw new UnopenableException("it is not what the key of its log signed");
+        throw new UnopenableException("the signature does not match the source cluster's log key");
       }
       return part;
     } catch (IOException _) {
-      throw new UnopenableException("it is no part of a tenant");
+      throw new UnopenableException("not a tenant export chunk");
     } finally {
       Crypto.wipe(signed);
       Crypto.wipe(content);

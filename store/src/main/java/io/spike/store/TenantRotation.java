@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 
-/** The steps by which what a tenant wrote is encrypted anew after a rotation of its key. Thread-safe. */
+/** Builds the proposals that re-encrypt a tenant's payloads after its key is rotated. Thread-safe. */
 public final class TenantRotation {
 
   private final LogStore log;
@@ -35,7 +35,7 @@ public final class TenantRotation {
     this.unsealed = unsealed;
   }
 
-  /** The tenants of which payloads may be left under an older key. */
+  /** Tenants that may still have payloads encrypted with an older key. */
   public List<Tenant> reencrypting() {
     return log.state().tenants().values().stream()
         .filter(tenant -> tenant.isReencrypting() && !tenant.isWithoutKeys())
@@ -43,12 +43,12 @@ public final class TenantRotation {
   }
 
   /**
-   * Encrypts the control entry that puts the next payloads of a tenant, encrypted anew, in their place.
+   * Builds the control proposal that replaces a tenant's next payloads with re-encrypted ones.
    *
-   * @param bytes after so many no more are added
-   * @return empty when none is left
+   * @param bytes stop adding payloads after this many bytes
+   * @return empty if none are left
    * @throws SealedException while the store is sealed
-   * @throws IllegalStateException when a payload does not open
+   * @throws IllegalStateException if a payload cannot be decrypted
    */
   public Optional<byte[]> proposeReencrypt(int number, Caller caller, int bytes) {
     Unsealed open = unsealed.get();
@@ -75,7 +75,7 @@ public final class TenantRotation {
         .about(open.tenants().name(number).orElseThrow()).encrypt());
   }
 
-  /** The tenant of the next number; the first one after the last. */
+  /** The tenant with the next number, wrapping around after the last. */
   public Tenant after(int number) {
     Map<Integer, Tenant> tenants = log.state().tenants();
     Comparator<Tenant> byNumber = Comparator.comparing(Tenant::number, Integer::compareUnsigned);
@@ -83,12 +83,12 @@ public final class TenantRotation {
         .min(byNumber).or(() -> tenants.values().stream().min(byNumber)).orElseThrow();
   }
 
-  /** When the current key of a tenant became that, log time, nanoseconds since 1970. */
+  /** Log time at which the tenant's key became current, in nanoseconds since 1970. */
   public long since(Tenant tenant) {
     return tenant.rotated() == 0 ? tenant.created() : header(tenant.rotated()).logTime();
   }
 
-  /** The tenants that have a key under which nothing is encrypted any more; none while the root key is rotated. */
+  /** Tenants with a key that no longer encrypts anything; none during a root key rotation. */
   public List<Tenant> retirable() {
     Unsealed open = unsealed.get();
     LogState state = log.state();
@@ -100,9 +100,9 @@ public final class TenantRotation {
   }
 
   /**
-   * Encrypts the control entry that removes the oldest such key of a tenant.
+   * Builds the control proposal that removes a tenant's oldest unused key.
    *
-   * @return empty when there is none
+   * @return empty if there is none
    * @throws SealedException while the store is sealed
    */
   public Optional<byte[]> proposeRetirement(int number, Caller caller) {
@@ -115,7 +115,7 @@ public final class TenantRotation {
             .about(open.tenants().name(number).orElseThrow()).keys(row.others).encrypt());
   }
 
-  /** Where a tenant key lies, and what else lies there. */
+  /** The entry whose row holds a tenant key, and the other keys in that row. */
   private record Row(long entry, List<WrappedKey> others) {}
 
   private Optional<Row> row(int number, int epoch) {
@@ -151,7 +151,7 @@ public final class TenantRotation {
                 open.opener().reencrypted(header, info.part(), stored));
           } catch (UnopenableException e) {
             throw new IllegalStateException(
-                info.part() + " of entry " + header.sequence() + " does not open: " + e.getMessage(), e);
+                info.part() + " of entry " + header.sequence() + " cannot be decrypted: " + e.getMessage(), e);
           }
         });
   }

@@ -23,33 +23,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keys, and all that needs them, from unseal to seal: opened by a root key while the log goes on, then kept in step with it on the
- * thread that applies it. Thread-safe.
+ * Manages keys and the state that depends on them, from unseal to seal. They are decrypted with the root key while the
+ * log keeps applying, then kept current on the apply thread. Thread-safe.
  */
 final class Unsealing implements LogStore.Follower {
 
   private static final Logger LOG = LoggerFactory.getLogger(Unsealing.class);
   private static final int SYSTEM = 0;
-  /** So far behind, entries are not yet taken in with the log standing still. */
+  /** Apply is paused for the final catch-up only once the lag is within this many entries. */
   private static final int NEAR = 1000;
 
   private final LogStore log;
   private final HoldersKeys holders = new HoldersKeys();
   private volatile @Nullable Unsealed unsealed;
-  /** The root key while the whole state is being replaced under an unsealed store; the apply thread's alone. */
+  /** Holds the root key while an unsealed store's whole state is replaced. Apply thread only. */
   private @Nullable SecretBytes aside;
 
   Unsealing(LogStore log) {
     this.log = log;
   }
 
-  /** What an unsealed node has in memory; null while sealed. */
+  /** The in-memory state of an unsealed node; null while sealed. */
   @Nullable
   Unsealed find() {
     return unsealed;
   }
 
-  /** What an unsealed node has in memory; throws {@link SealedException} while sealed. */
+  /** The in-memory state of an unsealed node; throws {@link SealedException} while sealed. */
   Unsealed open() {
     Unsealed open = unsealed;
     if (open == null) {
@@ -58,15 +58,15 @@ final class Unsealing implements LogStore.Follower {
     return open;
   }
 
-  /** The opened keys of a tenant; throws {@link SealedException} when they are not there. */
+  /** A tenant's decrypted keys; throws {@link SealedException} if they are not available. */
   static TenantKeys keys(Unsealed open, int tenant) {
     return keys(open.keys(), tenant);
   }
 
-  /** The same, from a ring. */
+  /** The same, from a key ring. */
   static TenantKeys keys(KeyRing ring, int tenant) {
     return ring.of(tenant)
-        .orElseThrow(() -> new SealedException("the keys of tenant " + tenant + " are not open"));
+        .orElseThrow(() -> new SealedException("the keys of tenant " + tenant + " are not loaded"));
   }
 
   /** As {@link EventStore#unseal}. */
@@ -88,12 +88,12 @@ final class Unsealing implements LogStore.Follower {
     try {
       building.rebuild(start);
       if (building.keys().of(SYSTEM).isEmpty()) {
-        throw new IllegalStateException("the keys of the system tenant do not open");
+        throw new IllegalStateException("cannot unwrap the keys of the system tenant");
       }
       while (log.state().sequence() - building.position() > NEAR) {
         catchUp(building);
       }
-      // The log may have been told to seal meanwhile, and what it was told last holds.
+      // The log may have been sealed meanwhile; its latest state wins.
       boolean allowed = log.standingStill(() -> {
         if (log.state().initialized().sealed() || keysChangedSince(start)) {
           return false;
@@ -109,14 +109,14 @@ final class Unsealing implements LogStore.Follower {
     } catch (RuntimeException e) {
       building.close();
       if (keysChangedSince(start)) {
-        // The key of an entry that is read here may have been removed since: the next attempt begins with what there is.
+        // The key of an entry read here may have been removed since. The next attempt starts from the current state.
         return false;
       }
       throw e;
     }
   }
 
-  /** Up to the newest entry as of the call. */
+  /** Catches up to the newest entry at the time of the call. */
   private void catchUp(Unsealed building) {
     long end = log.state().sequence();
     while (building.position() < end) {
@@ -125,7 +125,7 @@ final class Unsealing implements LogStore.Follower {
     }
   }
 
-  /** What was opened by older keys may lack what has been encrypted anew since. */
+  /** State built with older keys may miss what has been re-encrypted since. */
   private boolean keysChangedSince(LogState start) {
     LogState now = log.state();
     return now.initialized().root().since() > start.sequence()
@@ -133,7 +133,7 @@ final class Unsealing implements LogStore.Follower {
             || tenant.life().holders().since() > start.sequence());
   }
 
-  /** The keys that holders of tenants gave back. */
+  /** The tenant-held keys that key holders have supplied. */
   HoldersKeys holders() {
     return holders;
   }
@@ -143,7 +143,7 @@ final class Unsealing implements LogStore.Follower {
     wipe();
   }
 
-  /** Takes no lock: who unseals holds it and waits for the apply thread, which comes here. */
+  /** Takes no lock: the unsealing thread holds it while waiting for the apply thread, which calls this. */
   private void wipe() {
     Unsealed open = unsealed;
     unsealed = null;
@@ -153,7 +153,10 @@ final class Unsealing implements LogStore.Follower {
     holders.close();
   }
 
-  /** What cannot follow must not be asked any more, for its rights would be old ones: it is built anew, beside apply. */
+  /**
+   * State that fails to follow the log would serve stale permissions, so it is discarded and rebuilt off the apply
+   * thread.
+   */
   @Override
   public void applied(List<? extends StoredEntry> entries) {
     if (entries.stream().anyMatch(each -> each.entry().event() instanceof ClusterEvent.Sealed)) {
@@ -167,13 +170,13 @@ final class Unsealing implements LogStore.Follower {
     try {
       open.take(entries);
     } catch (RuntimeException e) {
-      LOG.error("what this node derives from the log could not follow it, and is built anew", e);
+      LOG.error("cannot update this node's in-memory projections from the log; rebuilding them", e);
       replacing();
       replaced();
     }
   }
 
-  /** What was known of the old state must not be asked about the new one, its rights least of all. */
+  /** Discards what was derived from the old state, above all its permissions. */
   @Override
   public void replacing() {
     Unsealed old = unsealed;
@@ -194,10 +197,10 @@ final class Unsealing implements LogStore.Follower {
   }
 
   /**
-   * The root keys that open the store, by one of them.
+   * All valid root keys of the store, given one of them.
    *
-   * @param key stays with the caller
-   * @return empty when it is none of them
+   * @param key the caller keeps ownership
+   * @return empty if it is not one of them
    */
   Optional<RootKeys> rootKeys(Cluster cluster, SecretBytes key) {
     Optional<RootEpoch> epoch = cluster.openEpochs().stream()
@@ -209,16 +212,17 @@ final class Unsealing implements LogStore.Follower {
       return Optional.of(RootKeys.of(new RootKey(key.duplicate(), cluster.clusterId(), epoch.get().number())));
     }
     long started = cluster.root().since();
-    // Closed meanwhile, the rotation has left nothing to open: who asks tries again.
+    // If the rotation was closed meanwhile, there is nothing to decrypt and the caller retries.
     return log.payload(started, Part.KEYS).map(stored -> {
       try {
-        // First, so that no copy of the key is left open where they cannot be read.
+        // Read these first, so that a failure leaves no unwiped copy of the key.
         List<WrappedKey> links = KeyRows.read(log, started, stored);
         return RootKeys.linked(new RootKey(key.duplicate(), cluster.clusterId(), epoch.get().number()),
             cluster.rootEpoch(), links);
       } catch (UnopenableException e) {
         LOG.error(
-            "the rotation of entry {} leads to no other root key, and only what is under that of epoch {} opens: {}",
+            "cannot recover the other root key from the rotation in entry {}; only data under root epoch "
+                + "{} can be decrypted: {}",
             started, Integer.toUnsignedString(epoch.get().number()), e.getMessage());
         return RootKeys.of(new RootKey(key.duplicate(), cluster.clusterId(), epoch.get().number()));
       }

@@ -1,4 +1,7 @@
-/** The heart: events, decide and evolve, envelope crypto, event log, heads, projections. No network. */
+/**
+ * The event store: events, deciders and evolvers, envelope encryption, the event log, heads and projections. No
+ * networking.
+ */
 @NullMarked
 package io.spike.store;
 

@@ -75,7 +75,7 @@ class CipherStoreTest {
         assertThat(f.store.cipherKeys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
         byte[] ours = f.store.cipherKeys(pepsi).encrypt(TEXT);
         assertThatThrownBy(() -> Crypto.decrypt(key, new byte[0], ours, 0)).as("encrypted under a key of our own")
-            .hasMessage("ciphertext does not open under this key");
+            .hasMessage("ciphertext cannot be decrypted with this key");
         f.store.seal();
         f.unseal(f.store);
       }

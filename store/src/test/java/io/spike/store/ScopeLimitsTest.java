@@ -342,7 +342,7 @@ class ScopeLimitsTest {
     store.unseal(store.store);
     assertThatThrownBy(() -> store.store.scopes().of(acme)).isInstanceOf(SealedException.class);
     assertThat(store.store.scopes().folder(acme, 1)).isEmpty();
-    assertThat(store.store.leftOut()).isZero();
+    assertThat(store.store.skipped()).isZero();
   }
 
   private Optional<byte[]> erasure() {

@@ -107,7 +107,7 @@ class TenantHoldersTest {
     assertThatThrownBy(() -> f.store.secret(held, "db")).isInstanceOf(SealedException.class);
     assertThat(f.store.paths("tenants/", f.store.state())).containsExactly("tenants/other/db");
     assertThat(f.value(other, "db", 0)).isEqualTo("{\"v\":2}");
-    assertThat(f.store.leftOut()).isZero();
+    assertThat(f.store.skipped()).isZero();
     assertThat(f.store.tenantHolders().lacking()).extracting(Tenant::number).containsExactly(held);
     assertThat(take(Crypto.random(32))).isFalse();
     assertThat(take(f.rootKey())).isFalse();
@@ -153,7 +153,7 @@ class TenantHoldersTest {
     assertThat(f.store.allowing(caller, path, Permission.READ)).as("the log says why").isEmpty();
     assertThat(f.store.asOf(written).policies(held)).isEmpty();
     assertThat(f.store.paths("tenants/held/", f.store.state())).isEmpty();
-    assertThat(f.store.leftOut()).isZero();
+    assertThat(f.store.skipped()).isZero();
 
     assertThat(take(key)).isTrue();
     f.accept(f.encrypt(SYSTEM, sealed(0)));

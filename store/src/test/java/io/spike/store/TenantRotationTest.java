@@ -112,9 +112,9 @@ class TenantRotationTest {
   void encryptingAnewChangesNobodysRightsSoReadsUnderWayGoOn() {
     LogState view = f.store.state();
     rotateWholly(pepsi, "pepsi");
-    assertThat(f.store.rightsAreThoseOf(view)).isTrue();
+    assertThat(f.store.hasPermissionsOf(view)).isTrue();
     f.accept(f.encrypt(SYSTEM, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text())));
-    assertThat(f.store.rightsAreThoseOf(view)).isFalse();
+    assertThat(f.store.hasPermissionsOf(view)).isFalse();
   }
 
   @Test

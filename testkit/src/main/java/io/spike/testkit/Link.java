@@ -26,7 +26,7 @@ public final class Link implements AutoCloseable {
   private boolean cut;
   private volatile ServerSocket listener;
 
-  /** Listens on {@code port}, which others leave alone, also while it is closed. */
+  /** Listens on {@code port}, which must stay reserved even while the link is closed. */
   public Link(int port, int target) throws IOException {
     this.port = port;
     this.target = target;
@@ -69,7 +69,7 @@ public final class Link implements AutoCloseable {
     }
   }
 
-  /** What was held back passes now, late, and connections are taken again. */
+  /** Delivers the delayed traffic and accepts connections again. */
   public void heal() throws IOException {
     if (listener.isClosed()) {
       listener = listen();

@@ -2,7 +2,7 @@ package io.spike.api.config;
 
 import org.jspecify.annotations.Nullable;
 
-/** One thing that a server can be told. Servers list theirs as an enum. */
+/** One server setting. Servers list theirs as an enum. */
 public interface Option {
 
   /** The environment variable, and the name in a file. */
@@ -11,7 +11,7 @@ public interface Option {
   /** The flag, two hyphens included. */
   String flag();
 
-  /** What counts where nothing is given; null where there is no such value. */
+  /** The default value; null if there is none. */
   @Nullable
   String fallback();
 }

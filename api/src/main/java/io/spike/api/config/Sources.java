@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values as given to a server, before anybody looks at them: flags over environment over file over defaults. Immutable.
+ * A server's raw configuration values. In order of precedence: flags, environment, file, defaults. Immutable.
  *
- * <p>A flag is {@code --name value} or {@code --name=value}; {@code --config FILE} names the file, whose lines are
- * {@code VARIABLE=value}, with blank lines and lines that begin with {@code #} skipped. Unknown flags, unknown names in
- * the file and unknown variables with the server's prefix are refused; what Kubernetes tells of Services and
- * the rest of the environment belong to others.
+ * <p>A flag is {@code --name value} or {@code --name=value}. {@code --config FILE} names the file, whose lines are
+ * {@code VARIABLE=value}; blank lines and lines that begin with {@code #} are skipped. Unknown flags, unknown names in
+ * the file and unknown variables with the server's prefix are rejected. Kubernetes Service variables and the rest of
+ * the environment are ignored.
  */
 public final class Sources {
 
@@ -27,11 +27,11 @@ public final class Sources {
       .compile(".*_(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
 
   /**
-   * What a server knows.
+   * The settings that a server recognizes.
    *
-   * @param options all that it can be told
-   * @param prefix of its own variables
-   * @param foreign beginnings of variables that have the prefix and belong to others all the same
+   * @param options all its settings
+   * @param prefix the prefix of its variables
+   * @param foreign prefixes of variables that share that prefix but belong to other programs
    */
   public record Known(List<? extends Option> options, String prefix, List<String> foreign) {
 
@@ -59,7 +59,10 @@ public final class Sources {
       }
     }
 
-    /** Each container is told of each Service, whose name may begin as ours do. Only Kubernetes gives a port as a URL. */
+    /**
+     * Kubernetes injects variables for each Service, whose name may share our prefix. Only Kubernetes gives a port as a
+     * URL.
+     */
     private static boolean isOfKubernetes(String name, String value) {
       return OF_A_SERVICE.matcher(name).matches() || name.endsWith("_PORT") && value.contains("://");
     }
@@ -74,11 +77,11 @@ public final class Sources {
   }
 
   /**
-   * Collects.
+   * Collects the values.
    *
-   * @param arguments of the command line
-   * @param environment as of {@link System#getenv()}
-   * @throws ConfigException with one sentence that names what is unknown or incomplete
+   * @param arguments the command line
+   * @param environment as from {@link System#getenv()}
+   * @throws ConfigException naming what is unknown or incomplete
    */
   public static Sources of(Known known, List<String> arguments, Map<String, String> environment)
       throws ConfigException {
@@ -111,7 +114,7 @@ public final class Sources {
     return values.get(option.variable());
   }
 
-  /** The given value; refuses where there is none. */
+  /** The value; throws if there is none. */
   public String required(Option option) throws ConfigException {
     String value = get(option);
     if (value == null) {
@@ -120,12 +123,12 @@ public final class Sources {
     return value;
   }
 
-  /** What the value is to be called in a complaint: the flag if it was given as one, else the variable. */
+  /** The name for error messages: the flag if it was given as one, otherwise the variable. */
   public String nameOf(Option option) {
     return flags.getOrDefault(option.flag(), "").isBlank() ? option.variable() : option.flag();
   }
 
-  /** True or false, in any case; refuses anything else. */
+  /** Parses true or false, ignoring case; rejects anything else. */
   public boolean isTrue(Option option) throws ConfigException {
     return switch (required(option).toLowerCase(Locale.ROOT)) {
       case "true" -> true;
@@ -139,21 +142,21 @@ public final class Sources {
     return duration(option, Duration.ofDays(1));
   }
 
-  /** The same of at most {@code most}, whole hours. */
-  public Duration duration(Option option, Duration most) throws ConfigException {
+  /** A duration of at most {@code max}, a whole number of hours. */
+  public Duration duration(Option option, Duration max) throws ConfigException {
     try {
-      return GoDuration.parse(required(option), most);
+      return GoDuration.parse(required(option), max);
     } catch (IllegalArgumentException e) {
       throw new ConfigException(nameOf(option) + ": " + e.getMessage());
     }
   }
 
-  /** The level of a log, upper case. */
+  /** A log level, in upper case. */
   public String logLevel(Option option) throws ConfigException {
     return oneOf(option, List.of("DEBUG", "INFO", "WARN", "ERROR"));
   }
 
-  /** One of {@code choices}, in any case; as it stands there. */
+  /** The matching element of {@code choices}, ignoring case. */
   public String oneOf(Option option, List<String> choices) throws ConfigException {
     String given = required(option);
     return choices.stream().filter(given::equalsIgnoreCase).findFirst()
@@ -176,11 +179,11 @@ public final class Sources {
         throw new ConfigException("unknown flag '" + flag + "'");
       }
       if (equals < 0 && i + 1 == arguments.size()) {
-        throw new ConfigException("flag " + flag + " needs a value");
+        throw new ConfigException("flag " + flag + " requires a value");
       }
       String value = equals < 0 ? arguments.get(++i) : argument.substring(equals + 1);
       if (given.put(flag, value) != null) {
-        throw new ConfigException("flag " + flag + " is given twice");
+        throw new ConfigException("flag " + flag + " is given more than once");
       }
     }
     return given;
@@ -191,7 +194,7 @@ public final class Sources {
     try {
       lines = Files.readAllLines(Path.of(file));
     } catch (IOException e) {
-      throw new ConfigException("cannot read the file of " + FILE_FLAG + ", " + file + ": " + e);
+      throw new ConfigException("cannot read " + FILE_FLAG + " file " + file + ": " + e);
     }
     Map<String, String> values = new HashMap<>();
     for (int number = 1; number <= lines.size(); number++) {
@@ -205,7 +208,7 @@ public final class Sources {
       }
       String name = line.substring(0, equals).strip();
       if (!known.isVariable(name)) {
-        throw new ConfigException(file + ", line " + number + ": unknown name '" + name + "'");
+        throw new ConfigException(file + ", line " + number + ": unknown variable '" + name + "'");
       }
       values.put(name, line.substring(equals + 1).strip());
     }

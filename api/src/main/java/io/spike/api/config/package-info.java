@@ -1,4 +1,4 @@
-/** How a server is configured: flags over environment over file. */
+/** Server configuration: flags override the environment, which overrides the file. */
 @NullMarked
 package io.spike.api.config;
 

@@ -10,10 +10,10 @@ import io.spike.api.ProveRequest;
 import io.spike.api.SpanRequest;
 
 /**
- * The messages of the audit routes, see {@code openapi.yaml}.
+ * The codecs of the audit routes; see {@code openapi.yaml}.
  *
- * <p>A bundle is evidence, so it is read strictly, unlike all other messages: a field that is unknown, twice there or
- * written in another case is refused, since people and programs might take different ones for the truth.
+ * <p>A bundle is evidence, so it is read strictly: unknown fields, repeated fields and fields in another case are
+ * rejected, because a person and a program could otherwise read different values from it.
  */
 public final class AuditCodecs {
 

@@ -8,14 +8,14 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Tells every answered request in one line of JSON, in the shape of SPIKE's audit lines with caller and resource filled
- * in (spike-go.md section 10.1). Thread-safe.
+ * Writes one JSON line per completed request, in the format of SPIKE's audit lines with caller and resource filled in
+ * (spike-go.md section 10.1). Thread-safe.
  *
- * <p>What a request is about can be left out, for lines that end where names of secrets must not: trail and position
- * find it in the log.
+ * <p>The resource can be omitted if the lines go somewhere that must not see secret names; the trail ID and position
+ * locate it in the log.
  *
- * <p>Requests never wait for who reads the lines. Some megabytes of them may wait instead; what comes then is dropped, and a line
- * in its place says how many requests it leaves out.
+ * <p>Requests never wait for the reader. A few megabytes are buffered; further lines are dropped and replaced by a line
+ * that counts them.
  */
 public final class AuditStream implements AutoCloseable {
 
@@ -29,17 +29,15 @@ public final class AuditStream implements AutoCloseable {
   @FunctionalInterface
   public interface Sink {
     /**
-     * Takes one line or more, each with its end, in UTF-8. May block. What it throws for counts as dropped, and what it takes next
-     * begins with a line end.
+     * Writes one or more newline-terminated UTF-8 lines. May block. If it throws, the lines count as dropped and the
+     * next write begins with a newline.
      */
     void write(byte[] lines) throws IOException;
   }
 
   /**
-   * Over a sink.
-   *
-   * @param sink called by one thread
-   * @param resources whether lines name what requests are about
+   * @param sink called by a single thread
+   * @param resources whether lines include the resource
    */
   public AuditStream(Sink sink, boolean resources) {
     this(sink, resources, MAX_WAITING_BYTES);
@@ -50,23 +48,23 @@ public final class AuditStream implements AutoCloseable {
     this.resources = resources;
   }
 
-  /** Over standard output, which nothing else may be written to. */
+  /** Writes to standard output, which nothing else may use. */
   public static AuditStream toStandardOutput(boolean resources) {
     return new AuditStream(new FileOutputStream(FileDescriptor.out)::write, resources);
   }
 
-  /** Tells of one request; returns at once. */
+  /** Reports one request without blocking. */
   public void tell(AuditLine about) {
     component = about.component();
     lines.add(encode(resources ? about : about.withoutResource()));
   }
 
-  /** How many requests were left out since the beginning, since nobody read the lines or they could not be written. */
+  /** The total number of requests dropped because the lines were not read or could not be written. */
   public long dropped() {
     return lines.dropped();
   }
 
-  /** Writes what waits, if that can be done within two seconds; nothing may be told any more. */
+  /** Flushes for up to two seconds. No request may be reported afterwards. */
   @Override
   public void close() {
     lines.close();
@@ -81,7 +79,8 @@ public final class AuditStream implements AutoCloseable {
     JsonOutput out = new JsonOutput().beginObject().name("time").time(now);
     out.name("audit").beginObject().name("Component").string(component).name("Timestamp").time(now);
     out.name("Action").string("gap").name("State").string("audit-errored");
-    out.name("Err").string("requests are left out here: the audit stream was not read quickly enough, or not written");
+    out.name("Err")
+        .string("requests were dropped from the audit stream because its consumer was too slow or a write failed");
     out.name("Dropped").number(missing);
     return out.endObject().endObject().finishLine();
   }

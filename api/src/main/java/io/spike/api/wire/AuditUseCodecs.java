@@ -9,7 +9,7 @@ import io.spike.api.UnusedRequest;
 import io.spike.api.WhoCanAnswer;
 import io.spike.api.WhoCanRequest;
 
-/** The messages of what incidents ask of the audit trail, see {@code openapi.yaml}. */
+/** The codecs of the audit reports for incident response; see {@code openapi.yaml}. */
 public final class AuditUseCodecs {
 
   public static final Codec<SecretUsesRequest> USES_REQUEST = Codecs.of(SecretUsesRequest.class);

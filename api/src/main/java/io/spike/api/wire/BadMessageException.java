@@ -7,7 +7,6 @@ public final class BadMessageException extends Exception {
 
   private final int line;
 
-  /** With the sentence to show. */
   public BadMessageException(String message) {
     this(message, 0);
   }

@@ -9,8 +9,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lines on their way to somebody who may stop reading, as the other end of a pipe can: a thread of their own writes them, so
- * that who adds one never waits. What there is no room for is dropped, and a line in its place says how many were. Thread-safe.
+ * A bounded buffer of lines for a reader that may stall, such as a pipe. A separate thread writes them, so adding never
+ * blocks. Lines that do not fit are dropped and replaced by a line that counts them. Thread-safe.
  */
 final class BoundedLines implements AutoCloseable {
 
@@ -23,26 +23,26 @@ final class BoundedLines implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition added = lock.newCondition();
   private final Condition written = lock.newCondition();
-  /** All that follow are guarded by the lock. */
+  /** This and the following fields are guarded by the lock. */
   private ByteArrayOutputStream waiting = new ByteArrayOutputStream(FEW_BYTES);
-  /** How many lines are in {@code waiting}, and how many behind them found no room. */
+  /** The number of lines in {@code waiting}, and of lines dropped after them. */
   private long lines;
   private long missing;
-  /** How many were added, written or given up, and dropped, since the beginning. */
+  /** Running totals of lines added, finished (written or abandoned), and dropped. */
   private long total;
   private long done;
   private long dropped;
   private boolean closed;
 
-  /** Taken by the thread that writes: lines, and then a gap where {@code missing} is not 0. */
+  /** A batch for the writer thread: lines, followed by a gap if {@code missing} is not 0. */
   private record Batch(ByteArrayOutputStream text, long lines, long missing, long upTo) {}
 
   /**
-   * Starts the thread.
+   * Starts the writer thread.
    *
-   * @param name of the thread
-   * @param maxBytes that wait while others are written
-   * @param gap the line that stands for so many that are missing
+   * @param name the thread's name
+   * @param maxBytes the buffer limit, excluding the batch being written
+   * @param gap builds the line that reports a number of dropped lines
    */
   BoundedLines(String name, AuditStream.Sink sink, int maxBytes, LongFunction<byte[]> gap) {
     this.sink = sink;
@@ -51,12 +51,12 @@ final class BoundedLines implements AutoCloseable {
     Thread.ofPlatform().daemon().name(name).start(this::writeAll);
   }
 
-  /** Has a line written, its end included, or drops it; returns at once. */
+  /** Queues a newline-terminated line, or drops it. Never blocks. */
   void add(byte[] line) {
     lock.lock();
     try {
       total++;
-      // Behind a dropped line none is taken until the gap has its place.
+      // After a drop, accept no lines until the gap line is queued.
       if (missing > 0 || waiting.size() + line.length > maxBytes) {
         missing++;
         dropped++;
@@ -70,7 +70,7 @@ final class BoundedLines implements AutoCloseable {
     }
   }
 
-  /** How many lines nobody will read, since the beginning. */
+  /** The total number of dropped lines. */
   long dropped() {
     lock.lock();
     try {
@@ -80,7 +80,7 @@ final class BoundedLines implements AutoCloseable {
     }
   }
 
-  /** Whether all that was added before this call was written, or given up, within {@code limit}. */
+  /** Waits up to {@code limit} for all earlier lines to be written or abandoned; returns whether they were. */
   boolean await(Duration limit) {
     long left = limit.toNanos();
     lock.lock();
@@ -103,7 +103,7 @@ final class BoundedLines implements AutoCloseable {
     for (Batch batch = next(); batch != null; batch = next()) {
       ByteArrayOutputStream text = batch.text;
       if (lost > 0) {
-        // What failed may have ended within a line.
+        // The failed write may have ended mid-line.
         text = new ByteArrayOutputStream(FEW_BYTES + text.size());
         text.write('\n');
         text.writeBytes(gap.apply(lost));
@@ -123,12 +123,12 @@ final class BoundedLines implements AutoCloseable {
       sink.write(text);
       return true;
     } catch (IOException | RuntimeException _) {
-      // There is nobody to tell but who reads on, and the count.
+      // The failure can only be reported through the gap line and the counter.
       return false;
     }
   }
 
-  /** Null once it is closed and nothing waits. */
+  /** Null once closed and drained. */
   private @Nullable Batch next() {
     lock.lock();
     try {
@@ -159,7 +159,7 @@ final class BoundedLines implements AutoCloseable {
     }
   }
 
-  /** Waits a moment for what is still to be written; what is added from then on may be lost. */
+  /** Waits briefly for pending lines; lines added afterwards may be lost. */
   @Override
   public void close() {
     await(CLOSE_LIMIT);

@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import io.spike.api.ImportCipherKeyAnswer;
 import io.spike.api.ImportCipherKeyRequest;
 
-/** The messages about the cipher's keys, ours. */
+/** The codecs of the cipher key routes, which SPIKE does not have. */
 public final class CipherKeyCodecs {
 
   public static final Codec<ImportCipherKeyRequest> IMPORT_REQUEST = Codecs.of(ImportCipherKeyRequest.class);

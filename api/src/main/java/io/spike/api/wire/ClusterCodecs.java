@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.HealthAnswer;
 
-/** The messages of our own routes, see {@code openapi.yaml}. */
+/** The codecs of the cluster status routes; see {@code openapi.yaml}. */
 public final class ClusterCodecs {
 
   public static final Codec<ClusterAnswer> CLUSTER_ANSWER = Codecs.of(ClusterAnswer.class);

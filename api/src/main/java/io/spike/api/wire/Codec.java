@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import io.spike.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Both directions of one message. Stateless and thread-safe. */
+/** Encodes and decodes one message type. Stateless and thread-safe. */
 public interface Codec<T> {
 
   /** Reads a whole body; throws where Go's decoder would. */

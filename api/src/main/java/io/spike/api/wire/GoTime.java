@@ -14,7 +14,7 @@ public final class GoTime {
   public static String format(Instant time) {
     OffsetDateTime utc = time.atOffset(ZoneOffset.UTC);
     if (utc.getYear() < 0 || utc.getYear() > 9999) {
-      throw new IllegalArgumentException("year " + utc.getYear() + " is outside RFC 3339");
+      throw new IllegalArgumentException("year " + utc.getYear() + " cannot be represented in RFC 3339");
     }
     StringBuilder text = new StringBuilder(30);
     padded(text, utc.getYear(), 1000).append('-');
@@ -37,7 +37,7 @@ public final class GoTime {
     return OffsetDateTime.parse(text).toInstant();
   }
 
-  /** All digits from the one that counts {@code first} on. */
+  /** Appends zero-padded digits, starting at place value {@code first}. */
   private static StringBuilder padded(StringBuilder text, int number, int first) {
     for (int unit = first; unit > 0; unit /= 10) {
       text.append((char) ('0' + number / unit % 10));

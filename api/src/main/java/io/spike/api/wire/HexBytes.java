@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** Hex digits in byte arrays, for what must not become a {@code String}, which cannot be wiped. Pure functions. */
+/** Hex encoding in byte arrays, for secrets that must not become a {@code String}, which cannot be wiped. */
 public final class HexBytes {
 
   private HexBytes() {}
@@ -17,9 +17,9 @@ public final class HexBytes {
   }
 
   /**
-   * Reads two digits, in either case, for each byte of {@code into}, from {@code at} on.
+   * Reads two digits, in either case, for each byte of {@code into}, starting at {@code at}.
    *
-   * @return false when there is anything but a digit; then {@code into} is zeroed
+   * @return false if a character is not a hex digit; {@code into} is then zeroed
    */
   public static boolean read(byte[] text, int at, byte[] into) {
     for (int i = 0; i < into.length; i++) {

@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import io.spike.api.ImportSecretAnswer;
 import io.spike.api.ImportSecretRequest;
 
-/** The messages that bring in what another deployment holds, ours. */
+/** The codecs of the routes that import data from another deployment. */
 public final class ImportCodecs {
 
   public static final Codec<ImportSecretRequest> REQUEST = Codecs.of(ImportSecretRequest.class);

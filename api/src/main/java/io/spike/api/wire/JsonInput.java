@@ -22,8 +22,9 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.JsonRecyclerPools;
 
 /**
- * Reads JSON as Go's decoder does, see the package. Use: {@link #beginObject} true, then {@link #nextField} until null,
- * consuming or {@link #skip}ping each value, and {@link #finish} at the end. For one message, by one thread.
+ * Reads JSON as Go's decoder does; see the package documentation. If {@link #beginObject} returns true, call {@link
+ * #nextField} until it returns null, consuming or {@link #skip}ping each value, then call {@link #finish}. For one
+ * message; not thread-safe.
  */
 final class JsonInput implements AutoCloseable {
 
@@ -31,7 +32,7 @@ final class JsonInput implements AutoCloseable {
   private static final int MAX_NUMBER = 1000;
   private static final int MAX_STRING = 64 * 1024 * 1024;
 
-  /** Neither buffers nor names outlive a message: both may hold what must not stay on the heap. */
+  /** Buffers and names are not reused across messages, because they may hold secrets. */
   private static final JsonFactory FACTORY = JsonFactory.builder()
       .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_NESTING).maxNumberLength(MAX_NUMBER)
           .maxStringLength(MAX_STRING).maxNameLength(MAX_STRING).build())
@@ -42,7 +43,7 @@ final class JsonInput implements AutoCloseable {
   private final char[] text;
   private final JsonParser parser;
 
-  /** Jackson reads characters in place, where it would read bytes through buffers of 8 KiB for each message. */
+  /** Jackson reads characters in place, whereas it would allocate 8 KiB buffers for each message to read bytes. */
   private JsonInput(CharBuffer text) {
     this.text = text.array();
     this.parser = FACTORY.createParser(ObjectReadContext.empty(), this.text, text.arrayOffset(), text.remaining());
@@ -50,11 +51,11 @@ final class JsonInput implements AutoCloseable {
 
   /** Positions before the first value; refuses an empty body. */
   static JsonInput of(byte[] json) throws BadMessageException {
-    // Jackson would guess UTF-16 or UTF-32 from these; Go reads UTF-8 alone.
+    // Jackson would guess UTF-16 or UTF-32 from these; Go reads only UTF-8.
     boolean otherEncoding = json.length > 1 && (json[0] == 0 || json[1] == 0)
         || json.length > 2 && json[0] == (byte) 0xef && json[1] == (byte) 0xbb && json[2] == (byte) 0xbf;
     if (otherEncoding)
-      throw new BadMessageException("the body is not JSON in UTF-8 without a byte order mark");
+      throw new BadMessageException("the body must be JSON in UTF-8 without a byte order mark");
     byte[] repaired = Utf8.repair(json);
     JsonInput input = new JsonInput(StandardCharsets.UTF_8.decode(ByteBuffer.wrap(repaired)));
     if (repaired != json)
@@ -66,7 +67,7 @@ final class JsonInput implements AutoCloseable {
       input.close();
       throw e;
     }
-    throw new BadMessageException("the body is empty where JSON is expected");
+    throw new BadMessageException("the body is empty; expected JSON");
   }
 
   /** Whether the current value is an object, now entered; false for null. Anything else is refused. */
@@ -132,7 +133,7 @@ final class JsonInput implements AutoCloseable {
   long integer(String field, long old) throws BadMessageException {
     if (isNull())
       return old;
-    expect(JsonToken.VALUE_NUMBER_INT, field, "a whole number");
+    expect(JsonToken.VALUE_NUMBER_INT, field, "an integer");
     try {
       return parser.getLongValue();
     } catch (InputCoercionException e) {
@@ -158,7 +159,7 @@ final class JsonInput implements AutoCloseable {
     try {
       return GoTime.parse(string(field, ""));
     } catch (DateTimeException _) {
-      throw new BadMessageException("field '" + field + "' is not a time in RFC 3339");
+      throw new BadMessageException("field '" + field + "' is not an RFC 3339 timestamp");
     }
   }
 
@@ -194,7 +195,7 @@ final class JsonInput implements AutoCloseable {
     }
   }
 
-  /** Moves what is no line end to the front; how much that is. */
+  /** Removes line ends in place and returns the new length. */
   private static int withoutLineEnds(byte[] text) {
     int kept = 0;
     for (byte b : text) {
@@ -204,7 +205,7 @@ final class JsonInput implements AutoCloseable {
     return kept;
   }
 
-  /** Go's {@code *[n]byte}: an array of 0 to 255, filled up with zeros or cut; null where it is null. */
+  /** Go's {@code *[n]byte}: an array of 0 to 255, zero-padded or truncated; null for JSON null. */
   byte @Nullable [] byteArray(String field, int length) throws BadMessageException {
     if (!begin(JsonToken.START_ARRAY, field, "an array of numbers"))
       return null;
@@ -219,10 +220,10 @@ final class JsonInput implements AutoCloseable {
     return result;
   }
 
-  /** Refuses anything behind the value. */
+  /** Rejects trailing data. */
   void finish() throws BadMessageException {
     if (next() != null)
-      throw new BadMessageException("the body goes on behind its JSON value",
+      throw new BadMessageException("the body has trailing data after its JSON value",
           parser.currentTokenLocation().getLineNr());
   }
 
@@ -286,7 +287,7 @@ final class JsonInput implements AutoCloseable {
     }
   }
 
-  /** Names the place alone: Jackson's text repeats what it found there. */
+  /** Reports only the location, because Jackson's message quotes the input. */
   private static BadMessageException syntax(JacksonException e) {
     var place = e.getLocation();
     return new BadMessageException(place == null

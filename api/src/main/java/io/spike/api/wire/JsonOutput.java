@@ -8,8 +8,8 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes JSON byte for byte as Go's encoder does, which Jackson's generator cannot be set to (escapes of U+2028, short
- * forms, lone surrogates), and wipes what it leaves behind. For one message, by one thread.
+ * Writes JSON byte for byte like Go's encoder, which Jackson's generator cannot be configured to do (escapes of U+2028,
+ * short forms, lone surrogates), and wipes the buffers that it discards. Used for one message, by one thread.
  */
 public final class JsonOutput {
 
@@ -19,12 +19,12 @@ public final class JsonOutput {
   private int size;
   private boolean needsComma;
 
-  /** Begins an object; names and values follow in turn. */
+  /** Begins an object; names and values then alternate. */
   public JsonOutput beginObject() {
     return open('{');
   }
 
-  /** Ends it. */
+  /** Ends the current object or array. */
   public JsonOutput endObject() {
     return close('}');
   }
@@ -34,7 +34,7 @@ public final class JsonOutput {
     return open('[');
   }
 
-  /** Ends it. */
+  /** Ends the current object or array. */
   public JsonOutput endArray() {
     return close(']');
   }
@@ -102,7 +102,7 @@ public final class JsonOutput {
     return value == null ? nullValue() : string(GoTime.format(value));
   }
 
-  /** Bytes that are JSON already. */
+  /** Writes bytes that are already JSON. */
   public JsonOutput raw(byte[] json) {
     separate();
     append(json, 0, json.length);
@@ -121,7 +121,7 @@ public final class JsonOutput {
     return this;
   }
 
-  /** The message; this object is wiped and of no further use. */
+  /** Returns the message and wipes this object, which cannot be reused. */
   public byte[] finish() {
     byte[] result = Arrays.copyOf(buffer, size);
     Arrays.fill(buffer, 0, size, (byte) 0);
@@ -154,7 +154,7 @@ public final class JsonOutput {
     needsComma = true;
   }
 
-  /** Most text is as it will stand there, so that it need not be encoded and copied first. */
+  /** Most text needs no escaping, so it is written without encoding and copying it first. */
   private void quoted(String text) {
     int start = size;
     reserve(text.length() + 2);

@@ -14,9 +14,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How values of one type stand in JSON.
+ * How values of one type are represented in JSON.
  *
- * @param absent what a field is read as when it is not there
+ * @param absent the value of a missing field
  */
 record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> writer) {
 
@@ -26,17 +26,17 @@ record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> wr
   static final Kind<Instant> TIME = new Kind<>(SecretMetadata.ZERO_TIME, JsonInput::time, JsonOutput::time);
   static final Kind<Position> POSITION = new Kind<>(new Position(0, 0), Kind::position,
       (out, position) -> out.string(position.toString()));
-  /** The empty string stands for none. */
+  /** The empty string means no error. */
   static final Kind<@Nullable ErrorCode> ERR = new Kind<>(null, Kind::err,
       (out, err) -> out.string(err == null ? "" : err.wire()));
   static final Kind<@Nullable SecretValues> VALUES = new Kind<>(null, ValuesJson::read, ValuesJson::write);
-  /** The version that a write expects, none where it expects nothing. */
+  /** The version that a check-and-set write expects; empty for no check. */
   static final Kind<OptionalLong> CAS = new Kind<>(OptionalLong.empty(), Kind::cas,
       (out, cas) -> out.number(cas.orElseThrow()));
   /** Go's {@code []byte}. */
   static final Kind<byte @Nullable []> BYTES = new Kind<>(null, (in, field, _) -> in.bytes(field), JsonOutput::base64);
 
-  /** Reads the current value; {@code old} is what the field was before it, and what it stays where null changes nothing. */
+  /** Reads the current value. {@code old} is the field's previous value, which is kept for types that ignore null. */
   @FunctionalInterface
   interface Reader<V extends @Nullable Object> {
     V read(JsonInput in, String field, V old) throws BadMessageException;
@@ -48,12 +48,12 @@ record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> wr
     void write(JsonOutput out, V value);
   }
 
-  /** The same with another value for an absent field. */
+  /** Returns a copy with another value for a missing field. */
   Kind<V> absent(V other) {
     return new Kind<>(other, reader, writer);
   }
 
-  /** A pointer in Go: null is a value of its own, and what an absent field is read as. */
+  /** A Go pointer: null is a distinct value, and the value of a missing field. */
   static <E> Kind<@Nullable E> orNull(Kind<E> kind) {
     return new Kind<>(null,
         (in, field, old) -> in.isNull() ? null : kind.reader.read(in, field, old == null ? kind.absent : old),
@@ -72,7 +72,7 @@ record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> wr
       try {
         return in.isNull() ? old : parse.apply(in.string(field, ""));
       } catch (IllegalArgumentException _) {
-        throw new BadMessageException("field '" + field + "' has an unknown word");
+        throw new BadMessageException("field '" + field + "' has an unknown value");
       }
     }, (out, value) -> out.string(word.apply(value)));
   }
@@ -94,7 +94,7 @@ record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> wr
     });
   }
 
-  /** An object whose fields have names of the writer's choice; empty where it is null or absent. */
+  /** An object with arbitrary field names; empty if it is null or missing. */
   static <E> Kind<Map<String, E>> map(Kind<E> value) {
     return new Kind<>(Map.of(), (in, field, _) -> {
       Map<String, E> map = new TreeMap<>();
@@ -120,7 +120,7 @@ record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> wr
     try {
       return in.isNull() ? old : Position.parse(in.string(field, ""));
     } catch (IllegalArgumentException _) {
-      throw new BadMessageException("field '" + field + "' is not <epoch>.<sequence>");
+      throw new BadMessageException("field '" + field + "' is not of the form <epoch>.<sequence>");
     }
   }
 

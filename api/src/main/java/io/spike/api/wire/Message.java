@@ -132,13 +132,14 @@ abstract class Message<T> implements Codec<T> {
     for (String key; entered && (key = in.nextKey()) != null;) {
       int index = indexOf(key);
       if (!seen.add(key))
-        throw new BadMessageException("field '" + key + "' is there twice");
+        throw new BadMessageException("duplicate field '" + key + "'");
       if (index < 0)
-        throw new BadMessageException(strictName + " has no field '" + key + "'");
+        throw new BadMessageException(strictName + " contains unknown field '" + key + "'");
       readField(in, index, values);
     }
     if (Arrays.stream(fields).anyMatch(field -> !field.omitEmpty && !seen.contains(field.name)))
-      throw new BadMessageException(strictName + " has more fields than these: " + String.join(", ", seen));
+      throw new BadMessageException(
+          strictName + " is missing required fields; it has only: " + String.join(", ", seen));
   }
 
   private void readField(JsonInput in, int index, @Nullable Object[] values) throws BadMessageException {

@@ -13,8 +13,8 @@ import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 
 /**
- * Any JSON value as it was sent, but for white space: numbers keep their digits, and names their order. Its parts are views of the same
- * bytes, which {@link #close} overwrites. Thread-safe while it is not closed.
+ * Any JSON value as sent, minus whitespace: numbers keep their digits, and names their order. Its members are views of
+ * the same bytes, which {@link #close} wipes. Thread-safe until closed.
  */
 public final class RawJson implements AutoCloseable {
 
@@ -31,7 +31,7 @@ public final class RawJson implements AutoCloseable {
     this.end = end;
   }
 
-  /** Reads one value and nothing behind it; {@code text} stays with the caller. */
+  /** Parses exactly one value; the caller still owns {@code text}. */
   public static RawJson parse(byte[] text) throws BadMessageException {
     try (JsonInput in = JsonInput.of(text)) {
       in.skip();
@@ -58,7 +58,7 @@ public final class RawJson implements AutoCloseable {
     return new RawJson(compact, 0, size);
   }
 
-  /** A value that is valid and without white space, such as {@link #bytes} gives it; not copied. */
+  /** Wraps valid JSON without whitespace, such as the result of {@link #bytes}; not copied. */
   public static RawJson of(byte[] json) {
     return new RawJson(json, 0, json.length);
   }
@@ -83,7 +83,7 @@ public final class RawJson implements AutoCloseable {
     return json[start] == '"';
   }
 
-  /** The members of an object, in their order; of several with one name the last counts. */
+  /** An object's members in order; for duplicate names, the last wins. */
   public SequencedMap<String, RawJson> members() {
     SequencedMap<String, RawJson> members = new LinkedHashMap<>();
     forEachMember(members::put);
@@ -122,7 +122,7 @@ public final class RawJson implements AutoCloseable {
     return elements;
   }
 
-  /** Where the value ends that begins at {@code from}. */
+  /** The end of the value that begins at {@code from}. */
   private int endOf(int from) {
     int depth = 0;
     boolean quoted = false;
@@ -147,7 +147,7 @@ public final class RawJson implements AutoCloseable {
     return end;
   }
 
-  /** What a string says; of anything else its JSON text. */
+  /** A string's content, or the JSON text of any other value. */
   public String text() {
     if (!isString()) {
       return new String(json, start, end - start, StandardCharsets.UTF_8);
@@ -155,7 +155,7 @@ public final class RawJson implements AutoCloseable {
     try (JsonInput in = JsonInput.of(bytes())) {
       return in.string("", "");
     } catch (BadMessageException e) {
-      throw new IllegalStateException("a string that was read before cannot be read", e);
+      throw new IllegalStateException("cannot decode a JSON string that was already validated", e);
     }
   }
 
@@ -176,7 +176,7 @@ public final class RawJson implements AutoCloseable {
     return out.endObject().finish();
   }
 
-  /** This changed by a merge patch (RFC 7386); the caller wipes it. */
+  /** Applies a merge patch (RFC 7386); the caller must wipe the result. */
   public byte[] patched(RawJson patch) {
     if (!patch.isObject()) {
       return patch.bytes();
@@ -197,7 +197,6 @@ public final class RawJson implements AutoCloseable {
     return whole;
   }
 
-  /** Writes it. */
   void write(JsonOutput out) {
     out.raw(json, start, end);
   }
@@ -210,7 +209,7 @@ public final class RawJson implements AutoCloseable {
     }
   }
 
-  /** The length alone. */
+  /** Shows only the length. */
   @Override
   public String toString() {
     return "RawJson[" + length() + " bytes]";

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A recovery shard as operators keep it, SPIKE's form: {@code spike:<index>:<64 hex digits>} in ASCII. Byte arrays all the way,
- * since a {@code String} cannot be wiped. Pure functions.
+ * SPIKE's text format for a recovery shard: {@code spike:<index>:<64 hex digits>} in ASCII. Uses only byte arrays,
+ * because a {@code String} cannot be wiped. Stateless.
  */
 public final class RecoveryText {
 
@@ -16,7 +16,10 @@ public final class RecoveryText {
 
   private RecoveryText() {}
 
-  /** Lower-case hex, no newline; the caller wipes the answer. {@link IllegalArgumentException} unless it has 32 bytes. */
+  /**
+   * Formats a shard in lower-case hex without a newline; the caller must wipe the result. Throws {@link
+   * IllegalArgumentException} unless the shard has 32 bytes.
+   */
   public static byte[] print(int index, byte[] shard) {
     if (shard.length != BYTES)
       throw new IllegalArgumentException("shard " + index + " has " + shard.length + " bytes instead of " + BYTES);
@@ -46,16 +49,16 @@ public final class RecoveryText {
     int number = from + PREFIX.length;
     if (colon <= number || colon > number + MAX_DIGITS || text[colon] != ':'
         || !Arrays.equals(PREFIX, Arrays.copyOfRange(text, from, number)))
-      throw new IllegalArgumentException("a shard reads spike:<index>:<64 hex digits>");
+      throw new IllegalArgumentException("a shard must have the form spike:<index>:<64 hex digits>");
     int index = 0;
     for (int i = number; i < colon; i++) {
       if (text[i] < '0' || text[i] > '9')
-        throw new IllegalArgumentException("a shard's index is a number from 1");
+        throw new IllegalArgumentException("a shard's index must be a number of 1 or greater");
       index = index * 10 + text[i] - '0';
     }
     byte[] value = new byte[BYTES];
     if (!HexBytes.read(text, colon + 1, value))
-      throw new IllegalArgumentException("a shard's value has 64 hex digits");
+      throw new IllegalArgumentException("a shard's value must be 64 hex digits");
     return new RestoreRequest(index, value);
   }
 }

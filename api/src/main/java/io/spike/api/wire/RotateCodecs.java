@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import io.spike.api.RotateAnswer;
 import io.spike.api.RotateRequest;
 
-/** The messages about rotations of keys, ours. */
+/** The codecs of the key rotation route. */
 public final class RotateCodecs {
 
   public static final Codec<RotateRequest> REQUEST = Codecs.of(RotateRequest.class);

@@ -20,7 +20,7 @@ public final class SecretCodecs {
 
   private SecretCodecs() {}
 
-  /** The answer to a get straight from the stored form of {@link ValuesJson}, without decoding it. */
+  /** Encodes a get response directly from the stored form of {@link ValuesJson}, without decoding it. */
   public static byte[] encodeGetAnswer(byte[] valuesJson) {
     byte[] strings = ValuesJson.strings(valuesJson);
     try {

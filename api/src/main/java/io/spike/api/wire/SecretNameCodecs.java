@@ -4,7 +4,7 @@ import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.SecretDetails;
 
-/** The messages of our own routes that tell of secrets and not of their values. */
+/** The codecs of the native routes that return secret names and metadata. */
 public final class SecretNameCodecs {
 
   public static final Codec<ListNamesRequest> NAMES_REQUEST = Codecs.of(ListNamesRequest.class);

@@ -5,7 +5,7 @@ import io.spike.api.RemoveVersionsRequest;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
 
-/** The messages of our own routes that change secrets. */
+/** The codecs of the native routes that change secrets. */
 public final class SecretWriteCodecs {
 
   public static final Codec<WriteSecretRequest> WRITE_REQUEST = Codecs.of(WriteSecretRequest.class);

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * Standard error for a server that goes on when nobody reads it. A line is there when its writer goes on, as long as somebody
- * reads: a process may end right behind it. Once it has waited for a second in vain, nobody waits until lines are read again;
- * some are kept, the others leave a line that counts them. Thread-safe.
+ * Standard error for a server that must keep running if it is not read. While there is a reader, a write returns only
+ * once its line is out, because the process may exit right afterwards. After one write has waited a second, writes stop
+ * waiting until reading resumes; some lines are buffered and the rest are counted in a gap line. Thread-safe.
  */
 public final class StandardError extends OutputStream {
 
@@ -29,14 +29,14 @@ public final class StandardError extends OutputStream {
     }, maxWaitingBytes, StandardError::gap);
   }
 
-  /** Has {@link System#err} go this way. */
+  /** Installs this as {@link System#err}. */
   public static void install() {
     OutputStream out = new StandardError(new FileOutputStream(FileDescriptor.err)::write, MAX_WAITING_BYTES);
     System.setErr(new PrintStream(out, true, System.err.charset()));
   }
 
   private static byte[] gap(long missing) {
-    return ("(" + missing + " messages are missing here: standard error was not read)\n").getBytes(UTF_8);
+    return ("(" + missing + " log messages were dropped because standard error was not being read)\n").getBytes(UTF_8);
   }
 
   @Override

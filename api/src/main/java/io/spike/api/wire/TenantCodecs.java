@@ -15,14 +15,14 @@ public final class TenantCodecs {
 
   private TenantCodecs() {}
 
-  /** Several, as commands print them. */
+  /** Encodes several tenants, as commands print them. */
   public static byte[] details(List<TenantDetails> tenants) {
     JsonOutput out = new JsonOutput().beginArray();
     tenants.forEach(tenant -> TenantDetailsCodec.INSTANCE.write(out, tenant));
     return out.endArray().finish();
   }
 
-  /** One tenant alone, as commands print it. */
+  /** Encodes one tenant, as commands print it. */
   public static byte[] details(TenantDetails tenant) {
     return TenantDetailsCodec.INSTANCE.encode(tenant);
   }

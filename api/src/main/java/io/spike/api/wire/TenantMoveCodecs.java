@@ -5,7 +5,7 @@ import io.spike.api.TenantExportRequest;
 import io.spike.api.TenantImportAnswer;
 import io.spike.api.TenantImportRequest;
 
-/** The messages by which a tenant moves to another cluster, see {@code openapi.yaml}. */
+/** The codecs of tenant export and import; see {@code openapi.yaml}. */
 public final class TenantMoveCodecs {
 
   public static final Codec<TenantExportRequest> EXPORT_REQUEST = Codecs.of(TenantExportRequest.class);

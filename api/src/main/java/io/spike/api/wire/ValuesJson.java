@@ -8,21 +8,22 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored form of a secret's values: JSON text of an object, exactly as it stands in the answer to a get; or {@code null} for a
- * version that was put without values. What SPIKE's clients put is an object of strings, names in byte order; Vault's put any.
+ * The stored form of a secret's values: the JSON text of an object, exactly as a get returns it, or {@code null} for a
+ * version without values. SPIKE's clients write an object of strings with names in byte order; Vault's may write any
+ * object.
  */
 public final class ValuesJson {
 
   private ValuesJson() {}
 
-  /** One form only: equal values give equal bytes. The caller wipes the result. */
+  /** Canonical: equal values give equal bytes. The caller must wipe the result. */
   public static byte[] encode(@Nullable SecretValues values) {
     return write(new JsonOutput(), values).finish();
   }
 
   /**
-   * Reads a stored form; null for {@code null}. What another interface wrote, and is no string, reads as its JSON text: numbers with
-   * all their digits. The caller closes the result.
+   * Parses a stored form; null for {@code null}. A non-string value written through another API becomes its JSON text;
+   * numbers keep all their digits. The caller must close the result.
    */
   public static @Nullable SecretValues decode(byte[] json) throws BadMessageException {
     byte[] strings = strings(json);
@@ -51,7 +52,7 @@ public final class ValuesJson {
     }
   }
 
-  /** The stored form as those get it who know strings alone: {@code json} itself where it has no other values. */
+  /** The stored form for clients that support only strings; {@code json} itself if it has no other values. */
   public static byte[] strings(byte[] json) {
     if (hasOnlyStrings(json))
       return json;
@@ -69,7 +70,7 @@ public final class ValuesJson {
     return out.endObject().finish();
   }
 
-  /** Whether a version can hold this as it is: the text of an object without white space, its values strings or not, or null. */
+  /** Whether this is a valid stored form: a JSON object without whitespace, with values of any type, or null. */
   public static boolean areValues(byte[] json) {
     try (RawJson values = RawJson.parse(json)) {
       byte[] compact = values.bytes();

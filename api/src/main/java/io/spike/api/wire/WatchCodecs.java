@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import io.spike.api.Change;
 import io.spike.api.WatchLine;
 
-/** What a watch is answered: one object a line. */
+/** The codecs of a watch response, which has one JSON object per line. */
 public final class WatchCodecs {
 
   public static final Codec<Change> CHANGE = Codecs.of(Change.class);

@@ -18,8 +18,8 @@ class ForeignVariablesTest {
   void eachOneThatIsSetIsToldOnceWithTheReason() {
     assertThat(ForeignVariables.warnings(Map.of("SPIKE_NEXUS_DB_JOURNAL_MODE", "WAL", "SPIKE_BANNER_ENABLED", "false",
         "SPIKE_NEXUS_DATA_DIR", "/tmp", "PATH", "/bin", "SPIKE_HTTP_CLIENT_TIMEOUT", "60s")))
-        .containsExactly("variable SPIKE_BANNER_ENABLED means nothing here: there is no banner",
-            "variable SPIKE_NEXUS_DB_JOURNAL_MODE means nothing here: there is no SQLite database");
+        .containsExactly("ignoring variable SPIKE_BANNER_ENABLED: there is no banner",
+            "ignoring variable SPIKE_NEXUS_DB_JOURNAL_MODE: there is no SQLite database");
   }
 
   @Test

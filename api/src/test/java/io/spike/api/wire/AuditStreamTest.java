@@ -138,7 +138,7 @@ class AuditStreamTest {
     }
 
     assertThat(writes.getLast()).startsWith("message 1\n")
-        .containsPattern("\n\\(9[0-9][0-9] messages are missing here");
+        .containsPattern("\n\\(9[0-9][0-9] log messages were dropped");
   }
 
   private static void await(CountDownLatch latch) throws IOException {

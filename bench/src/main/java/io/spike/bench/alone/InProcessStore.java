@@ -18,12 +18,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An initialized, unsealed store without a cluster: Raft entries go straight to apply. The root key is no secret: it is the
- * same in every run, and opens nothing but this. Any thread encrypts, one applies.
+ * An initialized, unsealed store without a cluster: Raft entries are applied directly. The root key is a public
+ * constant. Any thread may encrypt; only one may apply.
  */
 public final class InProcessStore implements AutoCloseable {
 
-  /** Who wishes all of it. */
+  /** The caller of every mutation. */
   public static final Caller CALLER = new Caller("spiffe://spike.ist/spike/pilot/role/superuser", "superuser",
       "127.0.0.1");
   /** The leader's clock at the first entries, nanoseconds since 1970. */
@@ -78,11 +78,11 @@ public final class InProcessStore implements AutoCloseable {
 
   private void unseal() {
     if (!store.unseal(rootKey())) {
-      throw new IllegalStateException("the store does not open under its own root key");
+      throw new IllegalStateException("cannot unseal the store with its own root key");
     }
   }
 
-  /** Applied at once: what follows is encrypted under what it brings. */
+  /** Applies immediately, because later proposals are encrypted with the keys that it creates. */
   private void begin(byte[] proposal) throws IOException {
     beginWith(BatchFrame.encode(START, List.of(proposal)));
   }
@@ -103,9 +103,9 @@ public final class InProcessStore implements AutoCloseable {
   }
 
   /**
-   * Encrypts a wish as the store stands.
+   * Encrypts a mutation against the store's current state.
    *
-   * @param clock of the node that encrypts, nanoseconds since 1970
+   * @param clock of the encrypting node, in nanoseconds since 1970
    */
   public byte[] encrypt(int tenant, String request, long clock, Mutation mutation) {
     return store.encrypt(tenant, CALLER, request, clock + FIVE_MINUTES, store.state(), List.of(mutation));
@@ -120,7 +120,7 @@ public final class InProcessStore implements AutoCloseable {
   public void accept(byte[] entry) throws IOException {
     for (byte[] outcome : BatchFrame.outcomes(apply(entry))) {
       if (!(Outcome.decode(outcome) instanceof Outcome.Accepted)) {
-        throw new IllegalStateException("a proposal was refused: " + Outcome.decode(outcome));
+        throw new IllegalStateException("a proposal was rejected: " + Outcome.decode(outcome));
       }
     }
   }

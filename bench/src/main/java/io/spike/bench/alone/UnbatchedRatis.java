@@ -29,8 +29,8 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three Ratis nodes in this process, in plain text, with a state machine that does nothing and one Raft entry per write: what batching is
- * measured against. It runs with the very settings of our servers. Thread-safe.
+ * The baseline for batching: three in-process Ratis nodes with our servers' settings, no TLS, a no-op state machine and
+ * one Raft entry per write. Thread-safe.
  */
 public final class UnbatchedRatis implements AutoCloseable {
 
@@ -91,7 +91,7 @@ public final class UnbatchedRatis implements AutoCloseable {
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
     }
-    throw new IOException("no node of the baseline was elected within " + ELECTION_LIMIT);
+    throw new IOException("the baseline elected no leader within " + ELECTION_LIMIT);
   }
 
   /**
@@ -118,7 +118,7 @@ public final class UnbatchedRatis implements AutoCloseable {
     servers.forEach(RatisServers::closeQuietly);
   }
 
-  /** Answers every entry with nothing. */
+  /** A no-op state machine. */
   private static final class Nothing extends BaseStateMachine {
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {

@@ -3,7 +3,7 @@ package io.spike.bench.alone;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Where a store lies while it is measured: gives an empty directory, and takes it back. */
+/** Creates and removes the temporary directory of a store under test. */
 public interface WorkDirectory {
 
   /** A fresh directory. */

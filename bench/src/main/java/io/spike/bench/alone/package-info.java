@@ -1,4 +1,4 @@
-/** A store without a cluster, for what is measured from inside. */
+/** A store without a cluster, for in-process benchmarks. */
 @NullMarked
 package io.spike.bench.alone;
 

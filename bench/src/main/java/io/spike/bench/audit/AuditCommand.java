@@ -41,8 +41,8 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code spike bench audit}: what a record of an answer costs in processor time and on disk, and how quickly questions are answered over
- * many of them, in this process.
+ * {@code spike bench audit}: the CPU and disk cost of access records, and the latency of audit queries, in this
+ * process.
  */
 public final class AuditCommand extends BenchVerb {
 
@@ -68,11 +68,11 @@ public final class AuditCommand extends BenchVerb {
 
   @Override
   public Command command() {
-    return Command.named("audit", "", "Measures what recording answers costs, and what finding them takes.")
-        .with(Flag.value("N", "Records to find some among", "--records").withDefault(1_000_000))
-        .with(Flag.value("N", "Answers to record in each mode", "--answers").withDefault(200_000))
-        .with(Flag.value("N", "Identities that read", "--identities").withDefault(1000))
-        .with(Flag.value("N", "Secrets that are read", "--secrets").withDefault(10_000));
+    return Command.named("audit", "", "Measure the cost of recording accesses and the latency of audit queries.")
+        .with(Flag.value("N", "number of records to query over", "--records").withDefault(1_000_000))
+        .with(Flag.value("N", "number of accesses to record in each mode", "--answers").withDefault(200_000))
+        .with(Flag.value("N", "number of distinct readers", "--identities").withDefault(1000))
+        .with(Flag.value("N", "number of distinct secrets", "--secrets").withDefault(10_000));
   }
 
   @Override
@@ -86,7 +86,7 @@ public final class AuditCommand extends BenchVerb {
   @Override
   public int call() throws Exception {
     if (records < FRAME || answers < 1 || identities < 1 || secrets < 1) {
-      throw new IllegalArgumentException("--records must be " + FRAME + " or more, and the others 1 or more");
+      throw new IllegalArgumentException("--records must be at least " + FRAME + ", and the other flags at least 1");
     }
     for (RecordingMode mode : List.of(RecordingMode.FULL, RecordingMode.FOLDED)) {
       record(mode);
@@ -120,7 +120,7 @@ public final class AuditCommand extends BenchVerb {
         }
       }
       long brought = cpu();
-      print("%-7s %6.1f us to keep an answer, %6.1f us to bring it into the log and the index of a node%n",
+      print("%-7s %6.1f us to journal an access, %6.1f us to add it to a node's log and index%n",
           mode.name().toLowerCase(Locale.ROOT), (kept - start) / 1e3 / answers, (brought - kept) / 1e3 / answers);
       lone.store().projections().close();
     } finally {
@@ -132,7 +132,7 @@ public final class AuditCommand extends BenchVerb {
     return new Writer(lone.store(), (proposal, _) -> applied(lone, proposal), InstantSource.system());
   }
 
-  /** Rounds take turns, since a machine's speed changes. */
+  /** Alternates the modes, because machine speed drifts. */
   private void read() throws Exception {
     Path directory = work.begin();
     try (RecordedReads reads = new RecordedReads(directory, AuditCommand::writer)) {
@@ -153,7 +153,7 @@ public final class AuditCommand extends BenchVerb {
         RecordingMode mode = modes.get(at);
         double more = median(costs.get(at), RecordedReads.Cost::micros);
         double slower = median(costs.get(at), RecordedReads.Cost::rate);
-        print("reads, %-14s %6.0f a second (%.2f), %6.1f us of processor time for each (%.2f)%n",
+        print("reads, %-14s %6.0f per second (%.2f), %6.1f us of CPU time each (%.2f)%n",
             mode == null ? "no records" : mode.name().toLowerCase(Locale.ROOT), slower, slower / rate, more,
             more / micros);
       }
@@ -206,7 +206,7 @@ public final class AuditCommand extends BenchVerb {
         Thread.sleep(10);
       }
       double seconds = (System.nanoTime() - begin) / 1e9;
-      print("%d records in %.0f s; bytes for each: %d in the log, %d in the index%n", records, seconds,
+      print("%d records in %.0f s; bytes per record: %d in the log, %d in the index%n", records, seconds,
           size(directory.resolve("store")) / records, size(directory.resolve("audit")) / records);
       long newest = InProcessStore.START + records * step;
       answer("an identity's last hour", index,
@@ -217,14 +217,14 @@ public final class AuditCommand extends BenchVerb {
       answer("who read a secret, ever", index, (found, i) -> found.usesOf(read(0, i % secrets, 0, "").path()).size());
       answer("who read a secret in a day", index, (found, i) -> found
           .uses(filter("", read(0, i % secrets, 0, "").path(), newest - 24 * HOUR), null, records).uses().size());
-      print("the index built anew in %.0f s%n", rebuild(lone, index));
+      print("index rebuilt in %.0f s%n", rebuild(lone, index));
       lone.store().projections().close();
     } finally {
       work.end(directory);
     }
   }
 
-  /** How many seconds a node answers no question after its index was lost. */
+  /** Seconds for which a node cannot serve audit queries after losing its index. */
   private static double rebuild(InProcessStore lone, AuditIndex index) throws InterruptedException {
     int before = index.builds();
     long begin = System.nanoTime();
@@ -245,12 +245,12 @@ public final class AuditCommand extends BenchVerb {
     return count[0];
   }
 
-  /** One question; how many rows it found. */
-  private interface PeerRpc {
+  /** Runs one audit query and returns its row count. */
+  private interface Query {
     int ask(IndexReader found, int i);
   }
 
-  private void answer(String what, AuditIndex index, PeerRpc question) {
+  private void answer(String what, AuditIndex index, Query question) {
     long[] nanos = new long[QUESTIONS];
     long rows = 0;
     for (int i = 0; i < QUESTIONS; i++) {

@@ -59,8 +59,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads of secrets over mTLS from a node that is alone, with the whole way of their records into log and index, or without any. All of it
- * is in this process, who asks included.
+ * Reads secrets over mTLS from a single node, with or without writing access records to the log and index. Client and
+ * server both run in this process.
  */
 final class RecordedReads implements AutoCloseable {
 
@@ -82,14 +82,14 @@ final class RecordedReads implements AutoCloseable {
   private volatile @Nullable RecordingMode mode;
 
   /**
-   * What reads cost.
+   * The cost of reads.
    *
-   * @param rate of a second
-   * @param micros of processor time for each, until its record is in log and index
+   * @param rate per second
+   * @param micros CPU time per read, until its record is in the log and index
    */
   record Cost(double rate, double micros) {}
 
-  /** Its store lies in {@code directory}. */
+  /** Creates the node with its store in {@code directory}. */
   RecordedReads(Path directory, Function<InProcessStore, Writer> writing) throws IOException {
     DevAuthority authority = DevAuthority.create(NEXUS.trustDomain(), Duration.ofHours(1));
     nexus = authority.svidSource(NEXUS);
@@ -142,10 +142,10 @@ final class RecordedReads implements AutoCloseable {
   }
 
   /**
-   * So many reads, and what they cost.
+   * Runs reads and measures their cost.
    *
-   * @param recorded how; null for not at all
-   * @param cpu processor time of this process, nanoseconds
+   * @param recorded the recording mode; null for no recording
+   * @param cpu CPU time of this process, in nanoseconds
    */
   Cost read(int reads, @Nullable RecordingMode recorded, LongSupplier cpu) throws IOException, InterruptedException {
     mode = recorded;

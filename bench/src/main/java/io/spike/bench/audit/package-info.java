@@ -1,4 +1,4 @@
-/** What recording answers costs, and what finding them again takes: one store in this process. */
+/** Benchmarks of access recording and audit queries on an in-process store. */
 @NullMarked
 package io.spike.bench.audit;
 

@@ -15,10 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * The bare server in a process of its own: it answers whatever it is asked, without anything having happened. What our nodes are
- * measured against. Thread-safe.
- */
+/** Runs {@link BareServer} in a separate process, as a baseline for our nodes. Thread-safe. */
 public final class BareHttp implements AutoCloseable {
 
   private static final SpiffeId SERVER = SpiffeId.parse("spiffe://spike.ist/spike/nexus/bare");
@@ -41,11 +38,11 @@ public final class BareHttp implements AutoCloseable {
   }
 
   /**
-   * Starts the server, under a new authority of its own, and waits until it listens.
+   * Starts the server with its own CA and waits until it listens.
    *
-   * @param directory for the socket of its Workload API
-   * @param valueBytes length of the value that it answers with
-   * @throws IOException with one sentence when it does not
+   * @param directory for its Workload API socket
+   * @param valueBytes length of the value in each response
+   * @throws IOException if it does not start
    */
   public static BareHttp start(Path directory, int valueBytes) throws IOException {
     DevWorkloadApi workloads = DevWorkloadApi.start(DevAuthority.create(SERVER.trustDomain(), LIFE), true);

@@ -17,8 +17,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * A process that serves HTTP as a Nexus node does, mTLS, versions, threads and limits alike, and answers every request with the same
- * secret once its body is there. It ends with its standard input.
+ * Serves HTTP with the same mTLS, protocol versions, threads and limits as a Nexus node, and responds to every request
+ * with the same secret. Exits when standard input closes.
  */
 final class BareServer {
 
@@ -27,9 +27,9 @@ final class BareServer {
   private BareServer() {}
 
   /**
-   * Says its port in a line on standard output.
+   * Prints its port on standard output.
    *
-   * @param arguments the Workload API socket to be somebody by, {@code unix:///path}, and the length of the secret's one value
+   * @param arguments the Workload API socket, {@code unix:///path}, and the length of the secret's value
    */
   public static void main(String[] arguments) throws IOException {
     try (WorkloadSvidSource identity = WorkloadSvidSource.open(arguments[0], IDENTITY_TIMEOUT, _ -> true);

@@ -1,4 +1,4 @@
-/** The HTTP stack alone: what a server costs that keeps nothing. */
+/** The HTTP stack alone: the cost of a server that stores nothing. */
 @NullMarked
 package io.spike.bench.bare;
 

@@ -5,7 +5,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import java.io.PrintWriter;
 
-/** One command of {@code spike bench}. For one use, by one thread. */
+/** One command of {@code spike bench}. Single-use and not thread-safe. */
 public abstract class BenchVerb {
 
   private PrintWriter out = new PrintWriter(System.out, true);
@@ -14,7 +14,7 @@ public abstract class BenchVerb {
   /** Its name, flags and help. */
   public abstract Command command();
 
-  /** Takes over what was given; throws with one sentence that names the flag at fault. */
+  /** Reads the flags; throws with a message that names the invalid one. */
   public abstract void read(Parsed given) throws CommandException;
 
   /** Measures and prints the figures; gives the exit code. */
@@ -30,7 +30,7 @@ public abstract class BenchVerb {
   protected static int positive(Parsed given, String flag) throws CommandException {
     int number = given.number(flag);
     if (number <= 0)
-      throw CommandException.usage(flag + " is not a positive number.");
+      throw CommandException.usage(flag + " must be positive.");
     return number;
   }
 

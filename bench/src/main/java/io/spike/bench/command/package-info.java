@@ -1,4 +1,4 @@
-/** What all commands of {@code spike bench} have. */
+/** The base class of the {@code spike bench} commands. */
 @NullMarked
 package io.spike.bench.command;
 

@@ -13,8 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Three etcd processes on loopback, as a distribution packages them: fsync on, TLS for clients, plain text between the three.
- * Whoever measures says so. Thread-safe.
+ * Three etcd processes on loopback with default settings: fsync on, TLS for clients, no TLS between peers. Thread-safe.
  */
 public final class Etcd implements AutoCloseable {
 
@@ -44,12 +43,12 @@ public final class Etcd implements AutoCloseable {
   }
 
   /**
-   * Starts a cluster and waits until it has a leader.
+   * Starts a cluster and waits for a leader.
    *
-   * @param program as {@link #program} finds it
-   * @param directory an existing one, for its data and logs; whoever made it removes it
-   * @param connections to each node
-   * @throws IOException with one sentence when it does not come up
+   * @param program from {@link #program}
+   * @param directory an existing directory for data and logs; the caller removes it
+   * @param connections per node
+   * @throws IOException if it does not start
    */
   public static Etcd start(Path program, Path directory, int connections) throws IOException, InterruptedException {
     Etcd etcd = new Etcd(directory);
@@ -99,7 +98,7 @@ public final class Etcd implements AutoCloseable {
       }
       for (Process process : processes) {
         if (process.waitFor(LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
-          throw new IOException("etcd ended with " + process.exitValue() + "; its logs are in " + directory);
+          throw new IOException("etcd exited with status " + process.exitValue() + "; its logs are in " + directory);
         }
       }
     }

@@ -22,8 +22,8 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 
 /**
- * The few calls of etcd's gRPC interface (v3, {@code rpc.proto} of etcd 3.4) that a comparison needs, to one node. Each
- * thread keeps to one of its connections. Any certificate will do: etcd makes its own. Thread-safe.
+ * A minimal gRPC client for one etcd node (v3, {@code rpc.proto} of etcd 3.4). Each thread sticks to one connection.
+ * Trusts any certificate, because etcd generates its own. Thread-safe.
  */
 public final class EtcdClient implements AutoCloseable {
 
@@ -71,7 +71,7 @@ public final class EtcdClient implements AutoCloseable {
     throw new IOException("etcd does not have the key");
   }
 
-  /** Whether this node answers and leads. */
+  /** Whether this node is reachable and is the leader. */
   boolean leads() {
     try {
       UnknownFieldSet status = call(STATUS, UnknownFieldSet.getDefaultInstance());
@@ -89,7 +89,7 @@ public final class EtcdClient implements AutoCloseable {
           method,
           CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS), request);
     } catch (StatusRuntimeException e) {
-      throw new IOException("etcd answered: " + e.getStatus(), e);
+      throw new IOException("etcd returned an error: " + e.getStatus(), e);
     }
   }
 
@@ -124,7 +124,7 @@ public final class EtcdClient implements AutoCloseable {
       try (stream) {
         return UnknownFieldSet.parseFrom(stream);
       } catch (IOException e) {
-        throw new UncheckedIOException("an answer of etcd cannot be read", e);
+        throw new UncheckedIOException("cannot parse a response from etcd", e);
       }
     }
   }

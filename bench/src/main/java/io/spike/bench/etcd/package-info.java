@@ -1,4 +1,4 @@
-/** etcd on the same machine: what a replicated store that encrypts nothing and authorizes nobody does with the same disk and CPUs. */
+/** etcd on the same disk and CPUs, as a baseline without encryption or authorization. */
 @NullMarked
 package io.spike.bench.etcd;
 

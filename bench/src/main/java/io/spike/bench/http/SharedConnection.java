@@ -49,8 +49,8 @@ import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/2 connection for small requests of many callers. One thread sends all that wait at once, in as few records and
- * system calls as will do. Thread-safe.
+ * One HTTP/2 connection shared by many callers. A single thread flushes all queued requests together, to minimize TLS
+ * records and system calls. Thread-safe.
  */
 public final class SharedConnection implements AutoCloseable {
 
@@ -58,12 +58,12 @@ public final class SharedConnection implements AutoCloseable {
   private static final String ID_HEADER = Headers.REQUEST_ID.toLowerCase(Locale.ROOT);
   private static final String MESSAGE_HEADER = Headers.MESSAGE.toLowerCase(Locale.ROOT);
   private static final int TIMEOUT_SECONDS = 10;
-  /** Room for the answers of all callers, in each stream and in all together. */
+  /** The flow-control window, per stream and per connection; large enough for all callers' responses. */
   private static final int WINDOW = 16 << 20;
   /** For all connections: none of its work waits for anything. */
   private static final EventLoopGroup LOOP = new NioEventLoopGroup(1, new DefaultThreadFactory("bench-http", true));
 
-  /** A request and what came of it; all but {@code answer} is the loop's. */
+  /** A request and its response. Only {@code answer} may be used outside the event loop. */
   private static final class Exchange {
 
     final String target;
@@ -127,11 +127,11 @@ public final class SharedConnection implements AutoCloseable {
   }
 
   /**
-   * Connects.
+   * Connects to a node.
    *
-   * @param context with the identity to show and the peers to believe
+   * @param context the client identity and trusted peers
    * @param address of the node
-   * @throws IOException with one sentence when the node cannot be reached
+   * @throws IOException if the node is unreachable
    */
   public static SharedConnection open(SSLContext context, URI address) throws IOException {
     return new SharedConnection(context, address);
@@ -152,11 +152,11 @@ public final class SharedConnection implements AutoCloseable {
   }
 
   /**
-   * Posts JSON and waits for the answer.
+   * Posts JSON and waits for the response.
    *
    * @param target path and query
-   * @return the body of an answer with status 200; null where the node did nothing for it, since the connection was ending
-   * @throws IOException with one sentence for any other answer, and for none
+   * @return the body of a 200 response; null if the node did not process the request because the connection was closing
+   * @throws IOException for any other response, or none
    */
   public byte @Nullable [] post(String target, byte[] body) throws IOException {
     Exchange exchange = new Exchange(target, body);
@@ -168,10 +168,10 @@ public final class SharedConnection implements AutoCloseable {
     } catch (ExecutionException e) {
       throw new IOException(authority + " " + Objects.requireNonNull(e.getCause()).getMessage(), e);
     } catch (TimeoutException e) {
-      throw new IOException(authority + " did not answer in time", e);
+      throw new IOException(authority + " did not respond in time", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException(authority + " was not waited for", e);
+      throw new IOException(authority + " request was interrupted", e);
     }
   }
 
@@ -198,7 +198,7 @@ public final class SharedConnection implements AutoCloseable {
     handler.encoder().writeHeaders(context, id, headers, 0, false, context.newPromise());
     Http2Stream stream = connection.stream(id);
     if (stream == null) {
-      exchange.fail("takes no more than " + connection.local().maxActiveStreams() + " requests at a time");
+      exchange.fail("allows at most " + connection.local().maxActiveStreams() + " concurrent requests");
       return;
     }
     stream.setProperty(exchangeKey, exchange);
@@ -225,7 +225,7 @@ public final class SharedConnection implements AutoCloseable {
         return;
       if (!HttpResponseStatus.OK.codeAsText().contentEquals(headers.status())) {
         CharSequence message = headers.get(MESSAGE_HEADER);
-        exchange.refusal = "answered with status " + headers.status() + (message == null ? "" : ": " + message);
+        exchange.refusal = "responded with status " + headers.status() + (message == null ? "" : ": " + message);
       }
       if (last)
         exchange.end();
@@ -247,7 +247,7 @@ public final class SharedConnection implements AutoCloseable {
       try {
         data.readBytes(exchange.content, data.readableBytes());
       } catch (IOException e) {
-        throw Http2Exception.connectionError(Http2Error.INTERNAL_ERROR, e, "memory cannot be written");
+        throw Http2Exception.connectionError(Http2Error.INTERNAL_ERROR, e, "cannot buffer the response");
       }
       if (last)
         exchange.end();
@@ -270,7 +270,7 @@ public final class SharedConnection implements AutoCloseable {
       if (connection.goAwayReceived() && stream.id() > connection.local().lastStreamKnownByPeer()) {
         exchange.answer.complete(null);
       } else {
-        exchange.fail("closed the connection without an answer");
+        exchange.fail("closed the connection without a response");
       }
     }
   }

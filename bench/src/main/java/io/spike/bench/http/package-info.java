@@ -1,4 +1,4 @@
-/** How the load generator speaks HTTP/2: with so little work that what is measured is the servers, as etcd's are with gRPC. */
+/** A lightweight HTTP/2 client, so that benchmarks measure the servers and not the load generator. */
 @NullMarked
 package io.spike.bench.http;
 

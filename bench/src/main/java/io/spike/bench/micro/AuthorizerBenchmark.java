@@ -19,8 +19,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * What every route has judged before it does anything. One operation judges one get of a secret: by a workload under ten
- * anchored policies, or by the superuser.
+ * Authorization. One operation authorizes one secret read, by a workload under ten anchored policies or by the
+ * superuser.
  */
 @State(Scope.Benchmark)
 public class AuthorizerBenchmark {
@@ -39,7 +39,7 @@ public class AuthorizerBenchmark {
   public void begin() {
     policies.set(SYSTEM, PolicyShape.ANCHORED.set(POLICIES));
     if (!(superuser() instanceof AuthorizationDecision.Allowed)) {
-      throw new IllegalStateException("the superuser is not known");
+      throw new IllegalStateException("the superuser was not authorized");
     }
   }
 

@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** What encryption costs. One operation encrypts a put of 256 bytes into a proposal, or opens the value of one. */
+/** Envelope encryption. One operation encrypts a 256-byte write into a proposal, or decrypts its value. */
 @State(Scope.Benchmark)
 public class EnvelopeBenchmark {
 
@@ -49,7 +49,7 @@ public class EnvelopeBenchmark {
     }
   }
 
-  /** Encrypts what is opened. */
+  /** Prepares the ciphertext to decrypt. */
   @Setup
   public void begin() {
     Proposal proposal = ProposalReader.decode(ByteString.copyFrom(encrypt())).orElseThrow();

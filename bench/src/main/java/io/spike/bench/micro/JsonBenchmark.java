@@ -14,8 +14,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * JSON on its way through a node. One operation takes the body of a put apart, as its route does, checks it and makes the
- * stored form of its 256 bytes; takes the body of a get apart; or makes the answer to it.
+ * JSON handling. One operation parses, validates and converts a 256-byte put request; parses a get request; or encodes
+ * its response.
  */
 @State(Scope.Benchmark)
 public class JsonBenchmark {

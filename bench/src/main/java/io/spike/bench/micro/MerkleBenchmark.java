@@ -21,7 +21,7 @@ public class MerkleBenchmark {
 
   private byte[] entry = {};
   private byte[] leaf = {};
-  /** The last node of each level: an append asks for no other. */
+  /** The last node of each level, which is all that an append needs. */
   private final byte[][] edge = new byte[LEVELS][];
   private MerkleTree tree = new MerkleTree((level, _) -> edge[level]);
   private long size;

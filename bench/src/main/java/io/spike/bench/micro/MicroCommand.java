@@ -35,8 +35,8 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * {@code spike bench micro}: what single steps cost and allocate, on one thread. JMH runs each benchmark in JVMs of its own,
- * with the flags of this one.
+ * {@code spike bench micro}: time and allocation of single operations on one thread. JMH forks a JVM for each
+ * benchmark, with this JVM's flags.
  */
 public final class MicroCommand extends BenchVerb {
 
@@ -63,14 +63,13 @@ public final class MicroCommand extends BenchVerb {
   @Override
   public Command command() {
     return Command.named("micro", "[PATTERN]",
-        "Measures single steps of what a node does, with JMH, in JVMs of their own.",
-        "PATTERN is a regular expression: only benchmarks in whose names it is found, such as 'Policy' or 'Codec.*encode'.")
+        "Run JMH microbenchmarks of a node's internal operations.",
+        "PATTERN is a regular expression that selects benchmarks by name, such as 'Policy' or 'Codec.*encode'.")
         .with(Flag.value("N",
-            "JVMs for each benchmark, one after the other; 0 measures in this one (default: " + FORKS
-                + ", with --quick 1)",
+            "number of JVM forks per benchmark; 0 runs in this JVM (default: " + FORKS + ", or 1 with --quick)",
             "--forks"))
-        .with(Flag.toggle("Measure each for a moment only: to see that it runs, not how fast", "--quick"))
-        .with(Flag.value("FILE", "Write all figures to a file, too, in JMH's own form", "--json"));
+        .with(Flag.toggle("run each benchmark briefly, as a smoke test; the timings are not reliable", "--quick"))
+        .with(Flag.value("FILE", "also write the results to a file in JMH's JSON format", "--json"));
   }
 
   @Override
@@ -95,11 +94,11 @@ public final class MicroCommand extends BenchVerb {
         results.addAll(new Runner(options(name, directory, output)).run());
       }
     } catch (RunnerException e) {
-      // What became of another JVM is told there alone.
+      // A forked JVM reports its failure only in this file.
       if (Files.exists(output)) {
         err.print(Files.readString(output));
       }
-      err.println("Error: a benchmark was not measured: " + e.getMessage());
+      err.println("Error: a benchmark failed: " + e.getMessage());
       return FAILED;
     } finally {
       work.end(directory);
@@ -118,18 +117,19 @@ public final class MicroCommand extends BenchVerb {
 
   private List<String> names() {
     if (forks != null && forks < 0) {
-      throw new IllegalArgumentException("--forks must not be negative, and is " + forks);
+      throw new IllegalArgumentException("--forks must be 0 or more, not " + forks);
     }
     try {
       Pattern.compile(pattern);
     } catch (PatternSyntaxException e) {
-      throw new IllegalArgumentException("'" + pattern + "' is no regular expression: " + e.getDescription(), e);
+      throw new IllegalArgumentException("'" + pattern + "' is not a valid regular expression: " + e.getDescription(),
+          e);
     }
     List<String> names = BenchmarkList.defaultList()
         .find(OutputFormatFactory.createFormatInstance(System.err, VerboseMode.SILENT), List.of(pattern), List.of())
         .stream().map(BenchmarkListEntry::getUsername).distinct().toList();
     if (names.isEmpty()) {
-      throw new IllegalArgumentException("there is no benchmark in whose name '" + pattern + "' is found");
+      throw new IllegalArgumentException("no benchmark name matches '" + pattern + "'");
     }
     return names;
   }

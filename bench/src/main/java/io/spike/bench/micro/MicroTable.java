@@ -7,7 +7,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 
-/** What JMH measured, for people. */
+/** Formats JMH results as a table. */
 final class MicroTable {
 
   /** JMH's name of the bytes allocated for an operation. */
@@ -19,14 +19,14 @@ final class MicroTable {
   /** One line for each, in the order given; all scores in nanoseconds for an operation. */
   static String of(Collection<RunResult> results) {
     return results.stream().map(MicroTable::row)
-        .collect(Collectors.joining("", row("benchmark", "an operation", "± (99.9 %)", "allocates"), ""));
+        .collect(Collectors.joining("", row("benchmark", "time per op", "± (99.9 %)", "allocates"), ""));
   }
 
   private static String row(RunResult run) {
     Result<?> time = run.getPrimaryResult();
     Result<?> allocated = run.getSecondaryResults().get(ALLOCATED);
     return row(name(run.getParams()), time(time.getScore()),
-        // One measurement alone says nothing of the next.
+        // A single measurement has no error estimate.
         Double.isNaN(time.getScoreError()) ? "-" : "± " + time(time.getScoreError()),
         allocated == null ? "-" : String.format(Locale.ROOT, "%.0f B", allocated.getScore()));
   }
@@ -40,7 +40,7 @@ final class MicroTable {
         .collect(Collectors.joining("", shortened(run.getBenchmark()), ""));
   }
 
-  /** Class and method alone. */
+  /** The class and method name without the package. */
   static String shortened(String benchmark) {
     return benchmark.substring(benchmark.lastIndexOf('.', benchmark.lastIndexOf('.') - 1) + 1);
   }

@@ -14,8 +14,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * The decision by policies, under a few and under many anchored ones. One operation decides on one read, half of which are
- * allowed: as if it had never been asked for, or as the store does, which remembers some.
+ * Policy evaluation with few and with many anchored policies. One operation decides one read, with or without the
+ * decision cache; half of the reads are allowed.
  */
 @State(Scope.Benchmark)
 public class PolicyBenchmark {

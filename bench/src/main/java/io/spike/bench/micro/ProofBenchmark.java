@@ -10,8 +10,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Proofs of a tree of ten million leaves. All leaves are the same, so each level has one hash, which is computed, and the tree
- * needs no memory. One operation verifies the inclusion of one leaf, whose proof is as long as any.
+ * Benchmarks proofs in a tree of ten million leaves. All leaves are equal, so each level has a single hash and the tree
+ * needs no memory. One operation verifies the inclusion of one leaf, with a proof of maximum length.
  */
 @State(Scope.Benchmark)
 public class ProofBenchmark {
@@ -42,7 +42,7 @@ public class ProofBenchmark {
   @Benchmark
   public boolean includes() {
     if (!Proofs.includes(root, size, index, leaf, path)) {
-      throw new IllegalStateException("the proof of leaf " + index + " does not hold");
+      throw new IllegalStateException("the proof of leaf " + index + " is invalid");
     }
     return true;
   }

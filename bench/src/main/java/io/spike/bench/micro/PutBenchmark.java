@@ -18,11 +18,11 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * The store's share of a put. One operation takes one encrypted proposal through decide and apply into RocksDB, each for a new
- * secret, 32 of them in a Raft entry.
+ * Benchmarks the store's share of a put. One operation takes one encrypted proposal through decide and apply into
+ * RocksDB, each for a new secret, 32 per Raft entry.
  *
- * <p>Encrypted beforehand, the same entries go into one fresh store after another, so that neither the store's size nor what is
- * allocated depends on how long it is measured.
+ * <p>The entries are encrypted in advance and applied to a series of fresh stores, so that neither store size nor
+ * allocation depends on the length of the run.
  */
 @State(Scope.Benchmark)
 public class PutBenchmark {
@@ -89,7 +89,7 @@ public class PutBenchmark {
     lone.close();
     FileTrees.delete(directory);
     if (written != first.size() + next * (long) BATCH) {
-      throw new IllegalStateException("some puts were refused: the log ends with entry " + written);
+      throw new IllegalStateException("some writes were rejected: the log ends at entry " + written);
     }
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Requests of workloads, to be judged one after another; half of the callers are known to policies. */
+/** Requests to authorize; half of the callers match a policy. */
 final class Requests {
 
   private static final int NUMBER = 1 << 12;
@@ -30,7 +30,7 @@ final class Requests {
     }).toList();
   }
 
-  /** All of them in turn, again and again. */
+  /** Cycles through the requests. */
   Request next() {
     return requests.get(next++ & NUMBER - 1);
   }

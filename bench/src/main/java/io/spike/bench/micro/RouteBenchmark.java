@@ -42,9 +42,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * A route as a whole, without sockets and without other nodes: from the body of a request through JSON, the decision on its
- * caller and the store to the body of its answer, and to its line in the audit stream. One operation has a superuser get a
- * secret of 256 bytes, or put one more version of one that has as many as it keeps, in a Raft entry of its own.
+ * A whole route without sockets or replication: JSON parsing, authorization, the store, the response and the audit
+ * line. In one operation a superuser reads a 256-byte secret, or writes a version of a secret at its version limit in
+ * its own Raft entry.
  */
 @State(Scope.Benchmark)
 public class RouteBenchmark {
@@ -130,7 +130,7 @@ public class RouteBenchmark {
   private byte[] answer(Map<String, String> query, List<byte[]> requests) throws Failure {
     HttpResponse answer = api.post(Routes.SECRETS, query, requests.get(next++ & SECRETS - 1).clone(), superuser);
     if (answer.status() != OK) {
-      throw new IllegalStateException("a request was refused: " + answer.status() + " " + answer.message());
+      throw new IllegalStateException("a request was rejected: " + answer.status() + " " + answer.message());
     }
     return answer.body();
   }

@@ -7,7 +7,7 @@ import io.spike.store.secret.SecretCommand;
 import java.util.OptionalLong;
 import java.util.Random;
 
-/** What the benchmarks put. */
+/** Sample data for the benchmarks. */
 final class Samples {
 
   /** Size of a value in its stored form. */
@@ -35,7 +35,7 @@ final class Samples {
     return "clusters/c1/namespaces/app-" + number % 100 + "/secrets/db-" + number;
   }
 
-  /** A wish to put a value there. */
+  /** A mutation that writes the sample secret with this number. */
   static Mutation put(int number) {
     return Mutation.of(path(number), new SecretCommand.WriteSecret(OptionalLong.empty(), VERSIONS_KEPT), value());
   }

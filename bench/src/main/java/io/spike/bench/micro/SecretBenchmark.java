@@ -16,8 +16,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * The rules of a secret alone, without store, cipher or codec. One operation decides one more version of a secret that has as
- * many as it keeps, or takes the event of that into its state.
+ * The secret decider alone, without store, encryption or codecs. One operation decides a write to a secret at its
+ * version limit, or applies the resulting event.
  */
 @State(Scope.Benchmark)
 public class SecretBenchmark {

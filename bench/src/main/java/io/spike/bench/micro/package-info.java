@@ -1,7 +1,7 @@
 /**
- * {@code spike bench micro}: single steps of what a node does, measured by JMH.
+ * {@code spike bench micro}: JMH microbenchmarks.
  *
- * <p>Fields of a benchmark are not final although nothing changes them: what the compiler takes for constants it computes once.
+ * <p>Benchmark fields are not final, to prevent constant folding.
  */
 @NullMarked
 package io.spike.bench.micro;

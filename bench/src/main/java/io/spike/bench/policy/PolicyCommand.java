@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.Random;
 
 /**
- * {@code spike bench policy}: what a decision costs, in this process and on one thread. A hot one was taken before and is
- * remembered; a cold one was never asked.
+ * {@code spike bench policy}: the cost of an authorization decision, in this process on one thread. A hot decision is
+ * cached; a cold one is not.
  */
 public final class PolicyCommand extends BenchVerb {
 
@@ -28,9 +28,10 @@ public final class PolicyCommand extends BenchVerb {
 
   @Override
   public Command command() {
-    return Command.named("policy", "", "Measures what a decision under many policies costs.")
-        .with(Flag.value("N", "Policies in force", "--policies").commaSeparated().withDefault("10,1000,10000"))
-        .with(Flag.value("N", "Decisions of each kind", "--decisions").withDefault(20000));
+    return Command.named("policy", "", "Measure the cost of an authorization decision with many policies.")
+        .with(Flag.value("N", "comma-separated numbers of policies", "--policies").commaSeparated()
+            .withDefault("10,1000,10000"))
+        .with(Flag.value("N", "number of decisions of each kind, cold and cached", "--decisions").withDefault(20000));
   }
 
   @Override
@@ -46,7 +47,7 @@ public final class PolicyCommand extends BenchVerb {
     }
     PrintWriter out = out();
     print(out, "%-11s %9s %12s %12s %12s %12s %14s%n", "patterns", "policies", "compile", "index", "cold",
-        "hot", "heap a policy");
+        "hot", "heap/policy");
     for (PolicyShape shape : PolicyShape.values()) {
       for (int size : sizes) {
         if (size < 1 || size > MAX_POLICIES) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** How the policies that are measured are written, and who asks for what under them. */
+/** The pattern styles of the benchmark's policies, and matching callers and paths. */
 public enum PolicyShape {
   /** Those of one tenant are about the same paths, for callers of their own; anchored. */
   ANCHORED("^spiffe://example\\.org/tenant/t%d/workload/w%d$", "^tenants/t%d/.*$"),
@@ -40,10 +40,10 @@ public enum PolicyShape {
   }
 
   /**
-   * The SPIFFE ID of somebody who asks.
+   * A caller's SPIFFE ID.
    *
-   * @param size how many policies there are
-   * @param known whether one of them names it
+   * @param size the number of policies
+   * @param known whether a policy matches it
    */
   public static String caller(Random random, int size, boolean known) {
     int number = random.nextInt(size);
@@ -51,7 +51,7 @@ public enum PolicyShape {
     return "spiffe://example.org/tenant/t" + number / OF_A_TENANT + "/workload/" + (known ? workload : "other");
   }
 
-  /** A path in the tenant of {@code caller}, most likely never asked for before. */
+  /** A random path in the tenant of {@code caller}, unlikely to be cached. */
   public static String path(String caller, Random random) {
     String tenant = caller.substring(caller.indexOf("/t", caller.indexOf("/tenant") + 2) + 1,
         caller.indexOf("/workload"));

@@ -20,8 +20,8 @@ import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * {@code spike bench replay}: what a node does that comes back, without a network: replay of the Raft log and of the event
- * log, snapshot, unseal. Each phase in a process of its own, on this machine's disk.
+ * {@code spike bench replay}: a node's recovery without a network: Raft log replay, event log replay, snapshot and
+ * unseal. Each phase runs in its own process on the local disk.
  */
 public final class ReplayCommand extends BenchVerb {
 
@@ -43,10 +43,10 @@ public final class ReplayCommand extends BenchVerb {
   @Override
   public Command command() {
     return Command
-        .named("replay", "", "Replays, snapshots and unseals a store of many secrets, in processes of its own.")
-        .with(Flag.value("N", "Secrets in the store, with one version each", "--secrets").withDefault(1000000))
-        .with(Flag.value("N", "Size of a value", "--value-bytes").withDefault(256))
-        .with(Flag.value("MIB", "Java heap of a node", "--heap").withDefault(512));
+        .named("replay", "", "Measure replay, snapshot and unseal of a large store, each in a separate process.")
+        .with(Flag.value("N", "number of secrets, with one version each", "--secrets").withDefault(1000000))
+        .with(Flag.value("N", "size of a value in bytes", "--value-bytes").withDefault(256))
+        .with(Flag.value("MIB", "Java heap size of a node", "--heap").withDefault(512));
   }
 
   @Override
@@ -117,23 +117,23 @@ public final class ReplayCommand extends BenchVerb {
   private void report(PrintWriter out, Map<String, String> seen) {
     long entries = number(seen, "entries");
     print(out, "%d secrets of %d bytes in 16 tenants, %d entries, heap %d MiB%n%n", secrets, valueBytes, entries, heap);
-    print(out, "%-52s %s%n", "Raft log through decide (32 proposals an entry)",
+    print(out, "%-52s %s%n", "Raft log replay (decide, 32 proposals per entry)",
         rate(number(seen, "raft-entries"), seen, "raft"));
-    print(out, "%-52s %s%n", "event log through evolve, payloads absent", rate(entries, seen, "entries"));
-    print(out, "%-52s %.0f ms, after %.0f ms beside it%n", "snapshot: apply stands still for",
+    print(out, "%-52s %s%n", "event log replay (evolve, without payloads)", rate(entries, seen, "entries"));
+    print(out, "%-52s %.0f ms, after %.0f ms of background work%n", "snapshot: apply is paused for",
         millis(seen, "snapshot-nanos"), millis(seen, "prepare-nanos"));
     print(out, "%-52s %.0f ms%n", "open", millis(seen, "open-nanos"));
     print(out, "%-52s %.2f s%n", "unseal", ReplayPhase.seconds(number(seen, "unseal-nanos")));
     print(out, "%-52s %.2f GiB resident, peak %.2f GiB%n", "memory of the unsealed process",
         number(seen, "rss-bytes") / GIB, number(seen, "peak-bytes") / GIB);
-    print(out, "%-52s %.0f bytes of heap%n", "kept in memory for each secret",
+    print(out, "%-52s %.0f bytes of heap%n", "memory per secret",
         (double) number(seen, "index-bytes") / secrets);
     past(out, seen, "position", "read of a value, as of 1000 entries ago");
-    past(out, seen, "instant", "the same, as of an instant");
+    past(out, seen, "instant", "the same, as of a timestamp");
     past(out, seen, "changed", "as of 1000 entries ago, of secrets written since");
-    past(out, seen, "changed-instant", "as of an instant, of secrets written since");
-    past(out, seen, "any-instant", "the same, of another instant each time");
-    print(out, "%-52s %.0f bytes in the store, %.0f in the Raft log%n", "on disk for each entry",
+    past(out, seen, "changed-instant", "as of a timestamp, of secrets written since");
+    past(out, seen, "any-instant", "the same, with a different timestamp each time");
+    print(out, "%-52s %.0f bytes in the store, %.0f in the Raft log%n", "disk space per entry",
         (double) number(seen, "store-bytes") / entries, (double) number(seen, "raft-bytes") / entries);
   }
 
@@ -144,7 +144,7 @@ public final class ReplayCommand extends BenchVerb {
   }
 
   private static String rate(long entries, Map<String, String> seen, String phase) {
-    return String.format(Locale.ROOT, "%.0f entries/s, %.0f for each second of processor time",
+    return String.format(Locale.ROOT, "%.0f entries/s, %.0f per CPU second",
         entries / ReplayPhase.seconds(number(seen, phase + "-nanos")),
         entries / ReplayPhase.seconds(number(seen, phase + "-cpu-nanos")));
   }

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One phase of {@code spike bench replay}, in a process of its own so that its memory is its own. Prints {@code name value}
- * lines. Arguments: phase, directory, number of secrets, size of a value.
+ * One phase of {@code spike bench replay}, in a separate process so that its memory can be measured. Prints {@code name
+ * value} lines. Arguments: phase, directory, number of secrets, size of a value.
  */
 public final class ReplayPhase {
 
@@ -43,7 +43,7 @@ public final class ReplayPhase {
       case "raft" -> raft(file, directory, Math.min(HELD_BACK, Integer.parseInt(args[2]) / 128));
       case "entries" -> entries(directory);
       case "unseal" -> unseal(directory, Integer.parseInt(args[2]));
-      default -> throw new IllegalArgumentException("there is no phase '" + args[0] + "'");
+      default -> throw new IllegalArgumentException("unknown phase '" + args[0] + "'");
     }
   }
 
@@ -67,7 +67,7 @@ public final class ReplayPhase {
       begun = System.nanoTime();
       store.prepareCopy();
       print("prepare-nanos", System.nanoTime() - begun);
-      // What comes in while a snapshot is prepared.
+      // Writes that arrive while a snapshot is prepared.
       for (byte[] batch : last) {
         store.apply(new RaftPosition(1, index[0]++), batch);
       }
@@ -92,12 +92,12 @@ public final class ReplayPhase {
       print("entries-nanos", System.nanoTime() - begun);
       print("entries-cpu-nanos", cpu() - cpu);
       if (!Arrays.equals(live.root(), replayed.root())) {
-        throw new IllegalStateException("the replay of the event log gave another state root");
+        throw new IllegalStateException("replaying the event log produced a different state root");
       }
     }
   }
 
-  /** Open, unseal, and what that holds in memory. */
+  /** Measures opening and unsealing the store, and the memory that it uses. */
   private static void unseal(Path directory, int secrets) throws IOException {
     long begun = System.nanoTime();
     try (EventStore store = EventStore.open(directory.resolve(STORE))) {
@@ -105,11 +105,11 @@ public final class ReplayPhase {
       long heap = heap();
       begun = System.nanoTime();
       if (!store.unseal(InProcessStore.rootKey())) {
-        throw new IllegalStateException("the store does not open under its own root key");
+        throw new IllegalStateException("cannot unseal the store with its own root key");
       }
       print("unseal-nanos", System.nanoTime() - begun);
       if (store.paths("", store.state()).size() != secrets) {
-        throw new IllegalStateException("the unsealed store does not know all paths");
+        throw new IllegalStateException("the unsealed store is missing some paths");
       }
       print("index-bytes", heap() - heap);
       print("rss-bytes", resident("VmRSS:"));
@@ -145,7 +145,7 @@ public final class ReplayPhase {
     compare("any-instant", live, any, 0, changed);
   }
 
-  /** The first half warms up; who reads a secret second finds it in the cache, so each does in turn. */
+  /** The first half is warm-up. The order alternates, because the second read of a secret hits the cache. */
   private static void compare(String name, Read live, Read past, int from, int to) {
     SplittableRandom random = new SplittableRandom(1);
     long[] spent = {0, 0};
@@ -157,7 +157,7 @@ public final class ReplayPhase {
         Optional<byte[]> value = (which == 0 ? live : past).of(secret);
         spent[which] += i < READS ? 0 : System.nanoTime() - begun;
         if (value.isEmpty()) {
-          throw new IllegalStateException("a secret is not there");
+          throw new IllegalStateException("a secret is missing");
         }
       }
     }

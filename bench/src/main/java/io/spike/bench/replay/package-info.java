@@ -1,4 +1,4 @@
-/** What a node does that comes back: measured on the store itself, without a cluster. */
+/** Benchmarks of a node's recovery, on the store alone. */
 @NullMarked
 package io.spike.bench.replay;
 

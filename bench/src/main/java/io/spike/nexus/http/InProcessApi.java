@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A face without a server, for what measures it: everything from a request's path and body to its answer and its line in the audit
- * stream, on the caller's thread. It lies in the package of the servers' router, whose parts nobody else is to see. Thread-safe.
+ * An API without a server, for benchmarks: runs a request through to its response and audit line on the caller's
+ * thread. It is in the router's package to reach package-private classes. Thread-safe.
  */
 public final class InProcessApi {
 
@@ -23,7 +23,7 @@ public final class InProcessApi {
   private final Pipeline pipeline;
   private final AuditStream told;
 
-  /** Serves {@code face} as a {@link Router} does, of a node that is always ready and current. */
+  /** Serves {@code api} like the {@link Router} of a node that is always ready and up to date. */
   public InProcessApi(Api api, Authorizer authorizer, Audit audit, AuditStream told, Supplier<LogState> view) {
     this.api = api;
     this.pipeline = new Pipeline(authorizer, audit, view, _ -> {}, Optional::empty);
@@ -31,12 +31,12 @@ public final class InProcessApi {
   }
 
   /**
-   * What a {@code POST} is answered.
+   * Handles a {@code POST}.
    *
-   * @param path of a route that reads its body whole
-   * @param body wiped by this
-   * @param peer taken for verified
-   * @throws Failure where the face has nothing at this path
+   * @param path of a route that does not stream its body
+   * @param body wiped by this method
+   * @param peer treated as authenticated
+   * @throws Failure if the API has no such route
    */
   public HttpResponse post(String path, Map<String, String> query, byte[] body, SpiffeId peer) throws Failure {
     Sent in = new Sent(path, query, body, peer);
@@ -63,7 +63,7 @@ public final class InProcessApi {
 
     @Override
     public StreamingBody arriving() {
-      throw new UnsupportedOperationException("the body is there whole");
+      throw new UnsupportedOperationException("streaming is not supported: the body is already buffered");
     }
 
     @Override

@@ -31,7 +31,7 @@ class AuditCommandTest {
     command.writeTo(new PrintWriter(out), new PrintWriter(out));
     command.read(Parser.parse(command.command(), new String[]{"--records=4000", "--answers=100", "--secrets=10"}));
     assertThat(command.call()).isZero();
-    assertThat(out.toString()).contains("full ", "folded ", "bytes for each", "an identity's last hour",
-        "who read a secret, ever", "the index built anew");
+    assertThat(out.toString()).contains("full ", "folded ", "bytes per record", "an identity's last hour",
+        "who read a secret, ever", "index rebuilt");
   }
 }

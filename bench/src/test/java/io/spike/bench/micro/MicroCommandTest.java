@@ -51,12 +51,13 @@ class MicroCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Nonesuch, there is no benchmark in whose name 'Nonesuch' is found",
-      "(, '''('' is no regular expression: Unclosed group'", "--forks=-1, '--forks must not be negative, and is -1'"})
-  void whatCannotBeMeasuredIsNamed(String argument, String sentence) throws CommandException {
+  @CsvSource({"Nonesuch, no benchmark name matches 'Nonesuch'",
+      "(, '''('' is not a valid regular expression: Unclosed group'",
+      "--forks=-1, '--forks must be 0 or more, not -1'"})
+  void whatCannotBeMeasuredIsNamed(String argument, String message) throws CommandException {
     MicroCommand micro = command(argument);
     assertThatThrownBy(micro::call)
-        .isInstanceOf(IllegalArgumentException.class).hasMessage(sentence);
+        .isInstanceOf(IllegalArgumentException.class).hasMessage(message);
   }
 
   private MicroCommand command(String... arguments) throws CommandException {

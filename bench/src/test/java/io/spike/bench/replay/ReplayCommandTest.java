@@ -29,8 +29,8 @@ class ReplayCommandTest {
     replay.writeTo(new PrintWriter(out), new PrintWriter(new StringWriter()));
     assertThat(replay.call()).isZero();
     assertThat(out.toString()).contains("300 secrets of 64 bytes in 16 tenants, 354 entries")
-        .contains("Raft log through decide", "event log through evolve", "snapshot", "unseal", "resident",
-            "bytes in the store", "as of an instant", "written since")
+        .contains("Raft log replay (decide", "event log replay (evolve", "snapshot", "unseal", "resident",
+            "bytes in the store", "as of a timestamp", "written since")
         .doesNotContain(" 0 entries/s", "NaN", " 0 bytes", "0.00 GiB");
     try (Stream<Path> left = Files.list(directory)) {
       assertThat(left).isEmpty();
@@ -40,9 +40,9 @@ class ReplayCommandTest {
   @ParameterizedTest
   @CsvSource({"--secrets=0, '--secrets must be 1 to 50000000, not 0'",
       "--value-bytes=7, '--value-bytes must be 8 to 1048576, not 7'"})
-  void aSizeOutOfRangeIsNamed(String argument, String sentence) throws CommandException {
+  void aSizeOutOfRangeIsNamed(String argument, String message) throws CommandException {
     ReplayCommand replay = command(argument);
-    assertThatThrownBy(replay::call).hasMessage(sentence);
+    assertThatThrownBy(replay::call).hasMessage(message);
   }
 
   private ReplayCommand command(String... arguments) throws CommandException {

@@ -13,7 +13,7 @@ import io.spike.client.audit.TreeHead;
 import io.spike.client.audit.UnprovenException;
 import io.spike.client.audit.VerifierKey;
 
-/** {@code spike audit consistency}: trusts the log key and the file, and nothing that the cluster says. */
+/** {@code spike audit consistency}: trusts only the log key and the file, not the cluster. */
 public final class AuditConsistency extends ClusterVerb {
 
   /** Reads. */
@@ -24,9 +24,10 @@ public final class AuditConsistency extends ClusterVerb {
   @Override
   protected Command declare() {
     return Cosigning.addTo(Evidence.withLogKey(Command.named("consistency", "<checkpoint>",
-        "Verifies that the log only grew since an older signed head, and prints the newest.",
-        "The file is what 'spike audit checkpoint' or this command printed. Ends with 8 when the log was cut back or"
-            + " forked.")));
+        "Verify that the log is append-only since an earlier checkpoint.",
+        "Reads a checkpoint saved from 'spike audit checkpoint' or from this command, and prints the "
+            + "latest one.\n" + "Exits with 8 if the log was truncated or forked." + "\n\nExample:"
+            + "\n  spike audit consistency old.checkpoint --log-key @log.key > new.checkpoint")));
   }
 
   @Override
@@ -35,21 +36,22 @@ public final class AuditConsistency extends ClusterVerb {
     VerifierKey key = Evidence.logKey(parsed, "consistency");
     String text = new String(Evidence.read(file), UTF_8);
     if (!TreeHead.isWritten(text))
-      throw CommandException.usage("the file '" + file + "' holds no checkpoint.");
+      throw CommandException
+          .usage("the file '" + file + "' is not a checkpoint; save one with 'spike audit checkpoint'.");
     TreeHead older = head(text, key, "the file '" + file + "'");
     Cosigning witness = Cosigning.of(parsed, console);
     return client -> {
       ConsistencyProof proof = witness.signed(client, () -> client.consistency(older.size()),
           ConsistencyProof::checkpoint, (answer, signed) -> new ConsistencyProof(signed, answer.consistency()));
-      TreeHead newest = head(proof.checkpoint(), key, "the cluster's answer");
+      TreeHead newest = head(proof.checkpoint(), key, "the cluster's response");
       try {
         newest.checkExtends(older, proof.consistency());
       } catch (UnprovenException e) {
-        throw new CommandException(ExitCode.VERIFICATION_FAILED, "Not consistent: " + e.getMessage() + ".");
+        throw new CommandException(ExitCode.VERIFICATION_FAILED, "Consistency check failed: " + e.getMessage() + ".");
       }
       console.out().print(proof.checkpoint());
-      console.err().println("Consistent: the log of " + newest.size() + " entries begins with the " + older.size()
-          + " of the older head.");
+      console.err().println("Consistent: the log of " + newest.size() + " entries extends the earlier checkpoint of "
+          + older.size() + " entries.");
       return ExitCode.OK;
     };
   }
@@ -58,7 +60,8 @@ public final class AuditConsistency extends ClusterVerb {
     try {
       return TreeHead.of(checkpoint, key);
     } catch (UnprovenException e) {
-      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Not proven: in " + source + " " + e.getMessage() + ".");
+      throw new CommandException(ExitCode.VERIFICATION_FAILED,
+          "Verification failed: in " + source + ", " + e.getMessage() + ".");
     }
   }
 }

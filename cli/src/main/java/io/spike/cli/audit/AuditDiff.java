@@ -38,11 +38,13 @@ public final class AuditDiff extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Format.addTo(Command.named("diff", "", "Tells what changed between two moments, and who did it.",
-        "Secrets by version, without values; policies with their texts; tenants, keys and members. A line begins with +, - or",
-        "~ for what came, went or changed. With -f json each is an object on a line of its own.")
-        .with(Flag.value("MOMENT", "a position such as 1.42, a time, a date, or 2h (ago)", FROM))
-        .with(Flag.value("MOMENT", "the same (default: now)", TO)));
+    return Format.addTo(Command.named("diff", "", "Show what changed between two points in time, and who changed it.",
+        "Covers secret versions (without values), policies, tenants, keys and members. Lines start with",
+        "+ (added), - (removed) or ~ (changed). -f json prints one object per line." + "\n\nExample:"
+            + "\n  spike audit diff --from 2026-01-02 --to 2h")
+        .with(Flag.value("MOMENT", "start: a log position (1.42), a timestamp, a date or a time ago (2h); required",
+            FROM))
+        .with(Flag.value("MOMENT", "end, in the same formats (default: now)", TO)));
   }
 
   @Override
@@ -50,9 +52,9 @@ public final class AuditDiff extends ClusterVerb {
     parsed.arguments(0, 0);
     Format format = Format.of(parsed);
     if (format == Format.YAML)
-      throw CommandException.usage("differences are not available as YAML; -f json gives one object a line.");
+      throw CommandException.usage("this command does not support YAML; use -f json for one object per line.");
     if (!parsed.has(FROM))
-      throw CommandException.usage(FROM + " is missing.");
+      throw CommandException.usage(FROM + " is required.");
     AsOf from = ReadArguments.beginning(parsed, FROM);
     String to = parsed.has(TO) ? ReadArguments.moment(parsed, TO).toString() : "";
     return client -> {
@@ -61,7 +63,7 @@ public final class AuditDiff extends ClusterVerb {
       Renderer renderer = new Renderer(console.out(), format);
       all.forEach(each -> renderer.record(RawJson.of(ReportCodecs.line(each)), () -> print(console.out(), each)));
       if (all.isEmpty() && gaps.isEmpty())
-        console.hint("nothing changed");
+        console.hint("no changes");
       return gaps.end(console, format);
     };
   }

@@ -30,10 +30,11 @@ public final class AuditProve extends ClusterVerb {
   @Override
   protected Command declare() {
     return Cosigning.addTo(Command.named("prove", "<position> [last]",
-        "Gets what proves one entry of the log: who, what and why, never the value.",
-        "A position is written as 1.42, or as 42. With a last one, all entries from one to the other are proven,",
-        "with every answer on record there, so that nothing can be left out. 'spike audit verify' checks the result offline.")
-        .with(Flag.value("FILE", "write it there instead of to standard output", "-o", OUTPUT)));
+        "Export a proof of a log entry: who did what and why, without secret values.",
+        "Write a position as 1.42 or 42. With [last], the proof covers the whole range, including every",
+        "access record, so omissions are detectable. Check it offline with 'spike audit verify'." + "\n\nExamples:"
+            + "\n  spike audit prove 42 -o entry.json" + "\n  spike audit prove 100 250 -o range.json")
+        .with(Flag.value("FILE", "write the proof to this file (default: standard output)", "-o", OUTPUT)));
   }
 
   @Override
@@ -66,11 +67,12 @@ public final class AuditProve extends ClusterVerb {
   private static void requireDetails(AuditBundle bundle) throws CommandException {
     try {
       if (BundleVerifier.lacksDetails(bundle))
-        throw new CommandException(ExitCode.INCOMPLETE, "the proof is valid but shows no actor or path: the tenant or"
-            + " the node is sealed, or they were erased. 'spike operator log --from " + bundle.sequence() + " --to "
-            + bundle.sequence() + "' says which.");
+        throw new CommandException(ExitCode.INCOMPLETE,
+            "the proof is valid but has no actor or path, because the tenant or node is sealed or the "
+                + "details were erased. For the cause, run 'spike operator log --from " + bundle.sequence() + " --to "
+                + bundle.sequence() + "'.");
     } catch (UnprovenException e) {
-      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Not proven: " + e.getMessage() + ".");
+      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Verification failed: " + e.getMessage() + ".");
     }
   }
 }

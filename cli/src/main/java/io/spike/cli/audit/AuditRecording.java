@@ -21,9 +21,11 @@ public final class AuditRecording extends ClusterVerb {
   @Override
   protected Command declare() {
     return Command.named("recording", "<tenant> [folded|full|strict]",
-        "Says, or changes, how reads and other answers of a tenant are recorded.",
-        "folded: a record each, but those above ten like ones in a second are one record with a count (default).",
-        "full: a record each. strict: a record each, in the log before the answer is given.");
+        "Show or set how a tenant's reads and other accesses are audited.",
+        "  folded  one record per access; beyond ten identical ones per second, one record with a "
+            + "count (default)",
+        "  full    one record per access"
+            + "\n  strict  one record per access, committed to the log before the response is sent");
   }
 
   @Override
@@ -31,7 +33,8 @@ public final class AuditRecording extends ClusterVerb {
     List<String> arguments = parsed.arguments(1, 2);
     String mode = arguments.size() == 1 ? "" : arguments.getLast();
     if (!mode.isEmpty() && !MODES.contains(mode))
-      throw CommandException.usage("'" + mode + "' is none of " + String.join(", ", MODES) + ".");
+      throw CommandException
+          .usage("invalid recording mode '" + mode + "'; use one of " + String.join(", ", MODES) + ".");
     return client -> {
       console.out().print(client.audit().recording(arguments.getFirst(), mode) + "\n");
       return ExitCode.OK;

@@ -14,7 +14,7 @@ import io.spike.cli.line.Parsed;
 import java.io.IOException;
 import java.util.List;
 
-/** {@code spike audit replay}: a shell, or a program, in which commands answer from the state of an earlier moment. */
+/** {@code spike audit replay}: runs a shell or program in which commands see an earlier state. */
 public final class AuditReplay implements Verb {
 
   private static final String TO = "--to";
@@ -22,24 +22,26 @@ public final class AuditReplay implements Verb {
   @Override
   public Command command() {
     return Command.named("replay", "[-- <program> [argument]...]",
-        "Opens a shell in which commands answer as of an earlier moment, and nothing can be written.",
-        "The cluster replays its log up to there for each answer: secrets, policies, who might do what. With a program, that",
-        "runs instead of a shell: spike audit replay --to 2026-01-02 -- spike policy list")
-        .with(Flag.value("MOMENT", "a position such as 1.42, a time, a date, or 2h (ago)", TO));
+        "Start a read-only shell in which commands see an earlier state.",
+        "For each request, the cluster replays its log up to that point to rebuild secrets, policies and",
+        "permissions. If a program is given, it runs instead of the shell." + "\n\nExample:"
+            + "\n  spike audit replay --to 2026-01-02 -- spike policy list")
+        .with(Flag.value("MOMENT", "a log position (1.42), a timestamp, a date or a time ago (2h); required", TO));
   }
 
   @Override
   public int run(Parsed parsed, Console console) throws CommandException {
     List<String> program = parsed.arguments(0, Integer.MAX_VALUE);
     if (program.size() > parsed.behindDashes())
-      throw CommandException.usage("the program stands behind --: spike audit replay --to 2h -- spike policy list");
+      throw CommandException
+          .usage("put the program after --, for example: spike audit replay --to 2h -- spike policy list");
     if (!parsed.has(TO))
-      throw CommandException.usage(TO + " is missing.");
+      throw CommandException.usage(TO + " is required.");
     AsOf moment = ReadArguments.moment(parsed, TO);
     String shell = console.variable("SHELL");
     List<String> words = !program.isEmpty() ? program : List.of(shell.isEmpty() ? "/bin/sh" : shell);
     if (program.isEmpty())
-      console.hint("commands answer as of " + moment + " until you leave this shell");
+      console.hint("commands see the state as of " + moment + " until you exit this shell");
     console.out().flush();
     ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
     CallersEnvironment.giveBack(builder.environment());
@@ -47,7 +49,7 @@ public final class AuditReplay implements Verb {
     try {
       return PassedSignals.run(builder);
     } catch (IOException e) {
-      throw CommandException.usage("'" + words.getFirst() + "' does not start: " + e.getMessage() + ".");
+      throw CommandException.usage("cannot start '" + words.getFirst() + "': " + e.getMessage() + ".");
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return ExitCode.UNAVAILABLE;

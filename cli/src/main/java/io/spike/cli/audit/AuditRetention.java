@@ -25,11 +25,12 @@ public final class AuditRetention extends ClusterVerb {
   @Override
   protected Command declare() {
     return Command.named("retention", "[tenant]",
-        "Says, or changes, how long the log tells who read what and who was denied.",
-        "Without a tenant: of what belongs to none. What is older is removed within a day and does not come back; changes",
-        "stay on record for ever, and so does every proof.")
-        .with(Flag.value("DAYS", "how long records of answers stay, 0 for ever", ANSWERS))
-        .with(Flag.value("DAYS", "how long records of denials stay, 0 for ever", DENIALS));
+        "Show or set how long access and denial records are kept.",
+        "Without a tenant, applies to records that belong to no tenant. Expired records are permanently",
+        "removed within a day. Records of changes are kept forever, and proofs remain valid." + "\n\nExample:"
+            + "\n  spike audit retention acme --answers 90 --denials 365")
+        .with(Flag.value("DAYS", "days to keep access records; 0 keeps them forever", ANSWERS))
+        .with(Flag.value("DAYS", "days to keep denial records; 0 keeps them forever", DENIALS));
   }
 
   @Override
@@ -54,6 +55,6 @@ public final class AuditRetention extends ClusterVerb {
   }
 
   private static String text(@Nullable Long days) {
-    return days == null || days == 0 ? "for ever" : days + (days == 1 ? " day" : " days");
+    return days == null || days == 0 ? "forever" : days + (days == 1 ? " day" : " days");
   }
 }

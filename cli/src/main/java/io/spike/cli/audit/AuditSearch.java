@@ -36,7 +36,7 @@ public final class AuditSearch extends ClusterVerb {
   private static final String COUNT = "--count";
   private static final String GROUP_BY = "--group-by";
   private static final String PROVE = "--prove";
-  private static final String NOTHING = "nothing like that is on record";
+  private static final String NOTHING = "no matching records";
   private static final int LIMIT_DEFAULT = 100;
   private static final int SHOWN = 9;
   /** After so many it is seen whether anybody still reads them. */
@@ -50,29 +50,33 @@ public final class AuditSearch extends ClusterVerb {
   @Override
   protected Command declare() {
     return Cosigning.addTo(Rows.addTo(Span.addTo(Command.named("query", "",
-        "Finds who did what and who was denied what, newest first.",
-        "What was read is there about a second later. Like reads of a second may be one record with a count.",
-        "With --prove all that is found is written to a file, too, with every other record of the same entries of the log, 1000",
-        "at most, so that nothing can be left out: 'spike audit verify' checks it offline.")
-        .with(Flag.value("SPIFFE-ID", "of this caller", ACTOR))
-        .with(Flag.value("PATH", "about this secret, policy or tenant", PATH))
-        .with(Flag.value("PREFIX", "about paths that begin so", PREFIX))
-        .with(Flag.value("NAME", "in this tenant; '' for the system tenant", TENANT).orEmpty())
-        .with(Flag.value("WORDS", "such as 'secret get', or 'secret' for all of those", OPERATION))
-        .with(Flag.value("OUTCOME", "done, failed, denied or another error code", OUTCOME))
-        .with(Flag.value("NAME", "allowed by this policy; TENANT/NAME for that of one tenant", POLICY))
-        .with(Flag.value("ID", "of this request", REQUEST))
-        .with(Flag.value("NODE", "answered by this node; finds no writes that were done", NODE))
-        .with(Flag.value("POSITION", "from this entry of the log on", FROM))
-        .with(Flag.value("POSITION", "up to this entry of the log", TO))
-        .with(Flag.value("N", "at most so many, 0 for all", LIMIT).withDefault(LIMIT_DEFAULT))
-        .with(Flag.toggle("print how many there are", COUNT))
+        "Search the audit log, newest first.",
+        "Reads appear after about a second. Identical reads within a second may share one record with a count.",
+        "--prove also writes the results to a file, with all other records in the same range of log entries",
+        "(at most 1000 entries), so omissions are detectable. Check it offline with 'spike audit verify'."
+            + "\n\nExamples:" + "\n  spike audit query --path tenants/acme/db/creds --since 1h"
+            + "\n  spike audit query --outcome denied --since 1d --group-by actor")
+        .with(Flag.value("SPIFFE-ID", "filter by caller", ACTOR))
+        .with(Flag.value("PATH", "filter by secret, policy or tenant", PATH))
+        .with(Flag.value("PREFIX", "filter by path prefix", PREFIX))
+        .with(Flag.value("NAME", "filter by tenant; '' for the system tenant", TENANT).orEmpty())
+        .with(Flag.value("WORDS", "filter by operation, such as 'secret get', or 'secret' for all secret operations",
+            OPERATION))
+        .with(Flag.value("OUTCOME", "filter by outcome: done, failed, denied or another error code", OUTCOME))
+        .with(Flag.value("NAME", "filter by the policy that allowed the request; TENANT/NAME for a tenant's policy",
+            POLICY))
+        .with(Flag.value("ID", "filter by request ID", REQUEST))
+        .with(Flag.value("NODE", "filter by the node that served the request; excludes successful writes", NODE))
+        .with(Flag.value("POSITION", "first log entry to search", FROM))
+        .with(Flag.value("POSITION", "last log entry to search", TO))
+        .with(Flag.value("N", "maximum number of records; 0 for no limit", LIMIT).withDefault(LIMIT_DEFAULT))
+        .with(Flag.toggle("print only the number of matching records", COUNT))
         .with(Flag
             .value("FIELD",
-                "count them by " + String.join(", ", AuditQuery.GROUPS.subList(1, AuditQuery.GROUPS.size())),
+                "count records by one of: " + String.join(", ", AuditQuery.GROUPS.subList(1, AuditQuery.GROUPS.size())),
                 GROUP_BY)
             .withChoices(AuditQuery.GROUPS.subList(1, AuditQuery.GROUPS.size()).toArray(String[]::new)))
-        .with(Flag.value("FILE", "write there what proves the answer", PROVE)))));
+        .with(Flag.value("FILE", "write a proof of the results to this file", PROVE)))));
   }
 
   @Override
@@ -89,7 +93,7 @@ public final class AuditSearch extends ClusterVerb {
     String actor = parsed.has(ACTOR) ? AuditUses.spiffeId(parsed.value(ACTOR, "")) : "";
     if (parsed.has(LIMIT) && !group.isEmpty())
       throw CommandException
-          .usage(LIMIT + " does not go with " + COUNT + " or " + GROUP_BY + ", which count all records.");
+          .usage(LIMIT + " cannot be used with " + COUNT + " or " + GROUP_BY + ", which count all records.");
     EntryPosition from = EntryPosition.of(parsed, FROM);
     EntryPosition to = EntryPosition.of(parsed, TO);
     from.requireNotAfter(to);
@@ -100,10 +104,10 @@ public final class AuditSearch extends ClusterVerb {
     String file = parsed.value(PROVE, "");
     Cosigning witness = Cosigning.of(parsed, console);
     if (file.isEmpty() && witness != Cosigning.NONE)
-      throw CommandException.usage("a witness signs what " + PROVE + " writes alone.");
+      throw CommandException.usage("--witness requires " + PROVE + ": a witness signs only proofs.");
     if (!file.isEmpty() && (parsed.has(LIMIT) || !group.isEmpty()))
-      throw CommandException.usage(PROVE + " is for all records: it does not go with " + LIMIT + ", " + COUNT + " or "
-          + GROUP_BY + ".");
+      throw CommandException.usage(PROVE + " covers all matching records and cannot be used with " + LIMIT + ", "
+          + COUNT + " or " + GROUP_BY + ".");
     return client -> {
       from.requireInLog(client);
       to.requireInLog(client);
@@ -116,7 +120,7 @@ public final class AuditSearch extends ClusterVerb {
         if (e.kind() == SpikeException.Kind.NOT_FOUND)
           throw new CommandException(ExitCode.NOT_FOUND, query.tenant() == null
               ? "Your tenant does not exist yet."
-              : "There is no tenant '" + query.tenant() + "'.");
+              : "Tenant '" + query.tenant() + "' does not exist.");
         throw e;
       }
     };
@@ -143,7 +147,7 @@ public final class AuditSearch extends ClusterVerb {
     Gaps gaps = new Gaps();
     client.audit().onGap(gaps).query(query, record -> {
       if (limit > 0 && printed[0] == limit) {
-        console.notice("these are the newest " + limit + "; " + LIMIT + " 0 prints all");
+        console.notice("showing the newest " + limit + " records; use " + LIMIT + " 0 to show all");
         return false;
       }
       printed[0]++;

@@ -9,7 +9,7 @@ import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
 import java.util.function.Function;
 
-/** {@code spike audit checkpoint} and {@code spike audit key}: a text as the node has it. */
+/** {@code spike audit checkpoint} and {@code spike audit key}: print the node's response unchanged. */
 public final class AuditText extends ClusterVerb {
 
   private final String name;
@@ -28,13 +28,13 @@ public final class AuditText extends ClusterVerb {
 
   /** {@code spike audit checkpoint}. */
   public static AuditText checkpoint() {
-    return new AuditText("checkpoint", "Prints the newest signed head of the log (C2SP tlog-checkpoint).", true,
+    return new AuditText("checkpoint", "Print the latest signed checkpoint of the log (C2SP tlog-checkpoint).", true,
         SpikeClient::checkpoint);
   }
 
   /** {@code spike audit key}. */
   public static AuditText key() {
-    return new AuditText("key", "Prints the log's public key, to be kept where 'spike audit verify' runs.", false,
+    return new AuditText("key", "Print the log's public key, which 'spike audit verify' needs.", false,
         client -> client.logKey() + "\n");
   }
 

@@ -22,8 +22,8 @@ public final class AuditUnused extends ClusterVerb {
   @Override
   protected Command declare() {
     return Rows.addTo(Span.addSinceTo(Command.named("unused", "",
-        "Lists secrets that nobody read and policies that allowed nothing.",
-        "With --since what was used before and not since is there, too, and what was written since is not.")));
+        "List secrets that were never read and policies that never allowed a request.",
+        "With --since, lists those not used since that time, except those written after it.")));
   }
 
   @Override
@@ -37,7 +37,7 @@ public final class AuditUnused extends ClusterVerb {
       Rows rows = new Rows(console.out(), format, SHOWN, "what", "name", "written", "used");
       unused.secrets().forEach(each -> rows.row("secret", each.name(), each.written(), each.used()));
       unused.policies().forEach(each -> rows.row("policy", each.name(), each.written(), each.used()));
-      return rows.end(console, "everything is used", gaps);
+      return rows.end(console, "no unused secrets or policies", gaps);
     };
   }
 }

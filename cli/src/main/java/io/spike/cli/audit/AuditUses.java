@@ -30,10 +30,10 @@ public final class AuditUses extends ClusterVerb {
   private final Supplier<Command> command;
   private final int arguments;
   private final String none;
-  private final PeerRpc question;
+  private final Query question;
 
-  /** What is asked of the cluster. */
-  private interface PeerRpc {
+  /** The audit query to run. */
+  private interface Query {
     List<SecretUse> ask(Asked asked) throws CommandException;
   }
 
@@ -46,7 +46,7 @@ public final class AuditUses extends ClusterVerb {
     }
   }
 
-  private AuditUses(Supplier<Command> command, int arguments, String none, PeerRpc question) {
+  private AuditUses(Supplier<Command> command, int arguments, String none, Query question) {
     super(false);
     this.command = command;
     this.arguments = arguments;
@@ -57,27 +57,30 @@ public final class AuditUses extends ClusterVerb {
   /** {@code who-read}. */
   public static AuditUses ofPath() {
     return new AuditUses(() -> Span.addTo(Command.named("who-read", "<path>",
-        "Tells who read a secret: which version, how often, and by which policy.",
-        "GRANT is the position of the entry that brought the policy; 'spike operator log' shows who wrote it.")), 1,
-        "nobody is on record to have read it",
+        "Show who read a secret: which version, how often and under which policy.",
+        "GRANT is the log position at which the policy was written; 'spike operator log' shows its author."
+            + "\n\nExample:" + "\n  spike audit who-read tenants/acme/db/creds --since 7d")),
+        1,
+        "no reads of this secret are recorded",
         AuditUses::readers);
   }
 
   /** {@code blast-radius}. */
   public static AuditUses byIdentity() {
     return new AuditUses(() -> Span.addTo(Command.named("blast-radius", "<spiffe-id>",
-        "Tells which secrets an identity knows, and which of them must be rotated.",
-        "STATE is current while the current version holds any value of the known one, and live while an older version",
-        "that can still be read does.")),
-        1, "no secret is on record to be known to it", AuditUses::radius);
+        "List the secrets exposed to an identity, and which of them to rotate.",
+        "STATE is 'current' if the current version still contains an exposed value, and 'live' if an older",
+        "version that is still readable does." + "\n\nExample:"
+            + "\n  spike audit blast-radius spiffe://example.org/workload/shop --since 1d")),
+        1, "no secrets are recorded as exposed to this identity", AuditUses::radius);
   }
 
   /** {@code rotation-debt}. */
   public static AuditUses debt() {
     return new AuditUses(() -> Span.addSinceTo(Command.named("rotation-debt", "",
-        "Lists secrets that still serve values known to an identity that may no longer read them.",
-        "A new version in which all of these values differ takes the secret off the list.")), 0,
-        "no secret has to be rotated", asked -> asked.uses("", ""));
+        "List secrets to rotate because an identity that knows them has lost access.",
+        "A secret leaves the list once a new version changes all of the exposed values.")), 0,
+        "no secrets need rotation", asked -> asked.uses("", ""));
   }
 
   private static List<SecretUse> readers(Asked asked) throws CommandException {
@@ -87,12 +90,12 @@ public final class AuditUses extends ClusterVerb {
     return asked.uses(path, "").stream().filter(SecretUse::read).toList();
   }
 
-  /** Refuses what no caller can be called: that nothing is on record of it would be no comfort. */
+  /** Rejects an invalid SPIFFE ID, for which an empty result would be misleading. */
   static String spiffeId(String text) throws CommandException {
     try {
       return SpiffeId.parse(text).toString();
     } catch (IllegalArgumentException e) {
-      throw CommandException.usage("this is not a SPIFFE ID: " + e.getMessage() + ".");
+      throw CommandException.usage("invalid SPIFFE ID: " + e.getMessage() + ".");
     }
   }
 
@@ -105,21 +108,24 @@ public final class AuditUses extends ClusterVerb {
         span.since(), span.until(), 0, 0, "", 0, "operation"));
     boolean complete = asked.gaps.isEmpty();
     if (!operations.isEmpty()) {
-      console.notice((complete ? "all that it asked for: " : "it asked for at least: ") + operations.entrySet().stream()
-          .map(each -> each.getKey() + " " + each.getValue()).collect(Collectors.joining(", ")));
+      console.notice((complete ? "requests by this identity: " : "requests by this identity (incomplete): ")
+          + operations.entrySet().stream()
+              .map(each -> each.getKey() + " " + each.getValue()).collect(Collectors.joining(", ")));
     } else if (complete) {
-      console.notice("nothing that " + id + " asked for is on record");
+      console.notice("no requests by " + id + " are recorded");
     }
     List<SecretUse> rotate = uses.stream().filter(use -> use.state() == State.CURRENT).toList();
     List<SecretUse> tenants = rotate.stream().filter(use -> use.exported() && use.version() == 0).toList();
-    tenants.forEach(use -> console.notice("it exported " + use.path() + ", last at "
-        + use.last().truncatedTo(ChronoUnit.SECONDS)
-        + ": all secrets there that still hold a value of that time must be rotated"));
+    tenants.forEach(use -> console.notice(
+        "this identity exported " + use.path() + ", most recently at " + use.last().truncatedTo(ChronoUnit.SECONDS)
+            + "; rotate every secret there that still has a value from that time"));
     long secrets = rotate.stream().filter(use -> !tenants.contains(use)).map(SecretUse::path).distinct().count();
     if (secrets > 0) {
       console.notice("secrets to rotate: " + (complete ? "" : "at least ") + secrets);
     } else if (tenants.isEmpty()) {
-      console.notice(complete ? "nothing has to be rotated" : "it is not known whether secrets have to be rotated");
+      console.notice(complete
+          ? "no secrets need rotation"
+          : "cannot determine whether secrets need rotation: the records are incomplete");
     }
     return uses;
   }
@@ -147,7 +153,7 @@ public final class AuditUses extends ClusterVerb {
   @Override
   protected Command declare() {
     return Rows.addTo(command.get()
-        .with(Flag.value("KEY", "a key that holds nothing secret, such as user; may be given again", IGNORE_KEY)
+        .with(Flag.value("KEY", "ignore a key whose value is not sensitive, such as user; repeatable", IGNORE_KEY)
             .repeatable()));
   }
 

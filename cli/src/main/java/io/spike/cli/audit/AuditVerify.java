@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike audit verify}: connects to nothing. */
+/** {@code spike audit verify}: works offline. */
 public final class AuditVerify implements Verb {
 
   private static final String REMOVED = "--removed";
@@ -35,10 +35,12 @@ public final class AuditVerify implements Verb {
   @Override
   public Command command() {
     return Evidence.withWitnessKey(Evidence.withLogKey(Command.named("verify", "<bundle>",
-        "Verifies offline what 'audit prove', 'query --prove' or 'tenant import --history' wrote, and prints it.",
-        "Needs the file and the log's public key alone. Ends with 8 when the bundle does not prove what it says, or when the",
-        "witness whose key is given has not signed its head.")
-        .with(Flag.toggle("accept entries whose records the log is proven to have removed", REMOVED))));
+        "Verify a proof from 'audit prove', 'audit query --prove' or 'tenant import --history'.",
+        "Works offline with only the log's public key, and prints the verified contents.",
+        "Exits with 8 if the proof is invalid or the given witness has not signed it." + "\n\nExample:"
+            + "\n  spike audit verify entry.json --log-key @log.key")
+        .with(Flag.toggle("accept entries whose records were provably removed by retention or tenant erasure",
+            REMOVED))));
   }
 
   @Override
@@ -54,22 +56,22 @@ public final class AuditVerify implements Verb {
       }
       byte[] bundle = Evidence.read(file);
       if (Evidence.is(AuditHistory.FORMAT, bundle))
-        throw CommandException.usage("a history is read twice, so it must be in a regular file, and '" + file
-            + "' is none.");
+        throw CommandException
+            .usage("'" + file + "' is not a regular file; save the history to a file first, because it is read twice.");
       boolean oldFindings = Evidence.is(AuditFindings.FORMAT, bundle);
       if (oldFindings || Evidence.is(AuditFindings.FORMAT_2, bundle)) {
         FindingsVerifier.Proven findings = FindingsVerifier.verify(bundle, key);
         requireWhole("span", findings.span().closed(), parsed);
         String signed = signed(witness, findings.span().head());
         line(out, "Query", findings.query().isEmpty() ? "all" : findings.query());
-        line(out, "Found", findings.found().size() + ", marked * among all that the log tells there");
+        line(out, "Found", findings.found().size() + ", marked * among all records in the range");
         print(out, findings.span(), found -> findings.found().contains(found)
             ? " *"
             : findings.undecided().contains(found) ? " ?" : "");
         line(out, "Witness", signed);
         if (!findings.undecided().isEmpty()) {
           line(out, "Undecided", findings.undecided().size()
-              + ", marked ?: they may match too, but the file lacks their request id or their tenant's name");
+              + ", marked ?: they may also match, but the file lacks their request ID or tenant name");
           // Older versions could not put the names of tenants into the file.
           return oldFindings ? ExitCode.OK : ExitCode.INCOMPLETE;
         }
@@ -87,18 +89,20 @@ public final class AuditVerify implements Verb {
       }
       return ExitCode.OK;
     } catch (UnprovenException e) {
-      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Not proven: " + e.getMessage() + ".");
+      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Verification failed: " + e.getMessage() + ".");
     }
   }
 
   /** The verifier has checked that the log removed them, but the proof is no longer complete. */
   private static void requireWhole(String what, long closed, Parsed parsed) throws CommandException {
     if (closed > 0 && !parsed.has(REMOVED))
-      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Not proven: the " + what + " lacks what is told by "
-          + closed + " of its entries; retention or the erasure of a tenant removed that. " + REMOVED + " accepts it.");
+      throw new CommandException(ExitCode.VERIFICATION_FAILED,
+          "Verification failed: the " + what + " lacks the records of " + closed
+              + " of its entries, which were removed by retention or tenant erasure. Use " + REMOVED
+              + " to accept this.");
   }
 
-  /** Who else signed the head, and when; null where nobody is asked for. */
+  /** The witness's name and signing time; null if no witness is required. */
   private static @Nullable String signed(@Nullable Witness witness, String head) throws UnprovenException {
     return witness == null ? null : witness.name() + ", " + witness.signed(head);
   }
@@ -111,7 +115,7 @@ public final class AuditVerify implements Verb {
     String signed = signed(witness, proven.head());
     line(out, "Log", proven.log());
     line(out, "Tenant",
-        "number " + proven.tenant() + ", all its " + proven.entries() + " entries, under the signed head of "
+        "number " + proven.tenant() + ", all " + proven.entries() + " entries, under a signed checkpoint of "
             + proven.size() + " entries");
     closed(out, proven.closed());
     history(file, key, each -> print(out, each, _ -> ""));
@@ -125,15 +129,15 @@ public final class AuditVerify implements Verb {
 
   private static void print(PrintStream out, SpanVerifier.Proven span, Function<Found, String> marks) {
     line(out, "Log", span.log());
-    line(out, "Entries", span.first() + " to " + span.last() + ", all of them, under the signed head of " + span.size()
-        + " entries");
+    line(out, "Entries",
+        span.first() + " to " + span.last() + ", complete, under a signed checkpoint of " + span.size() + " entries");
     closed(out, span.closed());
     span.records().forEach(each -> print(out, each, marks));
   }
 
   private static void closed(PrintStream out, long closed) {
     if (closed > 0)
-      line(out, "Closed", closed + " of them are without what they tell");
+      line(out, "Closed", closed + " of them had their records removed");
   }
 
   private static void print(PrintStream out, SpanVerifier.Numbered each, Function<Found, String> marks) {
@@ -149,7 +153,7 @@ public final class AuditVerify implements Verb {
   private static void print(PrintStream out, Proven proven) {
     AuditRecord record = proven.record();
     line(out, "Log", proven.log());
-    line(out, "Entry", proven.sequence() + ", under the signed head of " + proven.size() + " entries");
+    line(out, "Entry", proven.sequence() + ", under a signed checkpoint of " + proven.size() + " entries");
     line(out, "Time", record.time());
     line(out, "Kind", record.kind());
     line(out, "Tenant", Long.toString(record.tenant()));

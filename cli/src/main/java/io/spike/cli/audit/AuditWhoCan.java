@@ -25,9 +25,11 @@ public final class AuditWhoCan extends ClusterVerb {
   @Override
   protected Command declare() {
     return ReadArguments.addTo(Rows.addTo(Command.named("who-can", "<path>",
-        "Tells who may read a secret: identities seen so far, and patterns that admit others.",
-        "GRANT is the position of the entry that brought the policy. Superusers may read whatever policies say.")
-        .with(Flag.value("ACTION", "read, write or list (default: read)", ACTION).withChoices("read", "write",
+        "Show who can access a secret: known identities, and patterns that match others.",
+        "GRANT is the log position at which the policy was written. Superusers do not need a policy." + "\n\nExample:"
+            + "\n  spike audit who-can tenants/acme/db/creds --action write")
+        .with(Flag.value("ACTION", "permission to check: read, write or list (default: read)", ACTION).withChoices(
+            "read", "write",
             "list"))));
   }
 
@@ -50,7 +52,7 @@ public final class AuditWhoCan extends ClusterVerb {
       answer.patterns().forEach(pattern -> rows.row("pattern", pattern.pattern(),
           "policy " + (pattern.tenant().isEmpty() ? "" : pattern.tenant() + "/") + pattern.policy(), pattern.grant(),
           null));
-      return rows.end(console, "nobody may", gaps);
+      return rows.end(console, "no identity has this permission", gaps);
     };
   }
 }

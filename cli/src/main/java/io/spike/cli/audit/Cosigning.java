@@ -29,8 +29,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has heads of the log signed by an outside witness where a command is told to (C2SP tlog-witness). What the witness answers is
- * verified, so it does not matter how it is reached.
+ * Gets checkpoints cosigned by an external witness (C2SP tlog-witness). The witness's signature is verified, so the
+ * transport need not be trusted.
  */
 final class Cosigning {
 
@@ -45,7 +45,7 @@ final class Cosigning {
   private static final int ANOTHER_SIZE = 409;
   private static final int UNPROVEN = 422;
 
-  /** Nobody else signs. */
+  /** No witness. */
   static final Cosigning NONE = new Cosigning(null, null, null);
 
   private final @Nullable URI witness;
@@ -61,16 +61,16 @@ final class Cosigning {
   /** Declares {@code --witness}, {@code --witness-ca} and {@code --witness-key}. */
   static Command addTo(Command command) {
     return Evidence.withWitnessKey(command.with(
-        Flag.value("URL", "have this witness (C2SP tlog-witness) sign the head of the log, too", WITNESS))
-        .with(Flag.value("FILE", "CA certificates (PEM) of the witness (default: this machine's)", CA)));
+        Flag.value("URL", "request a cosignature of the checkpoint from this witness (C2SP tlog-witness)", WITNESS))
+        .with(Flag.value("FILE", "CA certificates (PEM) for the witness (default: the system trust store)", CA)));
   }
 
-  /** What these say; does nothing where they are absent. */
+  /** Parses the witness flags; {@link #NONE} if they are absent. */
   static Cosigning of(Parsed parsed, Console console) throws CommandException {
     String url = parsed.value(WITNESS, "");
     Witness key = Evidence.witness(parsed);
     if (url.isEmpty() != (key == null))
-      throw CommandException.usage(WITNESS + " and " + Evidence.WITNESS_KEY + " go together.");
+      throw CommandException.usage(WITNESS + " and " + Evidence.WITNESS_KEY + " must be used together.");
     if (parsed.has(CA) && !url.startsWith("https://"))
       throw CommandException.usage(CA + " requires " + WITNESS + " with an https:// URL.");
     if (url.isEmpty())
@@ -95,11 +95,11 @@ final class Cosigning {
   }
 
   /**
-   * What the cluster answers, under a head that the witness has signed, too.
+   * Fetches a response and gets its checkpoint cosigned.
    *
-   * @param newest asks the cluster; again, when the witness has seen a newer head than the answer's
-   * @param head the signed head in it
-   * @param with the same answer with that head in its place
+   * @param newest calls the cluster; repeated if the witness has seen a newer checkpoint
+   * @param head extracts the checkpoint from a response
+   * @param with replaces the checkpoint in a response
    */
   <T> T signed(SpikeClient client, Supplier<T> newest, Function<T, String> head, BiFunction<T, String, T> with)
       throws CommandException {
@@ -123,9 +123,9 @@ final class Cosigning {
           return with.apply(answer, verified(checkpoint, reply.text, key));
         seen = seen(reply, seen, size);
       }
-      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Not signed: the witness " + key.name()
-          + " has signed a head of " + seen + " entries, the cluster's newest covers " + size(head.apply(answer))
-          + ": the log was cut back.");
+      throw new CommandException(ExitCode.VERIFICATION_FAILED,
+          "Cosigning failed: the witness " + key.name() + " has signed a checkpoint of " + seen
+              + " entries, but the cluster's latest has " + size(head.apply(answer)) + ": the log was truncated.");
     }
   }
 
@@ -142,25 +142,26 @@ final class Cosigning {
     return new CommandException(ExitCode.UNAVAILABLE, "Interrupted.");
   }
 
-  /** What the witness cosigned last, which the next attempt begins with. */
+  /** The tree size that the witness last cosigned, for the next attempt. */
   private long seen(Reply reply, long sent, long size) throws CommandException {
     String name = Objects.requireNonNull(key).name();
     if (reply.status == UNPROVEN || reply.status == ANOTHER_SIZE && reply.text.equals(sent + "\n") && sent > 0)
-      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Not signed: the witness " + name
-          + " has seen a head of this log that the one of " + size + " entries does not extend.");
+      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Cosigning failed: the checkpoint of " + size
+          + " entries is inconsistent with one that the witness " + name + " signed earlier.");
     if (reply.status != ANOTHER_SIZE || !reply.text.matches("(0|[1-9][0-9]{0,17})\n"))
       throw new CommandException(ExitCode.UNAVAILABLE,
-          "The witness " + name + " does not sign: it answered with status "
+          "The witness " + name + " refused to sign: HTTP status "
               + reply.status
               + (reply.status == 403 || reply.status == 404
-                  ? ". Does it know 'spike audit key'? A restore changes the log's origin."
+                  ? ". Check that it is configured with the key from 'spike audit key'; a restore changes the log's origin."
                   : "."));
     return Long.parseLong(reply.text.strip());
   }
 
   private static long size(String checkpoint) throws CommandException {
     if (!TreeHead.isWritten(checkpoint))
-      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Not proven: the cluster's answer has no signed head.");
+      throw new CommandException(ExitCode.VERIFICATION_FAILED,
+          "Verification failed: the cluster's response has no signed checkpoint.");
     return Long.parseLong(checkpoint.lines().skip(1).findFirst().orElseThrow());
   }
 
@@ -183,8 +184,8 @@ final class Cosigning {
         return new Reply(answer.statusCode(), new String(body.readNBytes(LONGEST_ANSWER), UTF_8));
       }
     } catch (IOException e) {
-      throw new CommandException(ExitCode.UNAVAILABLE, "The witness at " + to + " does not answer: "
-          + Objects.requireNonNullElse(e.getMessage(), "it cannot be reached") + ".");
+      throw new CommandException(ExitCode.UNAVAILABLE, "The witness at " + to + " did not respond: "
+          + Objects.requireNonNullElse(e.getMessage(), "cannot connect") + ".");
     } catch (InterruptedException _) {
       throw interrupted();
     }
@@ -197,7 +198,7 @@ final class Cosigning {
       key.signed(signed);
       return signed;
     } catch (UnprovenException e) {
-      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Not signed: " + e.getMessage() + ".");
+      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Cosigning failed: " + e.getMessage() + ".");
     }
   }
 }

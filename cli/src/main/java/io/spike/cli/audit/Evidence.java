@@ -21,12 +21,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** What verification is given: the log's public key, and files. */
+/** The inputs of verification: keys and proof files. */
 final class Evidence {
 
   static final String WITNESS_KEY = "--witness-key";
   private static final String LOG_KEY = "--log-key";
-  /** An entry is a few kilobytes, and so is what proves it; a span may have a thousand, and the answers they tell of. */
+  /** An entry and its proof take a few kilobytes; a range may have a thousand, with their access records. */
   private static final int MAX_FILE = 64 << 20;
   private static final int HEAD = 100;
 
@@ -34,7 +34,7 @@ final class Evidence {
 
   /** Declares {@code --log-key}. */
   static Command withLogKey(Command command) {
-    return command.with(Flag.value("KEY", "the log's public key as 'spike audit key' prints it, or @FILE", LOG_KEY));
+    return command.with(Flag.value("KEY", "the log's public key from 'spike audit key', or @FILE", LOG_KEY));
   }
 
   /**
@@ -45,7 +45,7 @@ final class Evidence {
   static VerifierKey logKey(Parsed parsed, String verb) throws CommandException {
     String option = parsed.value(LOG_KEY, "");
     if (option.isEmpty())
-      throw CommandException.usage("'spike audit " + verb + "' needs " + LOG_KEY + " KEY or " + LOG_KEY + " @FILE.");
+      throw CommandException.usage("'spike audit " + verb + "' requires " + LOG_KEY + " KEY or " + LOG_KEY + " @FILE.");
     try {
       return VerifierKey.parse(text(option));
     } catch (IllegalArgumentException e) {
@@ -55,10 +55,10 @@ final class Evidence {
 
   /** Declares {@code --witness-key}. */
   static Command withWitnessKey(Command command) {
-    return command.with(Flag.value("KEY", "the public key of an outside witness, or @FILE", WITNESS_KEY));
+    return command.with(Flag.value("KEY", "the public key of an external witness, or @FILE", WITNESS_KEY));
   }
 
-  /** The witness that {@code --witness-key} names; null where none is asked for. */
+  /** The witness from {@code --witness-key}; null if not given. */
   static @Nullable Witness witness(Parsed parsed) throws CommandException {
     String option = parsed.value(WITNESS_KEY, "");
     try {
@@ -75,8 +75,8 @@ final class Evidence {
   /** Writes a file that only its owner reads, or to standard output where it has no name; nothing that {@link #read} refuses. */
   static void write(String name, byte[] json, Console console) throws CommandException {
     if (json.length >= MAX_FILE)
-      throw CommandException.usage("the proof has " + json.length + " bytes, and 'spike audit verify' reads " + MAX_FILE
-          + " at most: have fewer entries proven at a time.");
+      throw CommandException.usage("the proof is " + json.length + " bytes, but 'spike audit verify' reads at most "
+          + MAX_FILE + "; prove a smaller range of entries.");
     try (Target file = Target.of(name, console)) {
       file.write(json);
       file.write('\n');
@@ -86,7 +86,7 @@ final class Evidence {
     }
   }
 
-  /** Whether evidence is of this format, which stands first in what is written. */
+  /** Whether the proof has this format, which is named at its start. */
   static boolean is(String format, byte[] evidence) {
     return new String(evidence, 0, Math.min(evidence.length, HEAD), ISO_8859_1).contains(format);
   }
@@ -97,7 +97,7 @@ final class Evidence {
         in -> in.readNBytes(HEAD)));
   }
 
-  /** What reads a file. */
+  /** Parses a file. */
   @FunctionalInterface
   interface Reading<T, E extends Exception> {
     T read(InputStream file) throws IOException, CommandException, E;
@@ -109,11 +109,11 @@ final class Evidence {
       byte[] bytes = in.readNBytes(MAX_FILE + 1);
       if (bytes.length <= MAX_FILE)
         return bytes;
-      throw CommandException.usage("the file '" + name + "' is longer than " + MAX_FILE + " bytes.");
+      throw CommandException.usage("the file '" + name + "' is larger than the limit of " + MAX_FILE + " bytes.");
     });
   }
 
-  /** What {@code reading} makes of a file. */
+  /** Opens a file and applies {@code reading} to it. */
   static <T, E extends Exception> T reading(String name, Reading<T, E> reading) throws CommandException, E {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(Path.of(name)))) {
       return reading.read(in);

@@ -43,7 +43,7 @@ public final class Gaps implements Consumer<AuditGap> {
     return report(console);
   }
 
-  /** Reports on standard error alone; gives the exit code. */
+  /** Reports only on standard error, and returns the exit code. */
   int report(Console console) {
     all().forEach(gap -> console.notice("incomplete: " + gap.message()));
     return isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;

@@ -18,20 +18,20 @@ import io.spike.client.audit.VerifierKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes all that answers a query into a file, with the whole span of the log that it covers. */
+/** Writes a query's results to a file, with a proof of the whole log range that the query covers. */
 final class ProvenSearch {
 
   /** Of a file. */
   private static final int MAX_ENTRIES = 1000;
-  /** Of what the log has no record of, there is none to name. */
+  /** The outcome of placeholders for missing records, which a proof cannot refer to. */
   private static final String MISSING = "missing";
 
   private ProvenSearch() {}
 
   /**
-   * Finds all records, and proves them.
+   * Finds all matching records and writes their proof.
    *
-   * @param gaps is given what the result leaves out
+   * @param gaps collects omissions from the result
    * @return the records, newest first
    */
   static List<AuditRecord> write(SpikeClient client, AuditQuery query, Gaps gaps, Cosigning witness, String file,
@@ -44,7 +44,7 @@ final class ProvenSearch {
     List<AuditRecord> records = new ArrayList<>(page.records());
     if (!page.next().isEmpty())
       audit.query(query.after(page.next()), records::add);
-    // What came before a time may have reached the log behind it.
+    // A record can reach the log later than its timestamp.
     for (AuditRecord record : records) {
       first = Math.min(first, record.position().sequence());
       last = Math.max(last, record.position().sequence());
@@ -67,10 +67,10 @@ final class ProvenSearch {
     Evidence.write(file, findings, console);
     if (undecided > 0)
       console.notice("'spike audit verify' will exit with " + ExitCode.INCOMPLETE + ": it cannot decide whether "
-          + undecided + " other records match, since the log has the request ids of writes only blinded");
+          + undecided + " other records match, because the log stores the request IDs of writes only in blinded form");
     if (query.until() != null)
-      console.notice("what a node answered right before --until may be on record behind the entries in the file:"
-          + " a later --until has that, too");
+      console.notice("accesses just before --until may be recorded after the entries in the file; use a later "
+          + "--until to include them");
     return records;
   }
 
@@ -90,16 +90,17 @@ final class ProvenSearch {
       throw new CommandException(ExitCode.VERIFICATION_FAILED, "The result cannot be proven: " + e.getMessage() + ". "
           + (query.policy().contains("/")
               ? "A proof cannot tell a tenant's policy from a system policy of the same name: use --tenant with the plain name."
-              : "Retry once all nodes run this version, or prove the entries with 'spike audit prove FIRST LAST'."));
+              : "Retry after all nodes are upgraded to this version, or prove the entries with 'spike audit "
+                  + "prove FIRST LAST'."));
     }
   }
 
   private static void requireFew(long first, long last) throws CommandException {
     if (last < first)
-      throw CommandException.usage("the query covers no entry of the log, so there is nothing to prove: widen it.");
+      throw CommandException.usage("the query covers no log entries, so there is nothing to prove; widen its range.");
     if (last - first >= MAX_ENTRIES)
-      throw CommandException.usage("the query covers " + (last - first + 1) + " entries of the log, " + first + " to "
-          + last + ", and a file proves " + MAX_ENTRIES
-          + " at most: narrow it with --since and --until, or with --from and --to.");
+      throw CommandException.usage("the query covers " + (last - first + 1) + " log entries (" + first + " to " + last
+          + "), but a proof is limited to " + MAX_ENTRIES
+          + "; narrow it with --since and --until, or with --from and --to.");
   }
 }

@@ -20,10 +20,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prints rows as they come, in the form that was asked for: a table, which shows some of the columns, or a JSON object, a YAML mapping or a
- * line of CSV for each row, with all of them.
- */
+/** Prints rows as a table with selected columns, or streams them with all columns as JSON, YAML or CSV. */
 final class Rows {
 
   private static final String CSV = "--csv";
@@ -55,13 +52,13 @@ final class Rows {
 
   /** Declares {@code -f} and {@code --csv}. */
   static Command addTo(Command command) {
-    return Format.addTo(command).with(Flag.toggle("print comma-separated values", CSV));
+    return Format.addTo(command).with(Flag.toggle("print the results as CSV", CSV));
   }
 
   static Format format(Parsed parsed) throws CommandException {
     Format format = Format.of(parsed);
     if (parsed.has(CSV) && format != Format.HUMAN)
-      throw CommandException.usage(CSV + " does not go with another format.");
+      throw CommandException.usage(CSV + " cannot be used with another output format.");
     return parsed.has(CSV) ? Format.CSV : format;
   }
 
@@ -94,9 +91,9 @@ final class Rows {
   }
 
   /**
-   * Ends: a table is as wide as its widest row.
+   * Finishes the output; a table is printed only now.
    *
-   * @param none what a person is told where a complete result has no row
+   * @param none the hint for a complete result without rows
    * @return the exit code
    */
   int end(Console console, String none, Gaps gaps) {
@@ -109,7 +106,7 @@ final class Rows {
     return exitCode;
   }
 
-  /** Prints a gap behind the rows, so that parsers of the form still read the whole output. */
+  /** Prints a gap after the rows, keeping the output parseable. */
   static void printGap(PrintStream out, Format format, int columns, AuditGap gap) {
     switch (format) {
       case HUMAN -> out.println("INCOMPLETE: " + gap.reason() + (gap.tenant().isEmpty() ? "" : " " + gap.tenant()));

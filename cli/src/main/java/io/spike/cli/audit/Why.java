@@ -27,9 +27,10 @@ public final class Why extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Format.addTo(Command.named("why", "<reference>", "Tells why somebody was denied something.",
-        "The reference is what the denied command printed, the id of its request. Tells the rule, the policies that came",
-        "nearest with who wrote them, and the change that took the access away."));
+    return Format.addTo(Command.named("why", "<reference>", "Explain why a request was denied.",
+        "The reference is the request ID that the denied command printed. Shows the rule that applied, the",
+        "closest policies and their authors, and the change that revoked access." + "\n\nExample:"
+            + "\n  spike why REQUEST_ID"));
   }
 
   @Override
@@ -37,7 +38,7 @@ public final class Why extends ClusterVerb {
     String reference = parsed.arguments(1, 1).getFirst();
     Format format = Format.of(parsed);
     if (format == Format.YAML)
-      throw CommandException.usage("reasons are not available as YAML, but as JSON.");
+      throw CommandException.usage("this command does not support YAML; use -f json.");
     return client -> {
       Gaps gaps = new Gaps();
       WhyAnswer answer;
@@ -65,7 +66,7 @@ public final class Why extends ClusterVerb {
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         throw new CommandException(ExitCode.NOT_FOUND, "No denial with the reference '" + reference
-            + "' is on record by itself: above ten a second from one caller, most lose their request ID.");
+            + "' was found. Above ten denials per second from one caller, most are recorded without their request ID.");
       throw e;
     }
   }
@@ -76,16 +77,17 @@ public final class Why extends ClusterVerb {
     out.println("  at " + answer.position() + ", " + answer.time().truncatedTo(ChronoUnit.SECONDS));
     out.println("  because " + answer.rule());
     if (answer.count() > 1)
-      out.print("  the last of " + answer.count() + " denials that are counted together\n");
+      out.print("  the last of " + answer.count() + " denials counted in one record\n");
     WhyAnswer.Lost lost = answer.lost();
     if (lost != null)
-      out.print("Lost: policy " + lost.policy() + " version " + lost.version() + " allowed it, until it was "
+      out.print("Revoked: policy " + lost.policy() + " version " + lost.version() + " allowed it until it was "
           + lost.change() + "\n  at " + lost.position() + ", " + lost.time().truncatedTo(ChronoUnit.SECONDS) + ", by "
           + lost.author() + "\n");
-    answer.near().forEach(near -> out.print("Near: policy " + near.policy() + " version " + near.version() + " "
-        + near.missing() + "\n  it is about " + near.pathPattern() + " and " + near.spiffeIdPattern()
-        + "\n  written at " + near.position() + " by " + near.author() + "\n"));
+    answer.near()
+        .forEach(near -> out.print("Close match: policy " + near.policy() + " version " + near.version() + " "
+            + near.missing() + "\n  it applies to " + near.pathPattern() + " and " + near.spiffeIdPattern()
+            + "\n  written at " + near.position() + " by " + near.author() + "\n"));
     if (answer.allowedNow())
-      out.print("Now it is allowed.\n");
+      out.print("The request would now be allowed.\n");
   }
 }

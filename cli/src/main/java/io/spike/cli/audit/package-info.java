@@ -1,4 +1,4 @@
-/** {@code spike audit}: the log's signed heads, proofs of its entries, and their verification without a server. */
+/** {@code spike audit}: queries, checkpoints, proofs and offline verification. */
 @NullMarked
 package io.spike.cli.audit;
 

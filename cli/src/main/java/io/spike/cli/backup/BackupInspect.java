@@ -9,14 +9,15 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import io.spike.store.backup.Backup;
 
-/** {@code spike operator backup inspect}: connects to nothing. */
+/** {@code spike operator backup inspect}: works offline. */
 public final class BackupInspect implements Verb {
 
   @Override
   public Command command() {
     return Format.addTo(Command.named("inspect", "<file>",
-        "Verifies a backup offline, and tells whose it is and what opens it.",
-        "All of it is read against its checksums, its Merkle tree and its signature. Ends with 8 when it is not whole."));
+        "Verify a backup offline, and show its cluster and the recovery shards it needs.",
+        "Checks all checksums, the Merkle tree and the signature. Exits with 8 if the backup is damaged."
+            + "\n\nExample:" + "\n  spike operator backup inspect spike.backup"));
   }
 
   @Override

@@ -30,11 +30,13 @@ public final class BackupRestore extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("restore", "<file>", "Fills an empty cluster from a backup, for the role 'restore' alone.",
-        "The cluster runs, and was never bootstrapped. It may have other nodes, Keepers and shards than the one that the backup",
-        "is of. 'spike operator restore' then takes the recovery shards that open it. Interrupted, it goes on when it is repeated.")
-        .with(Flag.value("POSITION", "leave out what was written behind this position, such as 1.4711", TO))
-        .with(Flag.toggle("take a backup that no key signed, as 'spike operator raft recover' writes it", UNSIGNED));
+    return Command.named("restore", "<file>", "Restore a backup into an empty cluster. Requires the 'restore' role.",
+        "The cluster must be running and not bootstrapped. Its nodes, Keepers and shards may differ from the",
+        "original's. Afterwards, submit the backup's recovery shards with 'spike operator restore'.\n"
+            + "If the restore is interrupted, run it again to resume." + "\n\nExample:"
+            + "\n  spike operator backup restore spike.backup")
+        .with(Flag.value("POSITION", "restore only up to this log position, such as 1.4711", TO))
+        .with(Flag.toggle("accept an unsigned backup, such as one from 'spike operator raft recover'", UNSIGNED));
   }
 
   @Override
@@ -49,7 +51,7 @@ public final class BackupRestore extends ClusterVerb {
     Backup backup = BackupText.read(name, console);
     if (!backup.signed() && !parsed.has(UNSIGNED)) {
       throw CommandException
-          .usage("nobody signed this backup: where you know where it comes from, add " + UNSIGNED + ".");
+          .usage("this backup is not signed; if you trust its source, add " + UNSIGNED + ".");
     }
     return client -> {
       if (to == null) {
@@ -58,9 +60,9 @@ public final class BackupRestore extends ClusterVerb {
         sendEarlier(client, name, backup, to, console);
       }
       console.out()
-          .print("The cluster goes on from position " + (to == null ? backup.position().toString() : to.toString())
-              + ". Its recovery shards open it: " + BackupText.shards(backup.cluster())
-              + ".\nRun 'spike operator restore' with each.\n");
+          .print("The cluster is restored to position " + (to == null ? backup.position().toString() : to.toString())
+              + ". Recovery shards needed to unseal it: " + BackupText.shards(backup.cluster())
+              + ".\nRun 'spike operator restore' once for each shard.\n");
       return ExitCode.OK;
     };
   }
@@ -82,7 +84,7 @@ public final class BackupRestore extends ClusterVerb {
       throws CommandException {
     if (!backup.cluster().keeps(to.epoch(), to.sequence())) {
       throw CommandException
-          .usage(TO + ": " + to + " is no position of this backup, which ends at " + backup.position() + ".");
+          .usage(TO + ": position " + to + " is not in this backup, which ends at " + backup.position() + ".");
     }
     Path file = console.directory().resolve(name).toAbsolutePath();
     Path scratch = file.resolveSibling("." + file.getFileName() + "." + UUID.randomUUID());
@@ -97,7 +99,7 @@ public final class BackupRestore extends ClusterVerb {
       throw CommandException.usage(TO + ": " + e.getMessage() + ".");
     } catch (IOException e) {
       throw new CommandException(ExitCode.USAGE,
-          "no earlier position can be made of the backup: " + e.getMessage() + ".");
+          "cannot replay the backup to an earlier position: " + e.getMessage() + ".");
     } finally {
       delete(scratch);
     }

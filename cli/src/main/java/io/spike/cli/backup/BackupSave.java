@@ -21,8 +21,9 @@ public final class BackupSave extends ClusterVerb {
   @Override
   protected Command declare() {
     return Command.named("save", "<file>",
-        "Writes everything that the cluster holds into one file, encrypted as it is there.",
-        "The file opens nothing without recovery shards. It is readable for its owner alone, and there once it is whole.");
+        "Save an encrypted backup of the whole cluster to a file.",
+        "The backup cannot be decrypted without recovery shards. The file is readable only by its owner and\n"
+            + "appears only when it is complete." + "\n\nExample:" + "\n  spike operator backup save spike.backup");
   }
 
   @Override

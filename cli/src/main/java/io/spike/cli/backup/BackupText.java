@@ -21,14 +21,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Reads backups, and puts in words what they say. */
+/** Reads backups and prints their summary. */
 final class BackupText {
 
   private static final int BUFFER = 256 * 1024;
 
   private BackupText() {}
 
-  /** Reads all of a file, to its end; ends with {@link ExitCode#VERIFICATION_FAILED} where it is not what was written. */
+  /** Reads and verifies a whole backup; fails with {@link ExitCode#VERIFICATION_FAILED} if it is damaged. */
   static Backup read(String name, Console console) throws CommandException {
     return read(name, console, "verifying the backup", (_, _) -> {});
   }
@@ -41,7 +41,7 @@ final class BackupText {
       return BackupFile.read(in, reader);
     } catch (DamagedException e) {
       throw new CommandException(ExitCode.VERIFICATION_FAILED,
-          "the backup '" + name + "' is not good: " + e.getMessage() + ".");
+          "the backup '" + name + "' failed verification: " + e.getMessage() + ".");
     } catch (IOException | InvalidPathException e) {
       throw CommandException.usage("the backup '" + name + "' cannot be read: " + e.getMessage() + ".");
     }
@@ -72,7 +72,7 @@ final class BackupText {
     lines.put("Time", time(backup));
     lines.put("Shards", shards(backup.cluster()));
     lines.put("Log key", backup.key());
-    lines.put("Signed", backup.signed() ? "all of it" : "entries up to " + backup.signedUpTo() + " alone");
+    lines.put("Signed", backup.signed() ? "all entries" : "only entries up to " + backup.signedUpTo());
     lines.put("SHA-256", HexFormat.of().formatHex(backup.hash()));
     return lines;
   }

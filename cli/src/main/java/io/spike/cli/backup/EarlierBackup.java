@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Makes a backup of an earlier position. A class of its own, since this one alone needs the store's classes to be loaded, and help
- * and completion load every command.
+ * Rewrites a backup to end at an earlier position. Separate so that help and completion do not load the store's
+ * classes.
  */
 final class EarlierBackup {
 

@@ -16,7 +16,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 
-/** {@code spike operator raft recover}: connects to nothing. */
+/** {@code spike operator raft recover}: works offline. */
 public final class RaftRecover implements Verb {
 
   private static final String DATA = "--data-dir";
@@ -24,10 +24,12 @@ public final class RaftRecover implements Verb {
   @Override
   public Command command() {
     return Command.named("recover", "<file>",
-        "After the loss of a majority: writes all that a surviving node holds into a backup.",
-        "Run it on the machine of each node that is left, with the node stopped. It changes nothing there, and tells how far the",
-        "node's log goes and what may be missing. 'spike operator backup restore --unsigned' has a new cluster go on from the file.")
-        .with(Flag.value("DIR", "the node's data directory (SPIKE_NEXUS_DATA_DIR)", DATA));
+        "Write a surviving node's data to a backup after a loss of quorum.",
+        "Stop each surviving node and run this on its machine. It reports where the node's log ends and what",
+        "may be missing, and does not modify the node's data. Then restore the file into a new cluster with\n"
+            + "'spike operator backup restore --unsigned'." + "\n\nExample:"
+            + "\n  spike operator raft recover nexus-1.backup --data-dir /var/lib/spike")
+        .with(Flag.value("DIR", "the node's data directory (env: SPIKE_NEXUS_DATA_DIR)", DATA));
   }
 
   @Override
@@ -35,7 +37,7 @@ public final class RaftRecover implements Verb {
     String name = parsed.arguments(1, 1).getFirst();
     String data = parsed.value(DATA, console.variable("SPIKE_NEXUS_DATA_DIR"));
     if (data.isEmpty())
-      throw CommandException.usage("name the node's data directory with " + DATA + ".");
+      throw CommandException.usage("specify the node's data directory with " + DATA + ".");
     SurvivingLog log;
     try (Target file = Target.of(name, console)) {
       log = write(console.directory().resolve(data), file);
@@ -48,13 +50,13 @@ public final class RaftRecover implements Verb {
     console.out().print(
         """
 
-            The node's Raft log ends with term %d, index %d. Where more nodes are left, go on from the file with the highest term, and of
-            equal terms the highest index: it has what the others have.
-            %d entries came from that log alone, not from the node's store: kept, whether a majority had them or not.
-            May be missing: what other nodes acknowledged after %s. Its positions, beyond %s, will be answered with position_lost.
+            The node's Raft log ends at term %d, index %d. If several nodes survived, use the backup with the highest term, then the
+            highest index: it contains everything in the others.
+            %d entries came from the Raft log rather than the node's store. They are kept even if a quorum never had them.
+            Possibly lost: writes that other nodes acknowledged after %s. Requests for positions after %s will fail with position_lost.
 
-            To go on: set the data directories of all nodes aside, the lost ones' for good; start the nodes that are left, or new ones,
-            with empty ones and a new SPIKE_NEXUS_CLUSTER; then 'spike operator backup restore --unsigned %s'.
+            Next steps: move the data directories of all nodes aside, and never reuse those of the lost nodes. Start the surviving or new
+            nodes with empty data directories and a new SPIKE_NEXUS_CLUSTER. Then run 'spike operator backup restore --unsigned %s'.
             """
             .formatted(log.term(), log.index(), log.found(), Instant.ofEpochSecond(0, backup.time()), backup.position(),
                 name));

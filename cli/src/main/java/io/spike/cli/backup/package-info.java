@@ -1,4 +1,4 @@
-/** Backups of a whole cluster. Runs on the long class path, since it reads what the store writes. */
+/** Cluster backups. These commands need the full class path, because they read the store's formats. */
 @NullMarked
 package io.spike.cli.backup;
 

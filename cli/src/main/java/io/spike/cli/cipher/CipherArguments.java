@@ -5,11 +5,13 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.util.Base64;
 
-/** What both cipher commands take. */
+/** Flags shared by the cipher commands. */
 final class CipherArguments {
 
-  static final Flag ALGORITHM_FLAG = Flag.value("NAME", "taken and ignored, as by SPIKE: it is always AES-256-GCM",
-      "--algorithm").orEmpty();
+  static final Flag ALGORITHM_FLAG = Flag
+      .value("NAME", "ignored, for compatibility with SPIKE; the algorithm is always AES-256-GCM",
+          "--algorithm")
+      .orEmpty();
 
   private CipherArguments() {}
 
@@ -22,7 +24,7 @@ final class CipherArguments {
     try {
       return Base64.getDecoder().decode(parsed.value(flag, ""));
     } catch (IllegalArgumentException _) {
-      throw CommandException.usage(flag + " is not base64.");
+      throw CommandException.usage(flag + " is not valid base64.");
     }
   }
 }

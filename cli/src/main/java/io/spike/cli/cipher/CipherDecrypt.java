@@ -30,11 +30,13 @@ public final class CipherDecrypt extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return CipherFiles.addTo(Command.named("decrypt", "", "Decrypts what 'spike cipher encrypt' made.",
-        "Writes nothing at all unless the whole blob is found to be as it was encrypted.")
-        .with(Flag.value("N", "of the format, with " + NONCE + " and " + CIPHERTEXT + " (default: 1)", VERSION))
-        .with(Flag.value("BASE64", "12 bytes", NONCE))
-        .with(Flag.value("BASE64", "decrypt this instead of a blob", CIPHERTEXT))
+    return CipherFiles.addTo(Command.named("decrypt", "", "Decrypt the output of 'spike cipher encrypt'.",
+        "Writes no output unless the whole input passes its integrity check." + "\n\nExample:"
+            + "\n  spike cipher decrypt -f encrypted.bin -o plain.bin")
+        .with(Flag.value("N", "ciphertext format version, used with " + NONCE + " and " + CIPHERTEXT + " (default: 1)",
+            VERSION))
+        .with(Flag.value("BASE64", "the 12-byte nonce of the ciphertext", NONCE))
+        .with(Flag.value("BASE64", "ciphertext to decrypt, instead of a file or standard input", CIPHERTEXT))
         .with(CipherArguments.ALGORITHM_FLAG));
   }
 
@@ -58,7 +60,7 @@ public final class CipherDecrypt extends ClusterVerb {
     throw CommandException.usage(VERSION + ": '" + text + "' is not a number from 0 to 255.");
   }
 
-  /** SPIKE answers 500 to what does not open in this mode, which is no failure of the server. */
+  /** In this mode SPIKE responds 500 to a ciphertext that does not decrypt, which is not a server failure. */
   private static byte[] decrypted(SpikeClient client, DecryptRequest request) throws CommandException {
     try {
       return client.decrypt(request);

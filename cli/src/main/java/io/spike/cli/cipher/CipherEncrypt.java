@@ -24,9 +24,11 @@ public final class CipherEncrypt extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return CipherFiles.addTo(Command.named("encrypt", "", "Encrypts a file or standard input under your tenant's key.",
-        "The result is a blob of bytes that 'spike cipher decrypt' takes, and is stored nowhere.")
-        .with(Flag.value("BASE64", "encrypt this instead; others can see it on the command line", PLAINTEXT).orEmpty())
+    return CipherFiles.addTo(Command.named("encrypt", "", "Encrypt a file or standard input with your tenant's key.",
+        "The output is binary and is not stored in the cluster. Decrypt it with 'spike cipher decrypt'."
+            + "\n\nExample:" + "\n  spike cipher encrypt -f plain.bin -o encrypted.bin")
+        .with(Flag.value("BASE64", "data to encrypt, instead of a file or standard input; visible to other processes",
+            PLAINTEXT).orEmpty())
         .with(CipherArguments.ALGORITHM_FLAG));
   }
 
@@ -51,7 +53,7 @@ public final class CipherEncrypt extends ClusterVerb {
     };
   }
 
-  /** SPIKE prints the ciphertext alone, which nothing can decrypt; ours is the same blob in both modes. */
+  /** SPIKE prints only the ciphertext, which cannot be decrypted. We print the full blob in both modes. */
   private static byte[] blob(EncryptAnswer answer) {
     ByteArrayOutputStream blob = new ByteArrayOutputStream();
     blob.write(answer.version());

@@ -21,14 +21,14 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Where the cipher commands read from and write to: files, or standard input and output, some of it in memory at a time. */
+/** Streaming input and output of the cipher commands. */
 final class CipherFiles {
 
   static final String FILE = "--file";
   static final String OUT = "--out";
 
   private static final long MAX = (long) Limits.MAX_CIPHER_BYTES + CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES;
-  /** What comes from a pipe is kept up to this size, so that another node can be tried. */
+  /** Piped input up to this size is buffered, so that the request can be retried on another node. */
   private static final int KEPT = 1024 * 1024;
   /** Inputs up to this size are sent too quickly for a progress line. */
   private static final int QUICK_BYTES = 256 * 1024;
@@ -36,8 +36,8 @@ final class CipherFiles {
   private CipherFiles() {}
 
   static Command addTo(Command command) {
-    return command.with(Flag.value("FILE", "read it instead of standard input", "-f", FILE))
-        .with(Flag.value("FILE", "write it, readable for its owner alone, instead of standard output", "-o", OUT));
+    return command.with(Flag.value("FILE", "input file (default: standard input)", "-f", FILE))
+        .with(Flag.value("FILE", "output file, readable only by its owner (default: standard output)", "-o", OUT));
   }
 
   /** Does the work of a command. */
@@ -46,7 +46,7 @@ final class CipherFiles {
     void pass(Upload upload, OutputStream answer) throws IOException;
   }
 
-  /** What there is to send. */
+  /** The input to upload. */
   static Upload source(Parsed parsed, Console console) throws CommandException {
     String name = parsed.value(FILE, "");
     if (name.isEmpty())
@@ -57,8 +57,8 @@ final class CipherFiles {
         return pipe(Files.newInputStream(file), "the file '" + name + "'", console);
       long length = Files.size(file);
       if (length > MAX) {
-        throw CommandException.usage("the input is longer than " + Limits.MAX_CIPHER_BYTES
-            + " bytes, which is more than any server takes at a time.");
+        throw CommandException.usage(
+            "the input is larger than the limit of " + Limits.MAX_CIPHER_BYTES + " bytes per request; split it.");
       }
       return new Upload(() -> withProgress(Files.newInputStream(file), length, console), length, true);
     } catch (NoSuchFileException _) {
@@ -86,7 +86,7 @@ final class CipherFiles {
     }
   }
 
-  /** Sends what there is and writes all of the answer, or leaves no file. */
+  /** Uploads the input and writes the response. Leaves no file on failure. */
   static int pass(Upload upload, Parsed parsed, Console console, Work work) throws CommandException {
     try (Target target = Target.of(parsed.value(OUT, ""), console)) {
       work.pass(upload, target);
@@ -97,7 +97,7 @@ final class CipherFiles {
     }
   }
 
-  /** Writes what is in memory. */
+  /** Writes these bytes to the output. */
   static int write(Parsed parsed, Console console, byte[] bytes) throws CommandException {
     return pass(new Upload(InputStream::nullInputStream, 0, true), parsed, console, (_, answer) -> answer.write(bytes));
   }

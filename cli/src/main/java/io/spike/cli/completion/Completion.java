@@ -9,12 +9,12 @@ import java.util.List;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 
-/** {@code spike completion}: a script that teaches a shell our commands, flags and the values of some flags. */
+/** {@code spike completion}: prints a script that completes commands, flags and some flag values. */
 public final class Completion implements Verb {
 
   @Override
   public Command command() {
-    return Command.named("completion", "bash|zsh|fish", "Prints a completion script for a shell.",
+    return Command.named("completion", "bash|zsh|fish", "Print a shell completion script.",
         "bash:  source <(spike completion bash)", "zsh:   source <(spike completion zsh)",
         "fish:  spike completion fish | source");
   }
@@ -27,7 +27,7 @@ public final class Completion implements Verb {
       case "bash" -> BashScript.of(nodes);
       case "zsh" -> ZshScript.of(nodes);
       case "fish" -> FishScript.of(nodes);
-      default -> throw CommandException.usage("unknown shell '" + shell + "'; there is bash, zsh and fish.");
+      default -> throw CommandException.usage("unknown shell '" + shell + "'; use bash, zsh or fish.");
     });
     return ExitCode.OK;
   }

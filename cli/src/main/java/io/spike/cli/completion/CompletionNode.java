@@ -6,15 +6,15 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 
 /**
- * What can follow one command.
+ * The completions after one command.
  *
- * @param path the words before, without {@code spike}; empty for the top
- * @param words the next commands, or what an argument may be
+ * @param path the preceding words, without {@code spike}; empty at the top level
+ * @param words subcommands or argument choices
  * @param flags its flags
  */
 record CompletionNode(String path, List<Word> words, List<Flag> flags) {
 
-  /** A word and what it is for. */
+  /** A completion and its description. */
   record Word(String text, String summary) {}
 
   /** All nodes of a tree, parents first. */

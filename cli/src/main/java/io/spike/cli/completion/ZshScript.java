@@ -4,7 +4,7 @@ import io.spike.cli.line.Flag;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Completion for zsh, by its {@code compadd} alone. */
+/** Completion for zsh, using only {@code compadd}. */
 final class ZshScript {
 
   private ZshScript() {}

@@ -23,7 +23,7 @@ final class DotenvValue {
 
   private DotenvValue() {}
 
-  /** What follows {@code KEY=}; empty if no form is safe. */
+  /** The text after {@code KEY=}; empty if no quoting is safe. */
   static Optional<String> of(String value) {
     if (EXPANDED.matcher(value).find())
       return Optional.empty();

@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code .env} files as people save them. Shells, Docker and the libraries of many languages read them, each a little
- * differently: where they agree, or all but one do, that is what a line means; else it is refused with its number. Nothing of a
- * line is repeated, since it may be a secret.
+ * Parses {@code .env} files. Shells, Docker and dotenv libraries differ in details: syntax on which all, or all but
+ * one, agree is accepted, and anything else is rejected. Errors give the line number but never its text, which may be
+ * secret.
  */
 public final class EnvFile {
 
@@ -25,7 +25,7 @@ public final class EnvFile {
   private static final Pattern FALLBACK = Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)(:?)-(.*)");
   private static final Pattern COMMAND = Pattern.compile("\\$\\(|`[^`]*`");
   private static final Pattern COMMENT = Pattern.compile("(?:^|[ \\t])#.*");
-  private static final String SINGLE_QUOTES = "; in single quotes it is taken as it is";
+  private static final String SINGLE_QUOTES = "; use single quotes for a literal value";
 
   private final String name;
   private final Consumer<String> notices;
@@ -47,10 +47,10 @@ public final class EnvFile {
   }
 
   /**
-   * All keys and values, UTF-8, in the file's order; at least one.
+   * Returns at least one key and its UTF-8 value, in file order.
    *
    * @param name of the file, {@code -} for standard input
-   * @throws CommandException with the line and what is wrong with it
+   * @throws CommandException with the line number and the cause
    */
   public static Map<String, byte[]> read(String name, Console console) throws CommandException {
     Map<String, byte[]> bytes = new LinkedHashMap<>();
@@ -86,7 +86,7 @@ public final class EnvFile {
       }
     }
     if (values.isEmpty())
-      throw CommandException.usage(name + ": has no line of the form KEY=value.");
+      throw CommandException.usage(name + ": contains no KEY=value lines.");
     return values;
   }
 
@@ -98,7 +98,7 @@ public final class EnvFile {
     }
     Matcher head = HEAD.matcher(text).region(at, lineEnd());
     if (!head.lookingAt())
-      throw fault(begin, "is not of the form KEY=value");
+      throw fault(begin, "expected KEY=value");
     String key = head.group(1);
     String invalid = Validation.keyName(key);
     if (invalid != null)
@@ -109,10 +109,10 @@ public final class EnvFile {
     }
     String value = text.startsWith("`", at) ? backticked() : isQuote(at) ? quoted() : unquoted(at > head.end());
     if (value.indexOf('\0') >= 0)
-      throw fault(begin, "has a NUL character");
+      throw fault(begin, "the value contains a NUL character");
     Integer before = lines.put(key, line);
     if (before != null && !value.equals(values.get(key)))
-      notices.accept(name + ": line " + line + " replaces the value that line " + before + " gives " + key);
+      notices.accept(name + ": line " + line + " overrides the value from line " + before + " for " + key);
     values.put(key, value);
   }
 
@@ -130,16 +130,16 @@ public final class EnvFile {
     at = lineEnd();
     String value = text.substring(begin, at);
     Matcher comment = COMMENT.matcher(value);
-    // Behind a space a '#' begins a comment; right behind the '=' it is a colour, or a password.
+    // A '#' after a space starts a comment; directly after '=' it is part of the value.
     for (int from = spaceBefore ? 0 : 1; from <= value.length() && comment.find(from);) {
       value = value.substring(0, comment.start());
       break;
     }
     value = value.strip();
     if (!value.isEmpty() && "“”‘’„".indexOf(value.charAt(0)) >= 0)
-      throw fault(begin, "begins with a typographic quote; write ' or \"");
+      throw fault(begin, "the value starts with a typographic quote; use ' or \"");
     if (value.startsWith("-----BEGIN ") && !value.contains("-----END "))
-      throw fault(begin, "a value of several lines needs quotes around it");
+      throw fault(begin, "a multi-line value must be quoted");
     return withReferences(value, begin);
   }
 
@@ -166,7 +166,7 @@ public final class EnvFile {
     int begin = at;
     int end = text.indexOf('`', begin + 1);
     if (end < 0)
-      throw fault(begin, "has a quote that does not end");
+      throw fault(begin, "missing closing quote");
     at = end + 1;
     return afterClosingQuote(text.substring(begin + 1, end));
   }
@@ -174,7 +174,7 @@ public final class EnvFile {
   private String afterClosingQuote(String value) throws CommandException {
     String rest = text.substring(at, lineEnd());
     if (!rest.matches("(?s);?\\s*(\\s#.*)?"))
-      throw fault(at, "has text behind the closing quote");
+      throw fault(at, "unexpected text after the closing quote");
     at = lineEnd();
     return windows ? value.replace("\r\n", "\n") : value;
   }
@@ -183,7 +183,7 @@ public final class EnvFile {
     while (true) {
       int quote = text.indexOf('\'', at);
       if (quote < 0)
-        throw fault(begin, "has a quote that does not end");
+        throw fault(begin, "missing closing quote");
       value.append(text, at, quote);
       boolean escaped = quote > at && text.charAt(quote - 1) == '\\' && !endsAt(quote + 1);
       at = quote + 1;
@@ -193,7 +193,7 @@ public final class EnvFile {
     }
   }
 
-  /** Whether what a shell would allow there follows a quote, so that it is the closing one even behind a backslash. */
+  /** Whether the text here can follow a closing quote in a shell, so that the quote closes even after a backslash. */
   private boolean endsAt(int position) {
     return position == text.length() || Character.isWhitespace(text.charAt(position)) || isQuote(position)
         || text.charAt(position) == ';' || text.startsWith("\\'", position);
@@ -218,7 +218,7 @@ public final class EnvFile {
       }
     }
     if (at == text.length())
-      throw fault(begin, "has a quote that does not end");
+      throw fault(begin, "missing closing quote");
     at++;
     value.append(withReferences(part.toString(), begin));
   }
@@ -226,7 +226,7 @@ public final class EnvFile {
   /** Expands {@code ${KEY}} from earlier lines. A bare {@code $KEY} is text, as in Node's and Python's dotenv: passwords contain it. */
   private String withReferences(String value, int position) throws CommandException {
     if (COMMAND.matcher(value).find())
-      throw fault(position, "has what a shell would run as a command" + SINGLE_QUOTES);
+      throw fault(position, "command substitution is not supported" + SINGLE_QUOTES);
     Matcher reference = REFERENCE.matcher(value);
     StringBuilder result = new StringBuilder();
     while (reference.find()) {
@@ -241,7 +241,7 @@ public final class EnvFile {
       if (fallback.matches() && (known == null || (known.isEmpty() && !fallback.group(2).isEmpty())))
         known = fallback.group(3);
       if (known == null)
-        throw fault(position, "refers by ${...} to what no line before it gives" + SINGLE_QUOTES);
+        throw fault(position, "${...} refers to a key that no earlier line defines" + SINGLE_QUOTES);
       reference.appendReplacement(result, Matcher.quoteReplacement(known));
     }
     return reference.appendTail(result).toString();

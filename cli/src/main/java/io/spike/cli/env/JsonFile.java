@@ -18,16 +18,16 @@ public final class JsonFile {
   private JsonFile() {}
 
   /**
-   * All keys and values, UTF-8, in the file's order. Numbers, true and false are their text.
+   * Returns the keys and UTF-8 values in file order. Numbers and booleans become strings.
    *
    * @param name of the file, {@code -} for standard input
-   * @throws CommandException with what is wrong with it; nothing of a value is repeated
+   * @throws CommandException with the cause, never quoting a value
    */
   public static Map<String, byte[]> read(String name, Console console) throws CommandException {
     byte[] text = Utf8.encode(TextFile.read(name, console));
     try (RawJson json = RawJson.parse(text)) {
       if (!json.isObject())
-        throw CommandException.usage(name + ": is no JSON object of keys and values.");
+        throw CommandException.usage(name + ": expected a JSON object of keys and values.");
       Optional<String> conflict = json.conflictingName();
       if (conflict.isPresent())
         throw CommandException
@@ -41,13 +41,13 @@ public final class JsonFile {
           throw CommandException.usage(name + ": " + invalid + ".");
         if (value.isObject() || value.isArray() || value.isNull())
           throw CommandException.usage(name + ": the value of '" + key
-              + "' is no text; key=@FILE puts a whole file under one key.");
+              + "' is not a string, number or boolean; use key=@FILE to store a whole file under one key.");
         values.put(key, Utf8.encode(value.text()));
       }
       return values;
     } catch (BadMessageException e) {
       throw CommandException
-          .usage(name + (e.line() > 0 ? ", line " + e.line() : "") + ": is no JSON object of keys and values.");
+          .usage(name + (e.line() > 0 ? ", line " + e.line() : "") + ": expected a JSON object of keys and values.");
     } finally {
       Arrays.fill(text, (byte) 0);
     }

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The program that this process becomes: same process id, standard streams and open files of the caller, so that signals and the
- * exit code are the program's own. Linux only.
+ * Replaces this process with a program through {@code execvp}, keeping the PID, standard streams and inherited file
+ * descriptors. Linux only.
  */
 public final class ProcessExec {
 
@@ -46,7 +46,7 @@ public final class ProcessExec {
 
   private final Set<Integer> inherited;
 
-  /** To be made before anything is opened: what is open by then and not ours goes to the program. */
+  /** Create this before opening any file: descriptors open now that are not the JVM's are passed to the program. */
   public ProcessExec() {
     inherited = new HashSet<>(open());
     inherited.removeIf(ProcessExec::isOurs);
@@ -94,7 +94,7 @@ public final class ProcessExec {
       return failure(command.getFirst(), state.get(JAVA_INT, states.byteOffset(
           MemoryLayout.PathElement.groupElement("errno"))));
     } catch (Throwable e) {
-      throw new IllegalStateException("a function of the C library could not be called", e);
+      throw new IllegalStateException("cannot call a C library function", e);
     }
   }
 
@@ -111,8 +111,8 @@ public final class ProcessExec {
 
   private static CommandException failure(String program, int errno) {
     String reason = switch (errno) {
-      case ENOENT -> "there is no such program";
-      case E2BIG -> "its environment and arguments are longer than this system allows";
+      case ENOENT -> "program not found";
+      case E2BIG -> "its environment and arguments exceed the system's size limit";
       default -> "it is not executable (errno " + errno + ")";
     };
     return new CommandException(errno == ENOENT ? NOT_FOUND : NOT_RUN,
@@ -130,7 +130,7 @@ public final class ProcessExec {
     return open;
   }
 
-  /** Whether the JVM opened it: it closes by itself, or is one of the JVM's files. */
+  /** Whether the descriptor is close-on-exec or one of the JVM's own files. */
   private static boolean isOurs(int descriptor) {
     try {
       String target = Files.readSymbolicLink(OPEN_FILES.resolve(Integer.toString(descriptor))).toString();

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
 import java.util.regex.Pattern;
 
-/** Secrets as variables of the environment. Values are UTF-8 and never have a NUL. Not thread-safe. */
+/** Secrets as environment variables. Values are UTF-8 without NUL. Not thread-safe. */
 public final class Variables implements AutoCloseable {
 
   /** The flag that turns keys into variable names. */
@@ -44,10 +44,10 @@ public final class Variables implements AutoCloseable {
   /** Declares {@code --env-names}. */
   public static Command addTo(Command command) {
     return command
-        .with(Flag.toggle("make names of variables of all keys: tls.crt becomes TLS_CRT", ENV_NAMES));
+        .with(Flag.toggle("convert keys to environment variable names: tls.crt becomes TLS_CRT", ENV_NAMES));
   }
 
-  /** Takes over the values of a secret; those of a key that is there already win, and a line says so. */
+  /** Takes ownership of a secret's values. They override earlier ones with the same name, with a warning. */
   public void add(String path, SecretValues values) throws CommandException {
     secrets.add(values);
     for (String key : values.names()) {
@@ -63,23 +63,23 @@ public final class Variables implements AutoCloseable {
       return;
     for (byte b : value) {
       if (b == 0)
-        throw refused(path, key, "has a NUL character, which no environment can hold");
+        throw refused(path, key, "contains a NUL character, which is not allowed in an environment variable");
     }
     String name = renamed ? renamed(key) : key;
     if (!NAME.matcher(name).matches())
       throw CommandException.usage("the key '" + key + "' of " + path
-          + " is no name of a variable; " + ENV_NAMES + " makes " + renamed(key) + " of it.");
+          + " is not a valid environment variable name; use " + ENV_NAMES + " to convert it to " + renamed(key) + ".");
     Variable before = byName.put(name, new Variable(path, key, value));
     if (before == null)
       return;
     if (before.path.equals(path))
       throw CommandException
-          .usage("the keys '" + before.key + "' and '" + key + "' of " + path + " both become " + name + ".");
-    console.notice(name + " is that of " + path + ", not that of " + before.path);
+          .usage("the keys '" + before.key + "' and '" + key + "' of " + path + " both map to " + name + ".");
+    console.notice(name + " from " + path + " overrides the value from " + before.path);
   }
 
   private static CommandException refused(String path, String key, String reason) {
-    return CommandException.usage("the value of '" + key + "' of " + path + " " + reason + ".");
+    return CommandException.usage("the value of '" + key + "' in " + path + " " + reason + ".");
   }
 
   private static String renamed(String key) {
@@ -93,8 +93,8 @@ public final class Variables implements AutoCloseable {
     for (var entry : byName.entrySet()) {
       Variable variable = entry.getValue();
       if (entry.getKey().length() + variable.value.length + 2 > LONGEST_VARIABLE)
-        throw refused(variable.path, variable.key, "is longer than the " + LONGEST_VARIABLE
-            + " bytes that a variable may have; 'spike secret get -o FILE' writes it into a file");
+        throw refused(variable.path, variable.key, "exceeds the limit of " + LONGEST_VARIABLE
+            + " bytes for an environment variable; write it to a file with 'spike secret get -o FILE'");
       all.put(entry.getKey(), variable.value);
     }
     return all;
@@ -118,8 +118,9 @@ public final class Variables implements AutoCloseable {
       Variable variable = entry.getValue();
       String written = DotenvValue.of(new String(variable.value, StandardCharsets.UTF_8))
           .orElseThrow(
-              () -> refused(variable.path, variable.key, "cannot be written so that dotenv libraries agree on it,"
-                  + " because of its quotes, backslashes or dollar signs; use 'spike run', -f json or -f env"));
+              () -> refused(variable.path, variable.key,
+                  "has quotes, backslashes or dollar signs that dotenv libraries parse differently; use 'spike "
+                      + "run', -f json or -f env"));
       text.append(entry.getKey()).append('=').append(written).append('\n');
     }
     return text.toString().getBytes(StandardCharsets.UTF_8);
@@ -133,14 +134,14 @@ public final class Variables implements AutoCloseable {
       for (byte b : value) {
         if (b == '\n')
           throw refused(variable.path, variable.key,
-              "has several lines, which Docker's files cannot hold; -f env can, for a shell");
+              "has multiple lines, which Docker env files do not support; use -f env with a shell");
       }
       if (value.length > 0 && value[value.length - 1] == '\r')
         throw refused(variable.path, variable.key,
-            "ends with a carriage return, which Docker takes away; -f env keeps it, for a shell");
+            "ends with a carriage return, which Docker strips; use -f env with a shell");
       if (entry.getKey().length() + 1 + value.length >= DOCKER_LINE)
         throw refused(variable.path, variable.key,
-            "is longer than the " + DOCKER_LINE + " bytes that a line of Docker's files may have; -f env has no limit");
+            "exceeds the line limit of " + DOCKER_LINE + " bytes for Docker env files; -f env has no limit");
     }
     return lines(ByteArrayOutputStream::write, "");
   }

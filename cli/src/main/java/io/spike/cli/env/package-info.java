@@ -1,4 +1,4 @@
-/** Secrets as programs take them: files of {@code KEY=value} lines, and the environment. */
+/** Secrets as environment variables and {@code KEY=value} files. */
 @NullMarked
 package io.spike.cli.env;
 

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike audit export}: a process of its own for each sink, so that one that is dead holds up nothing else. */
+/** {@code spike audit export}: one process per sink, so that a failed sink blocks nothing else. */
 public final class AuditExport extends ClusterVerb {
 
   private static final String STATE = "--state";
@@ -29,14 +29,17 @@ public final class AuditExport extends ClusterVerb {
   @Override
   protected Command declare() {
     return SinkOptions.addTo(Command.named("export", "<sink>",
-        "Gives the log to a file, a syslog server or an HTTP endpoint as it grows.",
-        "The sink is a file's name, syslog+tls://host:6514 or https://host/path. It gets what 'spike audit tail' prints, each",
-        "line at least once; the state file keeps how far it is, so that the next run goes on there. Entries of a",
-        "sealed tenant follow once it is unsealed. Exit code 9: the export is incomplete, and standard error says what is missing.")
-        .with(Flag.value("FILE", "keeps the position that the sink has reached", STATE))
-        .with(Flag.value("POSITION", "begin behind this one where there is no state yet (default: the beginning)",
+        "Stream the audit log to a file, a syslog server or an HTTP endpoint.",
+        "The sink is a file name, syslog+tls://host:6514 or https://host/path. It receives each line of",
+        "'spike audit tail' at least once. The state file records progress, so the next run resumes there.",
+        "Entries of a sealed tenant are sent after it is unsealed. Exits with 9 if the export is incomplete,\n"
+            + "and reports what is missing on standard error." + "\n\nExample:"
+            + "\n  spike audit export syslog+tls://siem.example.org:6514 --state export.state")
+        .with(Flag.value("FILE", "file that records the last exported position; required", STATE))
+        .with(Flag.value("POSITION",
+            "start after this position if there is no state file yet (default: the start of the log)",
             AuditTail.FROM))
-        .with(Flag.toggle("end at the newest entry instead of waiting for more", ONCE)));
+        .with(Flag.toggle("exit at the end of the log instead of waiting for new entries", ONCE)));
   }
 
   @Override
@@ -48,7 +51,7 @@ public final class AuditExport extends ClusterVerb {
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     if (parsed.value(STATE, "").isEmpty())
-      throw CommandException.usage(STATE + " is missing.");
+      throw CommandException.usage(STATE + " is required.");
     Path state = console.directory().resolve(parsed.value(STATE, ""));
     boolean once = parsed.has(ONCE);
     Sink sink = new RetryingSink(new SinkOptions(parsed, console).sink(name),
@@ -62,7 +65,7 @@ public final class AuditExport extends ClusterVerb {
         follower.run(once);
         return ExitCode.OK;
       } catch (IOException e) {
-        throw new CommandException(ExitCode.UNAVAILABLE, "The export ends here: " + e.getMessage() + ".");
+        throw new CommandException(ExitCode.UNAVAILABLE, "The export stopped: " + e.getMessage() + ".");
       }
     };
   }
@@ -72,7 +75,7 @@ public final class AuditExport extends ClusterVerb {
       if (Files.exists(state))
         return Cursor.read(state);
     } catch (IOException | IllegalArgumentException e) {
-      throw CommandException.usage(STATE + ": '" + state + "' holds no position: " + e.getMessage() + ".");
+      throw CommandException.usage(STATE + ": '" + state + "' is not a valid state file: " + e.getMessage() + ".");
     }
     return parsed.has(AuditTail.FROM) ? new Cursor(AuditTail.position(parsed, AuditTail.FROM)) : null;
   }

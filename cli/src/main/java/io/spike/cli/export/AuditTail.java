@@ -26,9 +26,9 @@ public final class AuditTail extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("tail", "", "Prints the log as JSON lines as it grows, until interrupted.",
-        "Each line is an entry with all that is known of it, under its position; values stay closed.")
-        .with(Flag.value("POSITION", "begin behind this position (default: now)", FROM));
+    return Command.named("tail", "", "Stream the audit log as JSON lines until interrupted.",
+        "Each line is one log entry with its position and all of its details. Secret values are never shown.")
+        .with(Flag.value("POSITION", "start after this log position (default: now)", FROM));
   }
 
   @Override

@@ -49,7 +49,7 @@ final class Backlog {
     return ready;
   }
 
-  /** Takes what the log now shows at a tenant's pending sequence. */
+  /** Updates a tenant's state from the entries now readable at its pending sequence. */
   void probed(long tenant, List<LogEntry> found) {
     found.stream().filter(entry -> entry.tenant() == tenant && Omissions.isSealed(entry)).findFirst()
         .ifPresentOrElse(this::hold, () -> catchingUp.add(tenant));
@@ -87,15 +87,15 @@ final class Backlog {
     catchingUp.retainAll(pending.keySet());
     for (long tenant : List.copyOf(names.keySet())) {
       if (!pending.containsKey(tenant))
-        notices.accept("no entries of " + names.remove(tenant) + " are pending any more");
+        notices.accept("all pending entries of " + names.remove(tenant) + " have been sent");
     }
   }
 
-  /** What is still pending, one clause; empty for nothing. */
+  /** Describes the pending entries; empty if there are none. */
   String summary() {
     return pending.entrySet().stream()
         .map(each -> "entries of " + names.getOrDefault(each.getKey(), "tenant number " + each.getKey())
-            + " from sequence " + each.getValue() + " on are pending until it is unsealed")
+            + " starting at sequence " + each.getValue() + " are pending until it is unsealed")
         .collect(Collectors.joining("; "));
   }
 
@@ -107,6 +107,7 @@ final class Backlog {
     pending.put(entry.tenant(), entry.position().sequence());
     String name = Omissions.tenantOf(entry);
     if (names.put(entry.tenant(), name) == null)
-      notices.accept(name + " is sealed: its entries from " + entry.position() + " on follow once it is unsealed");
+      notices.accept(
+          name + " is sealed: its entries starting at " + entry.position() + " will be sent after it is unsealed");
   }
 }

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a sink has: every entry up to {@code position}, except those that are pending.
+ * A sink's progress: it has every entry up to {@code position}, except pending ones.
  *
- * @param pending by tenant number, the sequence from which that tenant's entries are still to be sent
+ * @param pending by tenant number, the first sequence still to be sent
  */
 record Cursor(Position position, Map<Long, Long> pending) {
 

@@ -12,7 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** Appends to a file, and begins a new one where that gets too long: {@code audit.jsonl.1} is the one before, and so on. */
+/** Appends to a file and rotates it by size; {@code audit.jsonl.1} is the most recent rotated file. */
 final class FileSink implements Sink {
 
   private final Path file;
@@ -54,7 +54,7 @@ final class FileSink implements Sink {
     }
   }
 
-  /** Whether the last line has no end, since the disk was full: what comes next must not be part of it. */
+  /** Whether the last line is unterminated, as after a full disk. */
   private boolean isCutOff() throws IOException {
     if (!Files.exists(file))
       return false;
@@ -83,6 +83,6 @@ final class FileSink implements Sink {
 
   @Override
   public void close() {
-    // Nothing stays open between two turns.
+    // No file stays open between batches.
   }
 }

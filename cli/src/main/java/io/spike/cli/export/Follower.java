@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives entries of the log to a sink, each at least once and each tenant's in order, and goes on with what comes. New entries and the
- * {@link Backlog} of unsealed tenants alternate page by page, so that neither stalls the other.
+ * Follows the log and delivers each entry to a sink at least once, in order per tenant. New entries and the {@link
+ * Backlog} of unsealed tenants alternate page by page, so that neither stalls the other.
  */
 final class Follower {
 
@@ -46,7 +46,7 @@ final class Follower {
     void reached(Cursor cursor) throws IOException, CommandException;
   }
 
-  /** Starts at the first entry, unless it is told otherwise. */
+  /** Starts at the first entry by default. */
   Follower(SpikeClient client, Sink sink, Consumer<String> notices, Progress progress) {
     this.client = client;
     this.sink = sink;
@@ -85,7 +85,7 @@ final class Follower {
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      interruption = once ? "it was interrupted before the end of the log" : "";
+      interruption = once ? "interrupted before the end of the log" : "";
     }
     String missing = Stream.of(interruption, backlog.summary(), omissions.summary()).filter(part -> !part.isEmpty())
         .collect(Collectors.joining("; "));
@@ -104,7 +104,7 @@ final class Follower {
       sure = false;
       if ((e.kind() != SpikeException.Kind.NOT_READY && e.kind() != SpikeException.Kind.UNAVAILABLE) || !started)
         throw e;
-      notices.accept("the log is not there, and is asked for again: " + e.getMessage());
+      notices.accept("the log is unavailable, retrying: " + e.getMessage());
       Thread.sleep(POLL_INTERVAL);
       return false;
     }
@@ -168,8 +168,8 @@ final class Follower {
         lost = middle;
       }
     }
-    notices.accept("the log has gone on from a backup that ended at " + new Position(last.epoch(), kept)
-        + ": all behind it comes, under positions of its own");
+    notices.accept("the cluster was restored from a backup that ends at " + new Position(last.epoch(), kept)
+        + "; sending all later entries, which have new positions");
     return kept + 1;
   }
 

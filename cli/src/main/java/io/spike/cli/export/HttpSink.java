@@ -51,7 +51,7 @@ final class HttpSink implements Sink {
           maxBytes = body.size() / 2;
           batch.reversed().forEach(waiting::addFirst);
         } else if (status / 100 != 2) {
-          throw new IOException("it responded with status " + status + advice(status, body.size()));
+          throw new IOException("the endpoint responded with status " + status + advice(status, body.size()));
         }
       }
     } catch (IOException e) {
@@ -100,7 +100,7 @@ final class HttpSink implements Sink {
   private static String advice(int status, int bytes) {
     return switch (status) {
       case 401, 403 -> "; check --header-file and --cert";
-      case CONTENT_TOO_LARGE -> " to a single record; raise its request size limit above " + bytes + " bytes";
+      case CONTENT_TOO_LARGE -> " for a single record; raise its request size limit above " + bytes + " bytes";
       default -> "";
     };
   }

@@ -25,10 +25,10 @@ record RetryingSink(Sink sink, long attempts, Duration firstBackoff, Consumer<St
       try {
         sink.take(entries);
         if (attempt > 1)
-          notices.accept("the sink accepts entries again");
+          notices.accept("the sink is accepting entries again");
         return;
       } catch (IOException e) {
-        String failure = "the sink does not accept entries from " + entries.getFirst().position() + " on: "
+        String failure = "cannot send entries starting at " + entries.getFirst().position() + " to the sink: "
             + Objects.requireNonNullElse(e.getMessage(), "cannot connect");
         if (attempt >= attempts)
           throw new IOException(failure, e);

@@ -4,13 +4,13 @@ import io.spike.api.LogEntry;
 import java.io.IOException;
 import java.util.List;
 
-/** Where entries go. For one thread. */
+/** A destination for log entries. Not thread-safe. */
 interface Sink extends AutoCloseable {
 
   /**
    * Returns once the destination has all of the entries.
    *
-   * @throws IOException with a clause that says why not; some may have been taken, and all come again
+   * @throws IOException on failure; some entries may have been delivered, and all will be sent again
    */
   void take(List<LogEntry> entries) throws IOException, InterruptedException;
 

@@ -31,12 +31,13 @@ record SinkOptions(Parsed parsed, Console console) {
   static Command addTo(Command command) {
     return command
         .with(
-            Flag.value("FILE", "certificates (PEM) that the server is to be trusted by (default: this machine's)", CA))
-        .with(Flag.value("FILE", "client certificate (PEM) to authenticate to the server with", CERT))
-        .with(Flag.value("FILE", "its private key (PEM; default: in the certificate's file)", KEY))
+            Flag.value("FILE", "CA certificates (PEM) to verify the server (default: the system trust store)", CA))
+        .with(Flag.value("FILE", "client certificate (PEM) for mutual TLS", CERT))
+        .with(Flag.value("FILE",
+            "private key (PEM) of the client certificate (default: read from the certificate file)", KEY))
         .with(Flag.value("FILE", "HTTP headers to send, one 'Name: value' per line", HEADERS))
-        .with(Flag.value("MB", "begin a new file from this length on", ROTATE).withDefault(100))
-        .with(Flag.value("N", "how many older files stay", KEEP).withDefault(10));
+        .with(Flag.value("MB", "rotate the output file at this size", ROTATE).withDefault(100))
+        .with(Flag.value("N", "number of rotated files to keep", KEEP).withDefault(10));
   }
 
   Sink sink(String name) throws CommandException {
@@ -61,13 +62,14 @@ record SinkOptions(Parsed parsed, Console console) {
           throw CommandException.usage(HEADERS + " would send credentials unencrypted: use https://.");
         yield new HttpSink(uri, null, headers(), TIMEOUT);
       }
-      default -> throw CommandException.usage("a sink is a file, syslog+tls://... or https://..., not " + name + ".");
+      default ->
+        throw CommandException.usage("unsupported sink " + name + "; use a file name, syslog+tls://... or https://...");
     };
   }
 
   private static URI url(String name) throws CommandException {
     if (name.matches("[^/]*//[^/]*@.*"))
-      throw CommandException.usage("credentials in the URL are not sent: use " + HEADERS + " or " + CERT + ".");
+      throw CommandException.usage("credentials in the URL are not supported; use " + HEADERS + " or " + CERT + ".");
     URI uri;
     try {
       uri = URI.create(name);
@@ -75,7 +77,7 @@ record SinkOptions(Parsed parsed, Console console) {
       throw CommandException.usage("'" + name + "' is not a URL.");
     }
     if (uri.getHost() == null || uri.getPort() > 65_535)
-      throw CommandException.usage("'" + name + "' names no valid host and port.");
+      throw CommandException.usage("'" + name + "' has no valid host and port.");
     return uri;
   }
 

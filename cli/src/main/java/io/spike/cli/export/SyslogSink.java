@@ -92,7 +92,9 @@ final class SyslogSink implements Sink {
     try {
       write.run();
     } catch (IOException e) {
-      throw expired.get() ? new IOException("the server read nothing for " + timeout.toSeconds() + " s", e) : e;
+      throw expired.get()
+          ? new IOException("write timed out: the server read nothing for " + timeout.toSeconds() + " s", e)
+          : e;
     } finally {
       watchdog.cancel(false);
     }
@@ -104,7 +106,7 @@ final class SyslogSink implements Sink {
       if (socket.getInputStream().read() < 0)
         throw new IOException("the server closed the connection");
     } catch (SocketTimeoutException _) {
-      // Silence is all that a working server sends.
+      // A healthy server sends nothing.
     }
   }
 

@@ -1,4 +1,4 @@
-/** The log as JSON lines, to standard output or to where others collect them. */
+/** Exports the log as JSON lines to standard output or an external collector. */
 @NullMarked
 package io.spike.cli.export;
 

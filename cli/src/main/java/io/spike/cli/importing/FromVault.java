@@ -20,16 +20,20 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The half of {@code spike operator import} that asks a Vault; token, namespace and authority come from the variables of its clients. */
+/**
+ * {@code spike operator import --from-vault}. The token, namespace and TLS settings come from Vault's environment
+ * variables.
+ */
 final class FromVault {
 
   static final Flag URL = Flag.value("URL",
-      "a Vault or OpenBao, with VAULT_TOKEN, _NAMESPACE, _CACERT, _CLIENT_CERT, _CLIENT_KEY",
+      "address of a Vault or OpenBao server (env: VAULT_TOKEN, VAULT_NAMESPACE, VAULT_CACERT, "
+          + "VAULT_CLIENT_CERT, VAULT_CLIENT_KEY)",
       "--from-vault");
-  static final Flag MOUNT = Flag.value("PATH", "a key-value mount there; may be repeated (default: all)", "--mount")
+  static final Flag MOUNT = Flag.value("PATH", "Vault KV mount to import; repeatable (default: all)", "--mount")
       .repeatable();
   static final Flag TENANT = Flag
-      .value("NAME", "the tenant that it goes to, '' for none (default: as the namespace is called)",
+      .value("NAME", "destination tenant; '' for the system tenant (default: the name of the Vault namespace)",
           "--to-tenant")
       .orEmpty();
 
@@ -37,17 +41,18 @@ final class FromVault {
 
   private FromVault() {}
 
-  /** Checks what was given; the call does the import and prints the report. */
+  /** Validates the flags. The returned call runs the import and prints the report. */
   static ClusterVerb.Call prepare(Parsed parsed, Console console, boolean dryRun) throws CommandException {
     URI from = address(parsed.value("--from-vault", ""));
     String token = console.variable("VAULT_TOKEN");
     if (token.isEmpty()) {
-      throw CommandException.usage("VAULT_TOKEN must hold a token of the Vault that is asked.");
+      throw CommandException.usage("VAULT_TOKEN is not set; set it to a token for the source Vault.");
     }
     String namespace = console.variable("VAULT_NAMESPACE").replaceAll("^/+|/+$", "");
     String tenant = parsed.value("--to-tenant", namespace);
     if (!tenant.isEmpty() && !tenant.matches("[a-z0-9][a-z0-9-]{0,62}")) {
-      throw CommandException.usage("'" + tenant + "' cannot be a tenant's name: say where it goes with --to-tenant.");
+      throw CommandException
+          .usage("'" + tenant + "' is not a valid tenant name; choose the destination with --to-tenant.");
     }
     HttpClient client = client(console, from);
     List<String> mounts = parsed.values("--mount");
@@ -89,9 +94,9 @@ final class FromVault {
         return address;
       }
     } catch (IllegalArgumentException _) {
-      // Told below.
+      // Reported below.
     }
-    throw CommandException.usage("--from-vault must be an https URL, or http on this machine.");
+    throw CommandException.usage("--from-vault must be an https URL; http is allowed only for loopback addresses.");
   }
 
   private static HttpClient client(Console console, URI address) throws CommandException {

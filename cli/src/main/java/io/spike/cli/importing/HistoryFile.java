@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Where pages of a tenant's history go, one a line; nowhere without a name. What goes wrong with it stops no import. */
+/** Writes a tenant's history, one page per line, if a file name is given. Write errors do not stop the import. */
 final class HistoryFile implements AutoCloseable {
 
   private final String name;
@@ -52,7 +52,7 @@ final class HistoryFile implements AutoCloseable {
     if (name.isEmpty())
       return Optional.empty();
     if (isEmpty)
-      return Optional.of("the tenant's file has none");
+      return Optional.of("the export file contains no history");
     try {
       if (trouble == null)
         target.finish();

@@ -8,7 +8,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an import did, or would do. One thread. */
+/** The result of an import or dry run. Not thread-safe. */
 final class ImportReport {
 
   /** Something that is not here afterwards as it is there. */
@@ -118,18 +118,18 @@ final class ImportReport {
   }
 
   private void printText(PrintStream out) {
-    Table counts = new Table("", dryRun ? "WOULD BE CARRIED" : "CARRIED", "ALREADY THERE", "NOT CARRIED");
+    Table counts = new Table("", dryRun ? "TO IMPORT" : "IMPORTED", "ALREADY PRESENT", "NOT IMPORTED");
     row(counts, "versions", versions);
     row(counts, "policies", policies);
     counts.print(out);
     if (!losses.isEmpty()) {
       out.print('\n');
-      Table table = new Table("NOT CARRIED", "WHY");
+      Table table = new Table("NOT IMPORTED", "REASON");
       losses.forEach(loss -> table.row(loss.what, loss.why));
       table.print(out);
     }
     if (!complete)
-      out.print("\nThe import did not come to its end" + (endedBy.isEmpty() ? "" : ": " + endedBy + " stopped it")
+      out.print("\nThe import did not finish" + (endedBy.isEmpty() ? "" : ": " + endedBy + " returned an error")
           + ".\n");
   }
 

@@ -16,8 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Brings here what the source has: secrets first, so that no policy grants what is not there yet. What is here already is
- * left as it is, so that an import which broke off is gone on with by another. One thread; values are wiped after use.
+ * Imports from another SPIKE deployment: secrets first, so that no policy grants access to missing data. Existing data
+ * is kept, so an import can be resumed. Values are wiped after use. Not thread-safe.
  */
 final class Importer {
 
@@ -38,7 +38,7 @@ final class Importer {
     this.console = console;
   }
 
-  /** Throws {@link SpikeException} where going on is of no use; what was done until then stays. */
+  /** Throws {@link SpikeException} on a fatal error; data imported until then is kept. */
   void run() {
     List<String> paths = paths();
     console.hint("the source has " + paths.size() + " secrets");
@@ -68,33 +68,33 @@ final class Importer {
       secret = SourceSecret.read(source, path);
     } catch (SpikeException e) {
       report.lost(path, e.kind() == SpikeException.Kind.NOT_FOUND
-          ? "no version of it is live, and SPIKE gives nothing of deleted ones"
+          ? "it has no live version, and SPIKE does not return deleted versions"
           : ofOneAnswer(e));
       return;
     }
     secret.deleted().forEach(number -> report.lostVersion(path, number,
-        "it is deleted there, and SPIKE gives nothing of deleted versions"));
+        "it is deleted in the source, and SPIKE does not return deleted versions"));
     SortedMap<Long, Instant> wanted = new TreeMap<>(secret.live());
     while (secret.maxVersions() > 0 && wanted.size() > secret.maxVersions()) {
-      report.lostVersion(path, wanted.firstKey(), "the secret keeps " + secret.maxVersions() + " versions");
+      report.lostVersion(path, wanted.firstKey(), "the secret keeps at most " + secret.maxVersions() + " versions");
       wanted.remove(wanted.firstKey());
     }
     if (!secret.timesKnown())
-      report.lost(path, "when its versions were written does not come out; they have the time of the secret");
-    // Also what is here already: SPIKE gives a number, with its time, to another value at times, and only values tell.
+      report.lost(path, "the source does not report when its versions were written; they get the secret's timestamp");
+    // Include existing versions: SPIKE can reuse a number and its timestamp for a different value.
     for (Map.Entry<Long, Instant> version : wanted.entrySet()) {
       if (!version(path, version.getKey(), version.getValue(), secret))
         return;
     }
   }
 
-  /** Whether those behind it may be tried: one that could not be read now would find no place below them later. */
+  /** Whether to continue with later versions. A skipped version could not be inserted below them afterwards. */
   private boolean version(String path, long number, Instant created, SourceSecret secret) {
     SecretValues values;
     try {
       values = source.get(path, number);
     } catch (SpikeException e) {
-      report.lostVersion(path, number, ofOneAnswer(e) + "; later versions of it were left as well");
+      report.lostVersion(path, number, ofOneAnswer(e) + "; later versions were also skipped");
       return false;
     }
     try (ImportSecretRequest request = new ImportSecretRequest(path, number, values, created,
@@ -133,7 +133,7 @@ final class Importer {
   private void policy(PolicyDetails listed, PolicyImporter ours) {
     PolicyDetails policy;
     try {
-      // Today's SPIKE lists names alone; releases up to v0.8.0 list all, and know other ids.
+      // Current SPIKE lists only names; releases up to v0.8.0 list all fields and use different IDs.
       policy = listed.spiffeIdPattern().isEmpty() ? source.policy(listed.name()) : listed;
     } catch (SpikeException e) {
       report.lostPolicy(listed.name(), ofOneAnswer(e));
@@ -143,30 +143,30 @@ final class Importer {
         OptionalLong.of(0)));
   }
 
-  // ---- what a no means
+  // ---- error handling
 
   /** Why the source gave one thing not; thrown on where it will give nothing else either. */
   private String ofOneAnswer(SpikeException e) {
     if (e.status() == 0 || e.kind() == SpikeException.Kind.NOT_READY || e.kind() == SpikeException.Kind.QUOTA)
       throw ended(SOURCE, e);
-    return e.kind() == SpikeException.Kind.DENIED ? SOURCE + " denies it" : SOURCE + ": " + sentence(e);
+    return e.kind() == SpikeException.Kind.DENIED ? SOURCE + " denied access" : SOURCE + ": " + message(e);
   }
 
   /** Why one thing found no place here; thrown on where nothing else will either. */
   private String refusedHere(SpikeException e) {
     return switch (e.kind()) {
-      case INVALID, CONFLICT, NOT_FOUND, CLOSED -> "here: " + sentence(e);
+      case INVALID, CONFLICT, NOT_FOUND, CLOSED -> "rejected by this cluster: " + message(e);
       case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw ended(HERE, e);
     };
   }
 
-  /** Notes which side it was: the sentence that the command ends with does not always say it. */
+  /** Records which side failed, because the error message does not always say. */
   private SpikeException ended(String side, SpikeException e) {
     report.endedBy(side);
     return e;
   }
 
-  private static String sentence(SpikeException e) {
+  private static String message(SpikeException e) {
     return e.getMessage() == null ? e.code().wire() : e.getMessage();
   }
 }

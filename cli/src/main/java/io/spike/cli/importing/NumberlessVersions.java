@@ -13,14 +13,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The versions of a secret of SPIKE's server with its database, which loses their numbers when it loads them: its metadata
- * show one version alone, as number 0, and another one from call to call. Which numbers are live tell questions for each of
- * them; the times come together from as many answers as it takes, and belong to the numbers in their order, since that
- * server never drops a version from its database.
+ * Reconstructs a secret's versions from SPIKE's SQLite backend, which loses version numbers: its metadata shows one
+ * arbitrary version, as number 0, per call. Live numbers are found by reading each one. Timestamps are collected from
+ * repeated metadata calls and assigned in order, since that backend never drops a version.
  */
 final class NumberlessVersions {
 
-  /** Above this the answers that are still missing would take too many calls to come by chance. */
+  /** Above this, collecting all timestamps by chance would take too many calls. */
   private static final int MAX = 32;
   private static final int CALLS_FOR_EACH = 24;
 
@@ -59,7 +58,7 @@ final class NumberlessVersions {
     boolean complete = isComplete();
     for (long number : live) {
       Instant time = complete ? inOrder.next() : first.metadata().createdTime();
-      // What is below the oldest it has pruned by its own rule, although it goes on answering it.
+      // Versions below the oldest count as pruned, although the server still returns them.
       if (number >= first.metadata().oldestVersion())
         found.put(number, time);
     }

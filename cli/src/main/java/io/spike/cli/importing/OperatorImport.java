@@ -32,15 +32,20 @@ public final class OperatorImport extends ClusterVerb {
   @Override
   protected Command declare() {
     return Format.addTo(Command.named("import", "",
-        "Takes over what another SPIKE deployment, or a Vault, gives out: secrets with their versions, and policies.",
-        "Asks it over its own interface: a SPIKE under the identity that is used here, which must be a superuser's here, and",
-        "there too or have the rights; a Vault with a token. Numbers and times stay; what is here already is left as it is, so",
-        "the same command goes on where another broke off. Exit code 5 says that something could not be carried, which is listed.")
-        .with(Flag.value("URL", "a Nexus of that deployment; may be repeated", FROM).repeatable())
-        .with(Flag.value("ROOT", "whose Nexus it is, if not of our trust root; may be a list", SOURCE_TRUST_ROOT)
+        "Import secrets, their versions and policies from another SPIKE deployment or from Vault.",
+        "Requires the superuser role in this cluster. A SPIKE source is read with the same identity, which must",
+        "be a superuser there or have read access; a Vault source is read with VAULT_TOKEN. Version numbers and",
+        "timestamps are preserved. Existing data is not overwritten, so run the command again to resume.\n"
+            + "Lists anything that could not be imported and then exits with 5." + "\n\nExamples:"
+            + "\n  spike operator import --from https://old-nexus:8553 --dry-run"
+            + "\n  spike operator import --from-vault https://vault:8200 --mount secret")
+        .with(Flag.value("URL", "address of a Nexus node in the source deployment; repeatable", FROM).repeatable())
+        .with(Flag
+            .value("ROOT", "comma-separated trust roots of the source Nexus (default: this cluster's)",
+                SOURCE_TRUST_ROOT)
             .commaSeparated())
         .with(FromVault.URL).with(FromVault.MOUNT).with(FromVault.TENANT)
-        .with(Flag.toggle("say what would be carried, and change nothing", DRY_RUN)));
+        .with(Flag.toggle("show what would be imported without changing anything", DRY_RUN)));
   }
 
   @Override
@@ -52,10 +57,10 @@ public final class OperatorImport extends ClusterVerb {
     if (parsed.has("--from-vault"))
       return FromVault.prepare(parsed, console, parsed.has(DRY_RUN));
     if (from.isEmpty())
-      throw CommandException.usage("name a Nexus of the other deployment with " + FROM + ".");
+      throw CommandException.usage("specify the source with " + FROM + " (SPIKE) or --from-vault (Vault).");
     if (parsed.has(GlobalOptions.REQUEST_ID))
       throw CommandException
-          .usage(GlobalOptions.REQUEST_ID + " does not go with an import, which can be repeated as it is.");
+          .usage(GlobalOptions.REQUEST_ID + " cannot be used with an import, which is already safe to retry.");
     Format format = Format.of(parsed);
     Console outside = outside(parsed, console);
     ImportReport report = new ImportReport(parsed.has(DRY_RUN));

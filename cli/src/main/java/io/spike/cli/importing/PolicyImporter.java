@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Puts policies here; what is here under a name already stays as it is. One thread. */
+/** Imports policies without overwriting existing ones. Not thread-safe. */
 final class PolicyImporter {
 
   private final SpikeClient here;
@@ -17,7 +17,7 @@ final class PolicyImporter {
   private final ImportReport report;
   private final Map<String, PolicyDetails> known = new HashMap<>();
 
-  /** Reads what is here; a {@link SpikeException} where that cannot be had. */
+  /** Loads the existing policies; throws {@link SpikeException} on failure. */
   PolicyImporter(SpikeClient here, boolean dryRun, ImportReport report) {
     this.here = here;
     this.dryRun = dryRun;
@@ -37,7 +37,7 @@ final class PolicyImporter {
     if (has(policy)) {
       report.policy(false);
     } else if (ours != null) {
-      report.lostPolicy(policy.name(), "another policy of this name is in force here");
+      report.lostPolicy(policy.name(), "a different policy with this name already exists in this cluster");
     } else {
       put(policy);
     }
@@ -58,7 +58,8 @@ final class PolicyImporter {
       report.policy(true);
     } catch (SpikeException e) {
       switch (e.kind()) {
-        case INVALID, CONFLICT, NOT_FOUND, CLOSED -> report.lostPolicy(policy.name(), "here: " + e.getMessage());
+        case INVALID, CONFLICT, NOT_FOUND, CLOSED ->
+          report.lostPolicy(policy.name(), "rejected by this cluster: " + e.getMessage());
         case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
       }
     }

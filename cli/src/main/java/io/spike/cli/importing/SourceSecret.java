@@ -10,12 +10,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the source says of one secret.
+ * A secret's metadata in the source.
  *
- * @param metadata of the secret as a whole
- * @param live the versions that it gives values of, with their times, ascending
- * @param deleted the versions that it has, and gives nothing of
- * @param timesKnown whether the times are those of the versions; else all are that of the secret
+ * @param metadata of the whole secret
+ * @param live the readable versions with their timestamps, ascending
+ * @param deleted the versions whose values are not returned
+ * @param timesKnown whether the timestamps are per version; otherwise all are the secret's
  */
 record SourceSecret(SecretMetadata metadata, SortedMap<Long, Instant> live, List<Long> deleted, boolean timesKnown) {
 

@@ -31,14 +31,16 @@ public final class TenantImport extends ClusterVerb {
   @Override
   protected Command declare() {
     return Format.addTo(Command.named("import", "<file>",
-        "Takes over a tenant that another cluster exported for this one.",
-        "Versions keep their numbers and times, and numbering goes on behind them. What is here already stays as it is, so the same",
-        "command goes on where another broke off. Exit code 5 says that something could not be carried, which is listed.")
+        "Import a tenant that another cluster exported for this cluster.",
+        "Version numbers and timestamps are preserved, and numbering continues from them. Existing data is not",
+        "overwritten, so run the command again to resume. Lists anything that could not be imported and then\n"
+            + "exits with 5." + "\n\nExample:" + "\n  spike tenant import acme.tenant --log-key @source.log.key")
         .with(Flag.value("KEY",
-            "refuse a file that does not come from the log of this key ('spike audit key' there), or @FILE",
+            "accept only a file signed with this key ('spike audit key' on the source cluster), or @FILE",
             LOG_KEY))
-        .with(Flag.value("FILE", "write there what the old log has of the tenant, for 'spike audit verify'", HISTORY))
-        .with(Flag.toggle("say what would be carried, and change nothing", DRY_RUN)));
+        .with(Flag.value("FILE",
+            "write the tenant's audit history from the source cluster to this file, for 'spike audit verify'", HISTORY))
+        .with(Flag.toggle("show what would be imported without changing anything", DRY_RUN)));
   }
 
   @Override
@@ -63,7 +65,7 @@ public final class TenantImport extends ClusterVerb {
         console.notice(
             "an export never contains cipher keys, tokens, break-glass grants, a suspension or system policies");
       } catch (IOException | InvalidPathException e) {
-        throw CommandException.usage("the file '" + name + "' cannot be taken: " + e.getMessage() + ".");
+        throw CommandException.usage("the file '" + name + "' cannot be imported: " + e.getMessage() + ".");
       } finally {
         report.print(console.out(), format);
       }

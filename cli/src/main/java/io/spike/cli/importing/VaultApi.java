@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Calls of Vault's interface, theirs or ours. Thread-safe. */
+/** A Vault API client, for the source or this cluster. Thread-safe. */
 final class VaultApi {
 
   private static final int FORBIDDEN = 403;
@@ -36,23 +36,23 @@ final class VaultApi {
     this.token = token;
   }
 
-  /** An answer that is neither what was asked for nor that it is not there. */
+  /** An error response other than 404. */
   static final class RefusedException extends IOException {
     private static final long serialVersionUID = 1L;
     private final int status;
 
-    RefusedException(int status, String sentence) {
-      super("answered " + status + (sentence.isEmpty() ? "" : ": " + sentence));
+    RefusedException(int status, String message) {
+      super("responded with status " + status + (message.isEmpty() ? "" : ": " + message));
       this.status = status;
     }
 
-    /** Whether it is about what was asked for, and not about who asks or how the server is. */
+    /** Whether the error affects only this request, not the token or the server. */
     boolean isOfOneAnswer() {
       return status == 400 || status == FORBIDDEN;
     }
   }
 
-  /** What is in {@code data}; empty where it is not there. The caller closes it. */
+  /** The response's {@code data}, which the caller closes; empty if not found. */
   Optional<RawJson> read(String path) throws IOException, InterruptedException {
     return call("GET", path, "");
   }

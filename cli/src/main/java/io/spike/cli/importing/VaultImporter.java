@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings here what a Vault, or its fork, has in its key-value engines: versions with their numbers and times, and what is said of
- * secrets. It only reads there. What is here already is left as it is, so that the same import can be repeated.
+ * Imports the KV engines of a Vault or OpenBao: versions with their numbers and timestamps, and metadata. The source is
+ * only read. Existing data is kept, so an import can be repeated.
  */
 final class VaultImporter {
 
@@ -42,7 +42,7 @@ final class VaultImporter {
   /** Fields of a policy that do not restrict it, as OpenBao's {@code expiration} does. */
   private static final Set<String> HARMLESS = Set.of("name", "policy", "rules", "version", "modified", "cas_required");
   private static final int AT_ONCE = 16;
-  /** Each lasts as long as the client has patience. */
+  /** Each attempt lasts up to the client's timeout. */
   private static final int TRIES = 5;
   private static final String METADATA = "secret/metadata/";
 
@@ -133,7 +133,7 @@ final class VaultImporter {
     }
     for (String name : wanted.stream().map(path -> path.replaceAll("^/+|/+$", "")).distinct().toList()) {
       mounts.add(VaultMount.of(name + "/", read("sys/internal/ui/mounts/" + VaultApi.encoded(name)))
-          .orElseThrow(() -> new IOException("there is no key-value engine at " + name + "/")));
+          .orElseThrow(() -> new IOException("there is no KV secrets engine at " + name + "/")));
     }
     return mounts;
   }
@@ -143,8 +143,8 @@ final class VaultImporter {
   }
 
   /**
-   * The same with what it says of all its secrets. That counts for no others here, where a tenant's secrets may come from several
-   * mounts, so it is told unless the tenant says the same.
+   * Adds the mount's settings. They are not copied to the tenant, which may hold secrets of several mounts, so
+   * differences are reported.
    */
   private VaultMount withSettings(VaultMount mount) throws IOException, InterruptedException {
     if (!mount.versioned()) {
@@ -165,19 +165,20 @@ final class VaultImporter {
         .filter(each -> VaultMetadata.isNews(each.getValue(), ours.get(each.getKey())))
         .map(each -> each.getKey() + "=" + each.getValue().text()).sorted().collect(Collectors.joining(" "));
     if (!differs.isEmpty()) {
-      report.notCarried(what, differs + ": here they are the tenant's, and are set by 'vault write secret/config'");
+      report.notCarried(what,
+          differs + ": in this cluster these are tenant settings; set them with 'vault write secret/config'");
     }
     return mount.with(there);
   }
 
-  /** Those below the one that is asked; each is another import. */
+  /** Reports child namespaces, each of which needs its own import. */
   private void namespaces() throws IOException, InterruptedException {
     try {
       source.list("sys/namespaces").forEach(name -> report.notCarried("namespace " + name,
-          "an import takes one namespace: name this one by VAULT_NAMESPACE"));
+          "an import covers one namespace; set VAULT_NAMESPACE to import this one"));
     } catch (VaultApi.RefusedException e) {
       requireOfOneAnswer(e);
-      report.notCarried("namespaces below", "the source " + e.getMessage());
+      report.notCarried("child namespaces", "the source " + e.getMessage());
     }
   }
 
@@ -218,8 +219,8 @@ final class VaultImporter {
     String place = mount.placeOf(name);
     String claimed = claims.get(place);
     if (!mount.path().equals(claimed)) {
-      lost(place, "that of mount " + mount.path() + " stays out, since " + claimed
-          + " both have one for this place: import one of them alone, by --mount");
+      lost(place, "skipped in mount " + mount.path() + " because " + claimed
+          + " both have a secret that maps to this path; import only one of them with --mount");
       return;
     }
     try {
@@ -246,7 +247,9 @@ final class VaultImporter {
     }
   }
 
-  /** It has one value, without a time: what is here already is compared, and another value is not written over. */
+  /**
+   * Imports a KV version 1 secret, which has one value and no timestamp. A different existing value is not overwritten.
+   */
   private void unversioned(VaultMount mount, String name, String place) throws IOException, InterruptedException {
     Optional<RawJson> data = source.read(VaultApi.encoded(mount.path() + name));
     if (data.isPresent()) {
@@ -265,12 +268,12 @@ final class VaultImporter {
     Objects.requireNonNull(metadata.get("versions")).members()
         .forEach((number, version) -> versions.put(Long.parseLong(number), version));
     Map<String, RawJson> ours = known(METADATA + VaultApi.encoded(place));
-    terms(place, VaultMetadata.of(mount, metadata, ours));
+    importMetadata(place, VaultMetadata.of(mount, metadata, ours));
     RawJson known = ours.get("versions");
     Map<String, RawJson> versionsHere = known == null ? Map.of() : known.members();
     boolean isAnother = !versionsHere.isEmpty()
         && !time(metadata.get("created_time")).equals(time(ours.get("created_time")));
-    // Here the number that a secret begins with stays with it, so it is what Vault would keep and not what is there today.
+    // A secret's version limit is fixed at creation here, so use Vault's limit and not the current version count.
     Secret secret = new Secret(place, VaultApi.encoded(mount.path() + "data/" + name),
         time(metadata.get("created_time")), Math.max(versions.size(), mount.keeps(metadata)));
     for (Map.Entry<Long, RawJson> each : versions.entrySet()) {
@@ -280,15 +283,15 @@ final class VaultImporter {
       boolean destroyedHere = here != null && isTrue(here.members().get("destroyed"));
       String gone = gone(version);
       if (isAnother && here == null) {
-        lostVersion(place, number, "the secret here is another one, made at another time");
+        lostVersion(place, number, "this cluster has a different secret at this path, with another creation time");
       } else if (gone.isEmpty() && destroyedHere) {
-        lostVersion(place, number, "it is destroyed here");
+        lostVersion(place, number, "it is destroyed in this cluster");
       } else if (gone.isEmpty()) {
         live(secret, number, version);
       } else if (number < versions.lastKey()) {
         lostVersion(place, number, gone);
       } else if (here != null && !destroyedHere) {
-        lostVersion(place, number, gone + "; here a version of this number has values, and stays");
+        lostVersion(place, number, gone + "; this cluster has values for the same version number and keeps them");
       } else {
         end(secret, number, time(version.get("created_time")), gone);
       }
@@ -296,21 +299,21 @@ final class VaultImporter {
   }
 
   /**
-   * What the versions of one secret have in common.
+   * Properties shared by a secret's versions.
    *
-   * @param place where it goes
-   * @param data where its values are there
+   * @param place the destination path
+   * @param data the source's data path
    */
   private record Secret(String place, String data, Instant created, long kept) {}
 
   /** Why readers there do not get a version; empty where they do. */
   private static String gone(Map<String, RawJson> version) {
     if (isTrue(version.get("destroyed"))) {
-      return "it is destroyed there";
+      return "it is destroyed in the source";
     }
     String ends = Objects.requireNonNull(version.get("deletion_time")).text();
     return !ends.isEmpty() && GoTime.parse(ends).isBefore(Instant.now())
-        ? "it is deleted there, and Vault gives nothing of deleted versions"
+        ? "it is deleted in the source, and Vault does not return deleted versions"
         : "";
   }
 
@@ -322,12 +325,13 @@ final class VaultImporter {
     Optional<RawJson> data = source.read(secret.data + "?version=" + number)
         .map(answer -> answer.members().get("data"));
     if (data.isEmpty() || !data.get().isObject()) {
-      lostVersion(secret.place, number, "the source gives no values of it");
+      lostVersion(secret.place, number, "the source returned no values for it");
       return;
     }
     String ends = Objects.requireNonNull(version.get("deletion_time")).text();
     if (!ends.isEmpty()) {
-      lost(secret.place, "version " + number + " ends there at " + ends + "; here it stays");
+      lost(secret.place,
+          "version " + number + " expires in the source at " + ends + "; the imported copy does not expire");
     }
     take(secret.place, number, data.get(), time(version.get("created_time")), secret.created, secret.kept);
   }
@@ -338,7 +342,7 @@ final class VaultImporter {
         secret.created, secret.kept, null, true, dryRun)) {
       sent(request);
       lostVersion(secret.place, number,
-          gone + "; here it counts as destroyed, so that Vault's clients get no older one");
+          gone + "; it is marked as destroyed in this cluster so that Vault clients do not get an older version");
     } catch (SpikeException e) {
       lostVersion(secret.place, number, gone + "; " + refusal(e));
     }
@@ -364,12 +368,12 @@ final class VaultImporter {
   /** Why one version found no place here; thrown on where others will not either. */
   private static String refusal(SpikeException e) {
     return switch (e.kind()) {
-      case INVALID, CONFLICT, NOT_FOUND, CLOSED -> "here: " + e.getMessage();
+      case INVALID, CONFLICT, NOT_FOUND, CLOSED -> "rejected by this cluster: " + e.getMessage();
       case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
     };
   }
 
-  /** What may have landed already is left as it is, so one bad moment among thousands of versions need not end the import. */
+  /** Retries transient failures, which is safe because imports are idempotent. */
   private boolean sent(ImportSecretRequest request) {
     for (int left = TRIES;; left--) {
       try {
@@ -387,7 +391,7 @@ final class VaultImporter {
     return tenant.isEmpty() ? place : "tenants/" + tenant + "/" + place;
   }
 
-  /** What is known here under a path; nothing where that cannot be one, which is told when something is to go there. */
+  /** Reads a path in this cluster. Empty for an invalid path, which is reported on write. */
   private Map<String, RawJson> known(String path) throws IOException, InterruptedException {
     try {
       return hereAsVault.read(path).<Map<String, RawJson>>map(RawJson::members).orElse(Map.of());
@@ -398,29 +402,27 @@ final class VaultImporter {
   }
 
   /**
-   * What is said of the secret. It goes first, so that an import that was cut short is not taken for what somebody has said here, which
-   * stays.
+   * Imports metadata before versions, so that an interrupted import is not mistaken for local changes, which are kept.
    */
-  private void terms(String place, VaultMetadata terms) throws IOException, InterruptedException {
-    if (!terms.staying().isEmpty()) {
-      lost(place, "its metadata there has " + terms.staying() + "; here it differs, and stays");
+  private void importMetadata(String place, VaultMetadata difference) throws IOException, InterruptedException {
+    if (!difference.staying().isEmpty()) {
+      lost(place,
+          "its metadata in the source has " + difference.staying()
+              + "; this cluster has different values and keeps them");
     }
-    if (!terms.toWrite().isEmpty() && !dryRun) {
+    if (!difference.toWrite().isEmpty() && !dryRun) {
       try {
-        hereAsVault.write(METADATA + VaultApi.encoded(place), terms.toWrite());
+        hereAsVault.write(METADATA + VaultApi.encoded(place), difference.toWrite());
       } catch (VaultApi.RefusedException e) {
         requireOfOneAnswer(e);
-        lost(place, "its metadata: here " + e.getMessage());
+        lost(place, "cannot write its metadata: this cluster " + e.getMessage());
       }
     }
   }
 
   // ---- policies
 
-  /**
-   * Theirs say what a token may do, and roles for logins who gets it; ours name their callers. So what a role gives to SPIFFE IDs becomes
-   * policies here, as far as it can be said without permitting more.
-   */
+  /** Converts Vault roles that name SPIFFE IDs, with their policies, into SPIKE policies that never grant more. */
   private void policies(List<VaultMount> mounts) throws IOException, InterruptedException {
     Map<String, List<VaultRule>> rules = new TreeMap<>();
     List<VaultRoles.Role> roles;
@@ -443,7 +445,7 @@ final class VaultImporter {
       given.addAll(role.policies());
       if (!role.conditions().isEmpty()) {
         report.lostPolicy("of role " + role.name(), "its logins also require " + String.join(", ", role.conditions())
-            + ", which policies here cannot check: write it with 'spike policy create'");
+            + ", which SPIKE policies cannot check; create the policy with 'spike policy create'");
         continue;
       }
       VaultPermissions rights = new VaultPermissions(
@@ -455,7 +457,8 @@ final class VaultImporter {
       lost.forEach(why -> report.lostPolicy("of role " + role.name(), why));
     }
     rules.keySet().stream().filter(name -> !given.contains(name)).forEach(name -> report.lostPolicy(name,
-        "no role there gives it to SPIFFE IDs, and a policy here names its callers: write it with 'spike policy create'"));
+        "no Vault role assigns it to SPIFFE IDs, which a SPIKE policy requires; create the policy "
+            + "with 'spike policy create'"));
   }
 
   private List<VaultRule> rules(String name) throws IOException, InterruptedException {
@@ -466,7 +469,7 @@ final class VaultImporter {
       return rules;
     }
     report.notCarried("policy " + name,
-        "it sets " + String.join(", ", conditions) + ", which policies here do not have");
+        "it sets " + String.join(", ", conditions) + ", which SPIKE policies do not support");
     return rules.stream().map(VaultRule::conditional).toList();
   }
 
@@ -478,13 +481,13 @@ final class VaultImporter {
         "^" + VaultRoles.literal(place) + (right.below() ? ".*$" : "$"), right.permissions(), OptionalLong.of(0));
     if (right.below() && ("tenants/".startsWith(place) || "spike/system/".startsWith(place))
         || reachesOthers(mount, right) || !ours.has(policy) && reachesWhatWasHere(place, right.below())) {
-      lost.add("'" + place + end + "' reaches more here than the secrets that come from there");
+      lost.add("'" + place + end + "' would also grant access to paths that were not imported from this mount");
       return;
     }
     ours.take(policy);
   }
 
-  /** Whether one of the secrets here that a new right would be about comes from no mount of this import. */
+  /** Whether a new permission would cover an existing secret that is not part of this import. */
   private boolean reachesWhatWasHere(String place, boolean below) {
     int root = full("").length();
     for (ListNamesRequest request = ListNamesRequest.below(place, true);;) {
@@ -500,7 +503,7 @@ final class VaultImporter {
     }
   }
 
-  /** Whether secrets of other mounts are here among those that a right is about. */
+  /** Whether a permission would cover secrets from other mounts. */
   private boolean reachesOthers(VaultMount mount, VaultPermissions.Right right) {
     String place = mount.placeOf(right.place());
     return claims.tailMap(place).entrySet().stream()

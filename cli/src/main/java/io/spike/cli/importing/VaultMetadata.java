@@ -12,10 +12,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a Vault says of one secret and this cluster does not: how many versions it keeps, how long, who may write, and its labels.
+ * The metadata of a secret that differs between Vault and this cluster: version limit, expiry, check-and-set and custom
+ * metadata.
  *
- * @param news what differs, by field, as it is there
- * @param isHere whether anything of the secret is here, so that what is said of it may have been changed here
+ * @param news Vault's values of the differing fields
+ * @param isHere whether the secret exists in this cluster, where its metadata may have been changed
  */
 record VaultMetadata(SortedMap<String, RawJson> news, boolean isHere) {
 
@@ -45,7 +46,7 @@ record VaultMetadata(SortedMap<String, RawJson> news, boolean isHere) {
     return new VaultMetadata(news, !ours.isEmpty());
   }
 
-  /** Whether something is said there that is not said here. */
+  /** Whether the source sets a value that this cluster does not have. */
   static boolean isNews(RawJson there, @Nullable RawJson ours) {
     return !isUsual(there) && (ours == null || !ours.text().equals(there.text()));
   }
@@ -54,7 +55,7 @@ record VaultMetadata(SortedMap<String, RawJson> news, boolean isHere) {
     return List.of("null", "{}", "0", "false", "0s").contains(value.text());
   }
 
-  /** What is to be written here; empty where nothing is, since it is the same, or what is here stays. */
+  /** The metadata to write; empty if it is equal or the local metadata is kept. */
   String toWrite() {
     if (news.isEmpty() || isHere) {
       return "";
@@ -64,7 +65,7 @@ record VaultMetadata(SortedMap<String, RawJson> news, boolean isHere) {
     return new String(json.endObject().finish(), UTF_8);
   }
 
-  /** What differs and stays as it is here, for the report, without the texts of labels; empty where nothing does. */
+  /** The differences that are not imported, for the report, without custom metadata values; empty if none. */
   String staying() {
     return isHere
         ? news.entrySet().stream()

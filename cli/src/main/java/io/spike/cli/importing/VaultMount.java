@@ -6,20 +6,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where secrets are in a Vault.
+ * A KV mount in Vault.
  *
  * @param path ends with a slash
- * @param versioned whether its engine is of version 2
- * @param settings what it says of all its secrets; empty where it says nothing, or that is not known
+ * @param versioned whether it is KV version 2
+ * @param settings the mount's configuration; empty if unset or unknown
  */
 record VaultMount(String path, boolean versioned, Map<String, RawJson> settings) {
 
   private static final String MAX_VERSIONS = "max_versions";
   private static final long USUALLY_KEPT = 10;
-  /** More cannot be said here. */
+  /** The largest version limit that this cluster supports. */
   private static final long MAX_KEPT = 10_000;
 
-  /** What {@code sys/mounts} says of a path, without settings yet; empty where that is no key-value engine. */
+  /** Parses an entry of {@code sys/mounts}, without settings; empty if it is not a KV engine. */
   static Optional<VaultMount> of(String path, RawJson said) {
     RawJson type = said.isObject() ? said.members().get("type") : null;
     if (type == null || !Set.of("kv", "generic").contains(type.text())) {
@@ -34,7 +34,7 @@ record VaultMount(String path, boolean versioned, Map<String, RawJson> settings)
     return new VaultMount(path, versioned, known);
   }
 
-  /** What names there become here: those of {@code secret/} stay, others keep their mount as a folder. */
+  /** The destination path: names in {@code secret/} are kept, and other mounts become folders. */
   String placeOf(String name) {
     return path.equals("secret/") ? name : path + name;
   }

@@ -10,14 +10,14 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * What somebody may do in a Vault who has some of its policies, in the words of ours; never more than that. Pure.
+ * Converts an identity's Vault policies to SPIKE permissions, never granting more. Pure.
  *
- * @param rules of all policies that he has
- * @param denials of all policies that there are: he may have others, too, by a group
+ * @param rules of the identity's policies
+ * @param denials of all policies, because the identity may get others through a group
  */
 record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
 
-  /** Of several rules for the same paths each gives what it has. */
+  /** Merges the capabilities of rules for the same path. */
   VaultPermissions {
     Map<String, VaultRule> byPath = new LinkedHashMap<>();
     for (VaultRule rule : rules) {
@@ -27,11 +27,11 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
   }
 
   /**
-   * A right here.
+   * A SPIKE permission grant.
    *
-   * @param place how the paths begin, below the mount, or the one path
-   * @param below whether it is about all that begin so
-   * @param permissions ours
+   * @param place a path or prefix within the mount
+   * @param below whether it is a prefix
+   * @param permissions SPIKE's permissions
    */
   record Right(String place, boolean below, List<String> permissions) {
 
@@ -41,16 +41,16 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
   }
 
   /**
-   * What he may do in a mount.
+   * The identity's permissions in a mount.
    *
-   * @param versioned whether it is of version 2, which has a folder for each thing that can be done
-   * @param lost hears of each thing that he may do there, and not here afterwards
+   * @param versioned whether it is KV version 2, which has one path prefix per operation
+   * @param lost notified of each Vault permission that cannot be converted
    */
   List<Right> in(String mount, boolean versioned, Consumer<String> lost) {
     TreeMap<String, VaultRule> places = new TreeMap<>();
     for (VaultRule rule : rules) {
       if (rule.vague() && (mount.startsWith(rule.path()) || rule.path().startsWith(mount))) {
-        lost.accept("'" + rule.path() + "...' has a pattern or a condition that policies here do not have");
+        lost.accept("'" + rule.path() + "...' has a pattern or condition that SPIKE policies do not support");
       } else if (!rule.vague()) {
         place(rule, mount, versioned).ifPresent(place -> places.put(place.toString(), place));
       }
@@ -93,16 +93,17 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
     if (reads && (lists || !place.below())) {
       permissions.add("read");
     } else if (reads) {
-      lost.accept("reading '" + place + "' without listing it: who reads here sees the names");
+      lost.accept("read access to '" + place + "' without list access: in SPIKE, 'read' also reveals secret names");
     }
     if ((!reads && isGranted(data, place, "read")) || (!lists && place.below() && isGranted(metadata, place, "list"))
         || (!writes && (isGranted(data, place, "create") || isGranted(data, place, "update")))) {
-      lost.accept("another rule takes away part of '" + place + "', which policies here cannot express");
+      lost.accept("another rule restricts part of '" + place + "', which SPIKE policies cannot express");
     }
     if (doesAll) {
       permissions.add("write");
     } else if (writes) {
-      lost.accept("writing '" + place + "' without all else that 'write' permits here, such as to destroy");
+      lost.accept(
+          "partial write access to '" + place + "': in SPIKE, 'write' also permits other operations, such as destroy");
     }
     if (lists) {
       permissions.add("list");

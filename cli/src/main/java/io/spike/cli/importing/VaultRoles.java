@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Who gets which policies in a Vault, as far as its roles for logins name SPIFFE IDs. */
+/** Reads the Vault auth roles that bind SPIFFE IDs to policies. */
 final class VaultRoles {
 
   /** Fields that name the caller or the policies, or that do not restrict which holders of a SPIFFE ID can log in. */
@@ -29,11 +29,11 @@ final class VaultRoles {
   private VaultRoles() {}
 
   /**
-   * A role.
+   * An auth role.
    *
-   * @param name with its login method
-   * @param ids RE2 for the SPIFFE IDs that get it
-   * @param conditions what a login needs besides the ID
+   * @param name including its auth mount
+   * @param ids RE2 pattern for its SPIFFE IDs
+   * @param conditions login requirements besides the ID
    */
   record Role(String name, String ids, List<String> policies, List<String> conditions) {}
 
@@ -47,7 +47,7 @@ final class VaultRoles {
       for (String name : kind.isEmpty() ? List.<String>of() : source.list(path)) {
         Map<String, RawJson> said = source.read(path + "/" + VaultApi.encoded(name)).orElse(RawJson.NULL).members();
         List<String> ids = strings(said, type.equals("cert") ? "allowed_uri_sans" : "bound_subject");
-        // The trust domain must be spelled out: ours are told apart by it.
+        // Require a literal trust domain, because identities are distinguished by it.
         if (!ids.isEmpty() && ids.stream().allMatch(id -> id.matches("spiffe://[a-z0-9._-]+/.+"))) {
           List<String> policies = new ArrayList<>(strings(said, "token_policies"));
           policies.addAll(strings(said, "policies"));

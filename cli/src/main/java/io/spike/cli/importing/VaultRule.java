@@ -15,11 +15,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What an ACL policy of Vault says of some paths. Pure.
+ * One path rule of a Vault ACL policy. Pure.
  *
- * @param path that it is about, or how all of them begin
- * @param below whether it is about all that begin so
- * @param vague whether it is about some of them only, or says more than which capabilities there are: it may take away, and gives nothing
+ * @param path a path or prefix
+ * @param below whether it is a prefix
+ * @param vague whether it has wildcards or conditions; such a rule can restrict access but never grants it
  * @param can the capabilities
  */
 record VaultRule(String path, boolean below, boolean vague, Set<String> can) {

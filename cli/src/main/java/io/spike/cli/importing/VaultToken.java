@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the source's token alive during an import, and tells its expiry from a denial of one path. Thread-safe. */
+/**
+ * Keeps the source's token alive during an import, and distinguishes its expiry from a denial of one path. Thread-safe.
+ */
 final class VaultToken {
 
   private static final String LOOKUP = "auth/token/lookup-self";

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Sends idempotent requests to a Vault API, with retries and redirects as Vault's own client has them. Thread-safe. */
+/** Sends idempotent requests to a Vault API, retrying and following redirects like Vault's own client. Thread-safe. */
 final class VaultTransport {
 
   /** Doubles with each retry, so that all attempts take between half a minute and a minute. */
@@ -37,10 +37,10 @@ final class VaultTransport {
   private final AtomicLong completed = new AtomicLong();
 
   /**
-   * Sends nothing yet.
+   * Creates the transport without connecting.
    *
    * @param base may have a path, as behind a reverse proxy
-   * @param headers of each request: the token, the namespace
+   * @param headers sent with each request: the token and namespace
    */
   VaultTransport(HttpClient client, URI base, Map<String, String> headers, Duration firstBackoff) {
     this.client = client;

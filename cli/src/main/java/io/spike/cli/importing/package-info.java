@@ -1,4 +1,4 @@
-/** What another SPIKE deployment holds, read over its own interface and brought here. */
+/** Imports from another SPIKE deployment, from Vault, or from a tenant export. */
 @NullMarked
 package io.spike.cli.importing;
 

@@ -29,7 +29,7 @@ public final class Command {
    *
    * @param name its last word
    * @param synopsis its arguments, such as {@code <path> [key]}, or {@code a|b} for a choice; empty for none
-   * @param description of one line each; the first is the summary
+   * @param description the help text, one or more lines per element; the first line is the summary
    */
   public static Command named(String name, String synopsis, String... description) {
     return new Command(name, synopsis, List.of(description));
@@ -82,7 +82,7 @@ public final class Command {
 
   /** One line about it. */
   public String summary() {
-    return description.isEmpty() ? "" : description.getFirst();
+    return description.isEmpty() ? "" : description.getFirst().lines().findFirst().orElse("");
   }
 
   /** Its flags in the order added. */

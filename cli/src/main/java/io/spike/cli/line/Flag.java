@@ -7,17 +7,17 @@ import org.jspecify.annotations.Nullable;
  * A flag of a command.
  *
  * @param names with their hyphens, the long one last
- * @param label what help calls its value; null for a flag without one
- * @param choices its values where they are few, for completion
- * @param fallback its value when it is not given; null for none
- * @param mayBeEmpty whether an empty value means something; elsewhere it is the slip of a shell's variable that is not set
+ * @param label the value's placeholder in help; null for a boolean flag
+ * @param choices values for completion
+ * @param fallback the default; null for none
+ * @param mayBeEmpty whether an empty value is valid; otherwise it is rejected as a likely unset shell variable
  * @param description one line
- * @param repetition what giving it more than once means
+ * @param repetition how repeated occurrences are handled
  */
 public record Flag(List<String> names, @Nullable String label, List<String> choices, @Nullable String fallback,
     boolean mayBeEmpty, String description, Repetition repetition) {
 
-  /** What giving a flag more than once means. */
+  /** How repeated occurrences of a flag are handled. */
   public enum Repetition {
     /** It has one value; two different ones are an error. */
     SINGLE,

@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was given on a command line.
+ * A parsed command line.
  *
- * @param command the innermost command named
- * @param values of each flag given, in their order; a flag without a value has an empty one
- * @param arguments the words that are neither
- * @param behindDashes how many of them, the last ones, stand behind {@code --}
+ * @param command the innermost command
+ * @param values of each flag, in order; empty for a boolean flag
+ * @param arguments the positional arguments
+ * @param behindDashes how many of the arguments follow {@code --}
  */
 public record Parsed(Command command, Map<Flag, List<String>> values, List<String> arguments, int behindDashes) {
 
@@ -39,7 +39,7 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
     return all.isEmpty() ? otherwise : all.getLast();
   }
 
-  /** All values of the flag; its default alone when it was not given. */
+  /** All values of the flag, or its default if it was not given. */
   public List<String> values(String name) {
     Flag flag = command.flag(name);
     if (flag == null)
@@ -68,7 +68,7 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
   public void refuseTogether(String flag, String... others) throws CommandException {
     for (String other : others) {
       if (has(flag) && has(other))
-        throw CommandException.usage(flag + " does not go with " + other + ".");
+        throw CommandException.usage(flag + " cannot be used with " + other + ".");
     }
   }
 
@@ -76,7 +76,7 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
   public void requireFor(String flag, String... dependents) throws CommandException {
     for (String dependent : dependents) {
       if (has(dependent) && !has(flag))
-        throw CommandException.usage(dependent + " needs " + flag + ".");
+        throw CommandException.usage(dependent + " requires " + flag + ".");
     }
   }
 
@@ -85,10 +85,7 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
     return has(name) ? Path.of(value(name, "")) : null;
   }
 
-  /**
-   * The text that the flag gives, or that of the file that it names behind an {@code @}, without white space around it; empty when it was not
-   * given.
-   */
+  /** The flag's value, or the contents of the file for {@code @FILE}, stripped; empty if not given. */
   public String textOrFile(String name, Path directory) throws CommandException {
     String value = value(name, "");
     if (!value.startsWith("@"))
@@ -130,7 +127,7 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
     try {
       return form.apply(text);
     } catch (NumberFormatException _) {
-      throw CommandException.usage(name + " is '" + text + "', not a " + wanted + ".");
+      throw CommandException.usage(name + " must be a " + wanted + ", not '" + text + "'.");
     }
   }
 
@@ -138,7 +135,8 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
   public List<String> arguments(int min, int max) throws CommandException {
     if (arguments.size() >= min && arguments.size() <= max)
       return arguments;
-    throw CommandException.usage("'" + command.path() + "' takes " + command.synopsis() + ", not " + arguments.size()
-        + (arguments.size() == 1 ? " argument." : " arguments."));
+    throw CommandException
+        .usage("'" + command.path() + "' expects " + command.synopsis() + ", but got " + arguments.size()
+            + (arguments.size() == 1 ? " argument." : " arguments."));
   }
 }

@@ -62,7 +62,7 @@ public final class Parser {
       }
       command = next;
     } else if (command.synopsis().isEmpty()) {
-      throw CommandException.usage("'" + command.path() + "' takes no argument '" + word + "'.");
+      throw CommandException.usage("unexpected argument '" + word + "' for '" + command.path() + "'.");
     } else {
       arguments.add(word);
     }
@@ -83,12 +83,12 @@ public final class Parser {
       return false;
     }
     if (!attached && next == null) {
-      throw CommandException.usage("flag '" + flag.name() + "' of '" + command.path() + "' needs a value.");
+      throw CommandException.usage("flag '" + flag.name() + "' of '" + command.path() + "' requires a value.");
     }
     String value = attached ? word.substring(word.startsWith("--") ? nameEnd + 1 : nameEnd) : String.valueOf(next);
     if (value.isEmpty() && !flag.mayBeEmpty())
-      throw CommandException.usage("flag '" + flag.name() + "' of '" + command.path()
-          + "' has an empty value; is a variable of your shell not set?");
+      throw CommandException.usage(
+          "flag '" + flag.name() + "' of '" + command.path() + "' has an empty value; is a shell variable unset?");
     add(flag, value);
     return !attached;
   }
@@ -107,8 +107,8 @@ public final class Parser {
 
   private static String seeHelp(Command group) {
     if (!group.isOfSpike())
-      return "'" + group.path() + " --help' lists what there is.";
+      return "run '" + group.path() + " --help' for usage.";
     String path = group.pathBelowTop();
-    return "'spike help" + (path.isEmpty() ? "" : " " + path) + "' lists what there is.";
+    return "run 'spike help" + (path.isEmpty() ? "" : " " + path) + "' for usage.";
   }
 }

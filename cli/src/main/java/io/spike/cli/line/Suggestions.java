@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Which commands somebody may have meant by a word that is none. */
+/** Suggests commands for an unknown word. */
 final class Suggestions {
 
   private static final int MAX = 3;

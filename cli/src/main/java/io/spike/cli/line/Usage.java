@@ -7,7 +7,7 @@ import java.util.List;
 public final class Usage {
 
   private static final int COLUMN = 24;
-  /** Of a description, in characters; the last word may end behind it. */
+  /** Wrap width of descriptions, in characters; the last word may exceed it. */
   private static final int WIDTH = 110;
 
   private Usage() {}

@@ -1,7 +1,4 @@
-/**
- * The command line as data: commands, their flags, what was given. Declared without reflection and parsed by hand, because a
- * quick command shall be quick.
- */
+/** The command-line model and parser, written without reflection to keep start-up fast. */
 @NullMarked
 package io.spike.cli.line;
 

@@ -12,11 +12,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The key of a Go deployment as its operator has it: 64 hex digits, or SPIKE's recovery shards one after the other, with or
- * without line ends between them, since the files have none.
+ * The key of a Go deployment: 64 hex digits, or concatenated recovery shards with or without newlines.
  *
  * @param key 32 bytes, wiped on close
- * @param combined whether it comes from shards, which give a wrong key without a word where they do not belong together
+ * @param combined whether it was combined from shards; mismatched shards silently give a wrong key
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record CipherKeyText(byte[] key, boolean combined) implements AutoCloseable {
@@ -78,7 +77,7 @@ record CipherKeyText(byte[] key, boolean combined) implements AutoCloseable {
     if (to - from == 2 * KEY_BYTES && HexBytes.read(text, from, key))
       return key;
     throw CommandException
-        .usage("the key is neither 64 hex digits nor recovery shards, spike:<index>:<64 hex digits>.");
+        .usage("invalid key: expected 64 hex digits, or recovery shards of the form spike:<index>:<64 hex digits>.");
   }
 
   /** Whether the key came from shards, and nothing of it. */

@@ -39,12 +39,13 @@ public final class OperatorImportCipherKey extends ClusterVerb {
   @Override
   protected Command declare() {
     return Command.named("import-cipher-key", "",
-        "Takes over the key of a Go deployment, so that what it encrypted can be decrypted here.",
-        "The key comes from a file or standard input, never from the command line: 64 hex digits, or enough of that",
-        "deployment's recovery shards. It is not used to encrypt.")
-        .with(Flag.value("FILE", "read the key there instead of from standard input", "-f", FILE))
-        .with(Flag.value("FILE", "a blob of that deployment, which the key must open; needed with shards", CHECK))
-        .with(Flag.value("NAME", "whose cipher gets the key (default: that of IDs which name no tenant)", TENANT));
+        "Import the key of a SPIKE (Go) deployment to decrypt data that it encrypted.",
+        "Reads the key from a file or standard input, never from the command line: either 64 hex digits or a",
+        "threshold of that deployment's recovery shards. The key is used only for decryption." + "\n\nExample:"
+            + "\n  spike operator import-cipher-key -f shards.txt --check encrypted.bin")
+        .with(Flag.value("FILE", "read the key from this file (default: standard input)", "-f", FILE))
+        .with(Flag.value("FILE", "a file encrypted by that deployment, to verify the key; required with shards", CHECK))
+        .with(Flag.value("NAME", "tenant that receives the key (default: the system tenant)", TENANT));
   }
 
   @Override
@@ -60,7 +61,7 @@ public final class OperatorImportCipherKey extends ClusterVerb {
     return client -> {
       try (text) {
         boolean imported = client.importCipherKey(parsed.value(TENANT, ""), text.key());
-        console.out().println(imported ? "The key is imported." : "The key was imported before.");
+        console.out().println(imported ? "The key is imported." : "The key was already imported.");
         return ExitCode.OK;
       }
     };
@@ -78,12 +79,12 @@ public final class OperatorImportCipherKey extends ClusterVerb {
   }
 
   private static byte[] standardInput(Console console) throws CommandException {
-    Optional<byte[]> typed = console.hiddenLines("Key or shards (not shown; then Enter and Ctrl-D): ");
+    Optional<byte[]> typed = console.hiddenLines("Key or shards (hidden; finish with Enter and Ctrl-D): ");
     if (typed.isPresent())
       return typed.get();
     if (console.isTyped())
       throw CommandException
-          .usage("what is typed here could not be hidden: pipe it in, or name a file with " + FILE + ".");
+          .usage("cannot hide terminal input; pipe the key in, or read it from a file with " + FILE + ".");
     try {
       return console.in().readNBytes(LONGEST_KEY_TEXT);
     } catch (IOException e) {
@@ -104,15 +105,15 @@ public final class OperatorImportCipherKey extends ClusterVerb {
   private static void check(Parsed parsed, Console console, CipherKeyText text) throws CommandException {
     if (!parsed.has(CHECK)) {
       if (text.combined()) {
-        throw CommandException.usage("shards do not say whether they belong together: name a blob that their deployment"
-            + " encrypted with " + CHECK + ".");
+        throw CommandException.usage("a key combined from shards must be verified; use " + CHECK
+            + " with a file that their deployment encrypted.");
       }
       return;
     }
     String name = parsed.value(CHECK, "");
     if (!opens(text.key(), file(console, name, LARGEST_BLOB))) {
       throw new CommandException(ExitCode.VERIFICATION_FAILED,
-          "the key does not open '" + name + "'; nothing was sent.");
+          "the key does not decrypt '" + name + "'; nothing was imported.");
     }
   }
 
@@ -131,7 +132,7 @@ public final class OperatorImportCipherKey extends ClusterVerb {
       return false;
     } catch (GeneralSecurityException e) {
       throw new CommandException(ExitCode.UNAVAILABLE,
-          "AES-256-GCM is not usable in this JVM: " + e.getMessage() + ".");
+          "AES-256-GCM is not available in this JVM: " + e.getMessage() + ".");
     }
   }
 }

@@ -38,13 +38,14 @@ public final class OperatorLog extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Format.addTo(Command.named("log", "", "Lists the entries of the event log.",
-        "One line for each: sequence, log time, kind, tenant and path, version, size, leaf hash, actor, facts. With -f",
-        "json each line is an object with all that is known about the entry. Values stay closed.")
-        .with(Flag.value("POSITION", "the first entry, such as 1.42 or 42 (default: 1)", FROM))
-        .with(Flag.value("POSITION", "the last entry (default: the newest)", TO))
-        .with(Flag.value("KIND", "only entries of this kind, such as SecretWritten", KIND))
-        .with(Flag.toggle("go on with each entry that comes, until interrupted", FOLLOW)));
+    return Format.addTo(Command.named("log", "", "List the entries of the event log.",
+        "Prints one line per entry: sequence, log time, kind, tenant and path, version, size, leaf hash, actor",
+        "and details. -f json prints one object per line with all fields. Secret values are never shown."
+            + "\n\nExample:" + "\n  spike operator log --kind SecretWritten --from 100")
+        .with(Flag.value("POSITION", "first entry, such as 1.42 or 42 (default: 1)", FROM))
+        .with(Flag.value("POSITION", "last entry (default: the newest)", TO))
+        .with(Flag.value("KIND", "filter by entry kind, such as SecretWritten", KIND))
+        .with(Flag.toggle("keep printing new entries until interrupted", FOLLOW)));
   }
 
   @Override
@@ -57,13 +58,13 @@ public final class OperatorLog extends ClusterVerb {
     parsed.arguments(0, 0);
     Format format = Format.of(parsed);
     if (format == Format.YAML)
-      throw CommandException.usage("the log is not available as YAML; -f json gives one object a line.");
+      throw CommandException.usage("this command does not support YAML; use -f json for one object per line.");
     EntryPosition from = EntryPosition.of(parsed, FROM);
     EntryPosition to = EntryPosition.of(parsed, TO);
     from.requireNotAfter(to);
     boolean follow = parsed.has(FOLLOW);
     if (follow && parsed.has(TO))
-      throw CommandException.usage(FOLLOW + " does not go with " + TO + ".");
+      throw CommandException.usage(FOLLOW + " cannot be used with " + TO + ".");
     String kind = parsed.value(KIND, "");
     return client -> {
       from.requireInLog(client);
@@ -87,7 +88,7 @@ public final class OperatorLog extends ClusterVerb {
       } catch (SpikeException e) {
         if (!started || !wanted.follow || !isAway(e))
           throw e;
-        console.notice("the log is not there, and is asked for again: " + e.getMessage());
+        console.notice("the log is unavailable, retrying: " + e.getMessage());
         if (!pause())
           return ExitCode.OK;
         continue;
@@ -132,7 +133,7 @@ public final class OperatorLog extends ClusterVerb {
         + entry.facts() + reason(entry));
   }
 
-  /** A SPIKE path, or what there is of one. */
+  /** The entry's SPIKE path, as far as it is known. */
   private static String subject(LogEntry entry) {
     LogEntry.Descriptor descriptor = entry.descriptor();
     String name = entry.tenantName();

@@ -18,54 +18,66 @@ import io.spike.client.Members;
 import java.io.PrintStream;
 import java.util.List;
 
-/** {@code spike operator members list}, {@code add} and {@code remove}, and {@code spike operator transfer}: all show the members then. */
+/**
+ * {@code spike operator members list}, {@code add} and {@code remove}, and {@code spike operator transfer}. Each prints
+ * the resulting members.
+ */
 public final class OperatorMembers extends ClusterVerb {
 
   private final Command command;
   private final int fewest;
-  private final int most;
+  private final int max;
   private final Act act;
 
-  /** What is done before the members are shown. */
+  /** The operation to run before printing the members. */
   @FunctionalInterface
   private interface Act {
     List<MemberDetails> on(Members members, String node);
   }
 
-  private OperatorMembers(boolean write, Command command, int fewest, int most, Act act) {
+  private OperatorMembers(boolean write, Command command, int fewest, int max, Act act) {
     super(write);
     this.command = command;
     this.fewest = fewest;
-    this.most = most;
+    this.max = max;
     this.act = act;
   }
 
-  /** Shows who votes, and who asks to. */
+  /** Lists the voters and the nodes waiting to join. */
   public static OperatorMembers list() {
     return new OperatorMembers(false,
-        Command.named("list", "", "Lists the nodes that vote, and those that ask to join."),
+        Command.named("list", "", "List the voting members and the nodes waiting to join."),
         0, 0, (members, _) -> members.list());
   }
 
   /** Lets a node join. */
   public static OperatorMembers add() {
     return new OperatorMembers(true, Command.named("add", "<node>",
-        "Lets a node join that runs and asks to. It votes once it has what the others hold.",
-        "Start it first: with the settings of another node, its own name, and itself in SPIKE_NEXUS_MEMBERS."), 1, 1,
+        "Add a running node to the cluster.",
+        "Start the node first, with the same settings as the others, its own node ID and its own entry in\n"
+            + "SPIKE_NEXUS_MEMBERS. It becomes a voter once it has caught up." + "\n\nExample:"
+            + "\n  spike operator members add nexus-4"),
+        1, 1,
         Members::add);
   }
 
   /** Takes a node out. */
   public static OperatorMembers remove() {
     return new OperatorMembers(true, Command.named("remove", "<node>",
-        "Takes a node out of those that vote, whether it runs or not; it ends, and does not come back by itself.",
-        "Refused where the nodes that are left would be no majority that is well."), 1, 1, Members::remove);
+        "Remove a node from the cluster.",
+        "The node may be running or down. A removed node shuts down and does not rejoin automatically.\n"
+            + "The command fails if the remaining healthy nodes would not form a quorum." + "\n\nExample:"
+            + "\n  spike operator members remove nexus-2"),
+        1, 1, Members::remove);
   }
 
   /** Has another node lead. */
   public static OperatorMembers transfer() {
     return new OperatorMembers(true, Command.named("transfer", "[node]",
-        "Has a node lead, or any other than the one that leads now. No call fails meanwhile."), 0, 1, Members::lead);
+        "Transfer leadership to another node."
+            + "\nIf no node is given, the cluster chooses one. Requests do not fail during the transfer."
+            + "\n\nExample:" + "\n  spike operator transfer nexus-2"),
+        0, 1, Members::lead);
   }
 
   @Override
@@ -75,7 +87,7 @@ public final class OperatorMembers extends ClusterVerb {
 
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
-    List<String> names = parsed.arguments(fewest, most);
+    List<String> names = parsed.arguments(fewest, max);
     Format format = Format.of(parsed);
     return client -> {
       print(console.out(), format, act.on(client.members(), names.isEmpty() ? "" : names.getFirst()));
@@ -91,7 +103,7 @@ public final class OperatorMembers extends ClusterVerb {
             .add("zone", member.zone()).add("reason", member.reason()))
         .toList();
     new Renderer(out, format).print(json, new Fields().add("members", yaml), () -> {
-      Table table = new Table("NODE", "STATE", "LEADS", "ZONE", "ADDRESS", "RAFT ADDRESS", "");
+      Table table = new Table("NODE", "STATE", "LEADER", "ZONE", "ADDRESS", "RAFT ADDRESS", "");
       members.forEach(member -> table.row(member.name(), member.state(), member.leads() ? "yes" : "",
           member.zone(), member.address(), member.raftAddress(), member.reason()));
       table.print(out);

@@ -9,7 +9,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import java.util.List;
 
-/** {@code spike operator members promote}: says whether a node votes. It changes nothing, since a node that was added gets its vote by itself. */
+/** {@code spike operator members promote}: reports whether a node is a voter. Promotion itself is automatic. */
 public final class OperatorPromote extends ClusterVerb {
 
   /** Of one node. */
@@ -19,9 +19,9 @@ public final class OperatorPromote extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("promote", "<node>", "Says whether a node votes, or what it waits for.",
-        "It changes nothing: a node that was added gets its vote by itself as soon as it has what the others hold.",
-        "Ends with 0 when the node votes, and with 5 when it does not.");
+    return Command.named("promote", "<node>", "Check whether a node has become a voter.",
+        "This changes nothing: an added node is promoted automatically once it has caught up.",
+        "Exits with 0 if the node is a voter; otherwise prints the reason and exits with 5.");
   }
 
   @Override
@@ -31,7 +31,7 @@ public final class OperatorPromote extends ClusterVerb {
       String no = whyNot(name, client.members().list());
       if (!no.isEmpty())
         throw new CommandException(ExitCode.CONFLICT, no);
-      console.out().println("Node " + name + " votes.");
+      console.out().println("Node " + name + " is a voter.");
       return ExitCode.OK;
     };
   }
@@ -42,12 +42,12 @@ public final class OperatorPromote extends ClusterVerb {
       if (member.name().equals(name)) {
         return switch (member.state()) {
           case MemberDetails.VOTER -> "";
-          case MemberDetails.JOINING -> "node " + name + " gets its vote by itself as soon as it has caught up: "
-              + member.reason() + ".";
-          default -> "node " + name + " has no vote: " + member.reason() + ".";
+          case MemberDetails.JOINING ->
+            "node " + name + " will become a voter automatically once it has caught up: " + member.reason() + ".";
+          default -> "node " + name + " is not a voter: " + member.reason() + ".";
         };
       }
     }
-    return "there is no member '" + name + "', and no node of that name asks to join.";
+    return "node '" + name + "' is not a member and has not requested to join; see 'spike operator members list'.";
   }
 }

@@ -26,13 +26,15 @@ public final class OperatorRecover extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("recover", "", "Writes all recovery shards into files, for the role 'recover' alone.",
-        "Each file is spike.recovery.<index>.txt, readable by its owner only. Keep them encrypted, in different hands:",
-        "as many as the threshold open everything, and without them a loss of all Keepers and nodes is for good.")
+    return Command.named("recover", "", "Export all recovery shards to files. Requires the 'recover' role.",
+        "Writes spike.recovery.<index>.txt, readable only by the owner. Encrypt the files and give them to",
+        "different people: a threshold of shards decrypts all data. Without the shards, data is permanently\n"
+            + "lost if all Keepers and nodes go down." + "\n\nExample:" + "\n  spike operator recover --dir shards")
         .with(Flag.value("DIR",
-            "where to, made if missing, otherwise empty (default: recover in SPIKE_PILOT_RECOVERY_DIR, or in ~/.spike)",
+            "output directory; must be empty or new (default: $SPIKE_PILOT_RECOVERY_DIR/recover or "
+                + "~/.spike/recover)",
             DIRECTORY))
-        .with(Flag.toggle("replace recovery files that are there", FORCE));
+        .with(Flag.toggle("overwrite existing recovery files", FORCE));
   }
 
   @Override
@@ -49,9 +51,10 @@ public final class OperatorRecover extends ClusterVerb {
       } catch (IllegalArgumentException e) {
         throw new CommandException(ExitCode.UNAVAILABLE, "Failed to retrieve recovery shards: " + e.getMessage() + ".");
       }
-      console.out().print("\n  SPIKE recovery shards are saved to the recovery directory:\n  " + directory
-          + "\n\n  Encrypt them, give them to different people, and erase the files here."
-          + "\n  Without them nothing can be read any more once all Keepers and nodes were down.\n\n");
+      console.out()
+          .print("\n  SPIKE recovery shards are saved to the recovery directory:\n  " + directory
+              + "\n\n  Encrypt them, give them to different people, and erase these files.\n  Without them, "
+              + "data is permanently lost if all Keepers and nodes go down.\n\n");
       return ExitCode.OK;
     };
   }
@@ -68,10 +71,10 @@ public final class OperatorRecover extends ClusterVerb {
         return console.directory().resolve(variable).resolve("recover").toAbsolutePath();
       // Java puts U+FFFD where it cannot read a name: that would be another directory.
       if (home.isEmpty() || home.indexOf('\ufffd') >= 0)
-        throw CommandException.usage("name a directory with " + DIRECTORY + ": there is no HOME that can be used.");
+        throw CommandException.usage("HOME is unset or invalid; specify a directory with " + DIRECTORY + ".");
       return Path.of(home, ".spike", "recover");
     } catch (InvalidPathException e) {
-      throw CommandException.usage("the recovery directory is not a path: " + e.getMessage() + ".");
+      throw CommandException.usage("the recovery directory is not a valid path: " + e.getMessage() + ".");
     }
   }
 }

@@ -20,9 +20,10 @@ public final class OperatorRestore extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("restore", "", "Gives one recovery shard back, for the role 'restore' alone.",
-        "The shard is asked for without showing it, or read from standard input: the content of a recovery file. Repeat",
-        "it with other shards until none is needed any more; all at one go, since a new leader starts over.");
+    return Command.named("restore", "", "Submit one recovery shard to unseal the cluster. Requires the 'restore' role.",
+        "Prompts for the shard without echoing it, or reads a recovery file from standard input. Repeat with",
+        "other shards until the threshold is reached. Submit them in one sitting: a leader change "
+            + "resets progress." + "\n\nExample:" + "\n  spike operator restore < spike.recovery.1.txt");
   }
 
   @Override

@@ -22,12 +22,12 @@ public final class OperatorRotateRoot extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("root", "", "Replaces the root key by a new one, while everything is served.",
-        "The Keepers are given new shards, then all keys are wrapped anew; 'spike status' tells how far it is."
-            + " The recovery shards handed out so far work until 'spike operator recover' was run for the new root"
-            + " key, which closes the rotation.")
-        .with(Flag.toggle("close it without that: old recovery shards end, new ones are nobody's;"
-            + " also for a rotation that waits for 'spike operator recover'", DROP));
+    return Command.named("root", "", "Rotate the root key without downtime.",
+        "Distributes new shards to the Keepers, then rewraps all keys; 'spike status' shows progress. The old\n"
+            + "recovery shards stay valid until you export new ones with 'spike operator recover', which completes\n"
+            + "the rotation.")
+        .with(Flag.toggle("complete a new or pending rotation without exporting recovery shards; the old shards stop "
+            + "working and nobody holds new ones", DROP));
   }
 
   @Override
@@ -36,11 +36,12 @@ public final class OperatorRotateRoot extends ClusterVerb {
     boolean drop = parsed.has(DROP);
     return client -> {
       RotateAnswer answer = client.rotate(RotateRequest.root(drop));
-      console.out().println("The root key of epoch " + answer.epoch() + " is current"
+      console.out().println("The root key is now at epoch " + answer.epoch()
           + (answer.rotation() == null ? "." : ": " + answer.rotation() + "."));
       console.notice(
-          "existing backups open only with the old recovery shards: keep those until you have deleted these backups."
-              + " If no backups are scheduled, run 'spike operator backup save' when the rotation is complete.");
+          "existing backups can be decrypted only with the old recovery shards; keep those shards until "
+              + "you delete the backups. If no backups are scheduled, run 'spike operator backup save' when "
+              + "the rotation is complete.");
       return ExitCode.OK;
     };
   }

@@ -20,7 +20,7 @@ public final class OperatorRotateTenant extends ClusterVerb {
     this.cipher = cipher;
   }
 
-  /** {@code spike operator rotate tenant}: the key that what the tenant writes is encrypted under. */
+  /** {@code spike operator rotate tenant}: rotates the key that encrypts a tenant's data. */
   public static OperatorRotateTenant key() {
     return new OperatorRotateTenant(false);
   }
@@ -34,11 +34,12 @@ public final class OperatorRotateTenant extends ClusterVerb {
   protected Command declare() {
     return cipher
         ? Command.named("cipher", "[<name>]",
-            "Has 'spike cipher' encrypt under another key of a tenant from now on; older keys decrypt as before.",
-            "Without a name: the system tenant, whose key callers use that are of no tenant.")
+            "Rotate the key that 'spike cipher' uses for a tenant.",
+            "Data encrypted with older keys can still be decrypted. Without a name, rotates the key of the system\n"
+                + "tenant, which is used by callers that belong to no tenant.")
         : Command.named("tenant", "[<name>]",
-            "Encrypts what a tenant writes under another key from now on, and what it wrote anew behind that.",
-            "Without a name: the system tenant, whose secrets are not below tenants/.");
+            "Rotate a tenant's key and re-encrypt its secrets in the background.",
+            "Without a name, rotates the key of the system tenant, which holds all secrets outside tenants/.");
   }
 
   @Override

@@ -19,15 +19,16 @@ public final class OperatorSeal extends ClusterVerb {
   @Override
   protected Command declare() {
     return Confirmation.addTo(Command.named("seal", "",
-        "Has all nodes wipe their keys, after a question that 'y' on standard input answers.",
-        "Nobody is served from then on, restarts included, until 'spike operator unseal' or 'restore'."));
+        "Seal the cluster: all nodes wipe their keys from memory. Prompts for confirmation.",
+        "The cluster stays sealed, even across restarts, until 'spike operator unseal' or 'spike "
+            + "operator restore'."));
   }
 
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     return client -> {
-      if (!Confirmation.given(parsed, console, "Seal the cluster, so that no node serves anybody?"))
+      if (!Confirmation.given(parsed, console, "Seal the cluster? All nodes will stop serving requests."))
         return ExitCode.OK;
       client.seal();
       console.out().println("The cluster is sealed.");

@@ -17,8 +17,8 @@ public final class OperatorUnseal extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("unseal", "", "Lets the nodes of a sealed cluster take the root key from the Keepers again.",
-        "Where too few Keepers hold their shard it changes nothing; 'spike operator restore' opens the cluster then.");
+    return Command.named("unseal", "", "Unseal the cluster using the shards that the Keepers hold.",
+        "If too few Keepers have their shard, nothing changes; use 'spike operator restore' instead.");
   }
 
   @Override

@@ -21,7 +21,7 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** SPIKE's recovery files, {@code spike.recovery.<index>.txt}, in one directory that nobody else may read. */
+/** SPIKE's recovery files, {@code spike.recovery.<index>.txt}, in a directory that only its owner can read. */
 final class RecoveryFiles {
 
   private static final Pattern NAME = Pattern.compile("spike\\.recovery\\.[0-9]+\\.txt");
@@ -42,7 +42,7 @@ final class RecoveryFiles {
       }
       if (!force && !all().isEmpty())
         throw CommandException.usage("the recovery directory " + directory
-            + " is not empty; with --force the recovery files in it are replaced.");
+            + " is not empty; use --force to overwrite the recovery files in it.");
     } catch (NotDirectoryException _) {
       throw CommandException.usage(directory + " is not a directory.");
     } catch (IOException | UnsupportedOperationException e) {

@@ -9,15 +9,15 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;
 
-/** What {@code spike policy lint} would find about policies that are about to be written. */
+/** Lints policies as they are written. */
 final class PolicyAdvice {
 
   private PolicyAdvice() {}
 
   /**
-   * Says it beside the data.
+   * Prints the findings on standard error.
    *
-   * @param strict whether findings, or that there was no looking, end the command
+   * @param strict whether findings, or a failed lint request, fail the command
    */
   static void give(SpikeClient client, List<PutPolicyRequest> policies, boolean strict, Console console)
       throws CommandException {
@@ -25,15 +25,15 @@ final class PolicyAdvice {
     try {
       findings = policies.isEmpty() ? findings : client.lint("", policies).findings();
     } catch (SpikeException e) {
-      // Advice is not worth a failure: whoever may write a policy may not be one who may look at all of them.
+      // Lint is best effort: permission to write a policy does not imply permission to read all of them.
       if (strict)
         throw e;
-      console.hint("nothing was looked for that is probably not meant: " + e.getMessage());
+      console.hint("policy lint was skipped: " + e.getMessage());
     }
     for (LintAnswer.Finding finding : findings) {
       console.notice(finding.policy() + ": " + finding.rule() + ": " + finding.text());
     }
     if (strict && !findings.isEmpty())
-      throw new CommandException(ExitCode.USAGE, "nothing was changed: --strict refuses what is probably not meant.");
+      throw new CommandException(ExitCode.USAGE, "nothing was changed: there are lint findings and --strict is set.");
   }
 }

@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike policy apply}: makes the policies in force those that flags or files describe. */
+/** {@code spike policy apply}: makes the active policies match flags or files. */
 public final class PolicyApply extends ClusterVerb {
 
   private static final String FILE = "--file";
@@ -38,7 +38,7 @@ public final class PolicyApply extends ClusterVerb {
     super(true);
   }
 
-  /** What differs for one name: {@code before} or {@code after} is null where there is none. */
+  /** The change to one policy; {@code before} is null for a creation and {@code after} for a deletion. */
   private record Difference(String name, @Nullable PolicyDetails before, @Nullable PutPolicyRequest after) {
 
     private boolean isNone() {
@@ -47,7 +47,7 @@ public final class PolicyApply extends ClusterVerb {
     }
 
     private OptionalLong seen() {
-      // A server that does not say its versions cannot check them.
+      // A server that reports no versions does not support check-and-set.
       return before == null
           ? OptionalLong.of(0)
           : before.version() == 0 ? OptionalLong.empty() : OptionalLong.of(before.version());
@@ -57,17 +57,20 @@ public final class PolicyApply extends ClusterVerb {
   @Override
   protected Command declare() {
     return Confirmation.addTo(PolicyArguments.addTo(Command.named("apply", "",
-        "Creates policies, or replaces those of the same name.",
-        "The policy comes from the four flags, or policies from files: YAML or JSON, one policy in each document, with the keys",
-        "name, spiffeidPattern, pathPattern and permissions. What is in force already is left as it is.",
-        "The JSON and YAML output of 'policy get' and 'policy list' is valid input; -f - reads standard input.")
+        "Create or update policies.",
+        "Define one policy with the four policy flags, or several in YAML or JSON files: one per document, with",
+        "the fields name, spiffeidPattern, pathPattern and permissions. Unchanged policies are not rewritten.",
+        "The JSON and YAML output of 'policy get' and 'policy list' is valid input; -f - reads standard input."
+            + "\n\nExamples:" + "\n  spike policy apply -f shop-db.yaml"
+            + "\n  spike policy apply -f policies/ --prune --dry-run")
         .with(
-            Flag.value("FILE", "a file, or a directory of .yaml, .yml and .json files; may be given again", "-f", FILE)
+            Flag.value("FILE", "policy file, or directory of .yaml, .yml and .json files; repeatable", "-f", FILE)
                 .repeatable())
-        .with(Flag.toggle("show what would change, and change nothing", DRY_RUN))
-        .with(Flag.toggle("show who would lose or gain access, by the last 30 days, and ask first", SIMULATE))
-        .with(Flag.toggle("change nothing where 'spike policy lint' would find something", STRICT))
-        .with(Flag.toggle("delete every policy that no file names, after a question", PRUNE))));
+        .with(Flag.toggle("show the changes without applying them", DRY_RUN))
+        .with(Flag.toggle("show who would gain or lose access, based on the last 30 days, and prompt before applying",
+            SIMULATE))
+        .with(Flag.toggle("apply nothing if 'spike policy lint' reports findings", STRICT))
+        .with(Flag.toggle("delete all policies that are not in the files; prompts for confirmation", PRUNE))));
   }
 
   @Override
@@ -75,10 +78,10 @@ public final class PolicyApply extends ClusterVerb {
     parsed.arguments(0, 0);
     boolean files = parsed.has(FILE);
     if (files && PolicyArguments.has(parsed))
-      throw CommandException.usage(FILE + " does not go with flags that describe a policy.");
+      throw CommandException.usage(FILE + " cannot be used with flags that define a policy.");
     if (files && parsed.has(GlobalOptions.REQUEST_ID))
       throw CommandException
-          .usage(GlobalOptions.REQUEST_ID + " does not go with " + FILE + ", which can be repeated as it is.");
+          .usage(GlobalOptions.REQUEST_ID + " cannot be used with " + FILE + ", which is already safe to retry.");
     parsed.requireFor(FILE, PRUNE);
     SortedMap<String, PutPolicyRequest> wanted = new TreeMap<>();
     if (files) {
@@ -107,7 +110,7 @@ public final class PolicyApply extends ClusterVerb {
     if (!deletions.isEmpty()) {
       deletions.forEach(difference -> print(console.out(), difference));
       if (!Confirmation.given(parsed, console, "Delete " + deletions.size()
-          + (deletions.size() == 1 ? " policy that no file names?" : " policies that no file names?")))
+          + (deletions.size() == 1 ? " policy that is not in the files?" : " policies that are not in the files?")))
         return ExitCode.OK;
     }
     for (Difference difference : differences) {
@@ -116,11 +119,11 @@ public final class PolicyApply extends ClusterVerb {
     return ExitCode.OK;
   }
 
-  /** Shows what the policies would mean, and asks where they mean anything or the simulation is incomplete. */
+  /** Prints the simulation, and prompts if access would change or the simulation is incomplete. */
   private static boolean isAccepted(SpikeClient client, Parsed parsed, Console console, List<Difference> differences)
       throws CommandException {
     return simulate(client, parsed, console, differences, new Gaps()) == ExitCode.OK
-        || Confirmation.given(parsed, console, "Apply all the same?");
+        || Confirmation.given(parsed, console, "Apply anyway?");
   }
 
   private static int simulate(SpikeClient client, Parsed parsed, Console console, List<Difference> differences,
@@ -134,7 +137,7 @@ public final class PolicyApply extends ClusterVerb {
     return Rehearsal.print(console, Format.HUMAN, effects, gaps);
   }
 
-  /** Written before deleted, so that nobody who keeps a right under another name loses it in between. */
+  /** Writes come before deletions, so that renaming a policy does not interrupt access. */
   private static List<Difference> differences(List<PolicyDetails> inForce, SortedMap<String, PutPolicyRequest> wanted,
       boolean prune) {
     SortedMap<String, PolicyDetails> before = new TreeMap<>();

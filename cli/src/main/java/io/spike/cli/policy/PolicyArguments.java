@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The flags that describe a policy, and the rules that are known before a server is asked. */
+/** The flags that define a policy, and client-side validation. */
 final class PolicyArguments {
 
   static final String NAME = "--name";
@@ -27,10 +27,11 @@ final class PolicyArguments {
   private PolicyArguments() {}
 
   static Command addTo(Command command) {
-    return command.with(Flag.value("NAME", "its name", NAME))
-        .with(Flag.value("RE", "whom it is about: RE2, such as ^spiffe://example\\.org/shop/.*$", SPIFFE_ID_PATTERN))
-        .with(Flag.value("RE", "which paths it is about: RE2, such as ^tenants/acme/.*$", PATH_PATTERN))
-        .with(Flag.value("LIST", "what it permits: read, write, list, execute or super, separated by commas",
+    return command.with(Flag.value("NAME", "policy name", NAME))
+        .with(Flag.value("RE", "RE2 pattern for the caller's SPIFFE ID, such as ^spiffe://example\\.org/shop/.*$",
+            SPIFFE_ID_PATTERN))
+        .with(Flag.value("RE", "RE2 pattern for paths, such as ^tenants/acme/.*$", PATH_PATTERN))
+        .with(Flag.value("LIST", "comma-separated permissions: read, write, list, execute, super",
             PERMISSIONS).commaSeparated());
   }
 
@@ -49,9 +50,9 @@ final class PolicyArguments {
   }
 
   /**
-   * A policy whose fields are acceptable as far as that is known here.
+   * Validates a policy's fields locally.
    *
-   * @param place where it was read from, with a colon behind it; empty for the command line
+   * @param place an error prefix naming the source, ending in a colon; empty for the command line
    */
   static PutPolicyRequest checked(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
       String place) throws CommandException {
@@ -92,14 +93,14 @@ final class PolicyArguments {
     List<String> arguments = parsed.arguments(0, 1);
     String name = arguments.isEmpty() ? parsed.value(NAME, "") : arguments.getFirst();
     if (!parsed.value(NAME, name).equals(name))
-      throw CommandException.usage("the argument and " + NAME + " name different policies; give one of them.");
+      throw CommandException.usage("the argument and " + NAME + " specify different policies; use only one of them.");
     if (name.isEmpty())
-      throw CommandException.usage("Invalid input provided: name the policy.");
+      throw CommandException.usage("Invalid input provided: a policy name is required.");
     return name;
   }
 
-  /** Declares {@code --name} alone. */
+  /** Declares only {@code --name}. */
   static Command addName(Command command) {
-    return command.with(Flag.value("NAME", "its name", NAME));
+    return command.with(Flag.value("NAME", "policy name", NAME));
   }
 }

@@ -28,14 +28,18 @@ public final class PolicyCreate extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return PolicyArguments.addTo(Command.named("create", "", "Creates a policy; one of that name must not be in force.",
-        "All four flags are needed, or a template and its tenant. 'spike policy apply' replaces a policy. What 'spike policy lint'",
-        "would find is said."))
+    return PolicyArguments.addTo(Command.named("create", "", "Create a policy. Fails if the name already exists.",
+        "Requires the four policy flags, or --template and --tenant. Prints 'spike policy lint' findings as",
+        "warnings. To update an existing policy, use 'spike policy apply'." + "\n\nExamples:"
+            + "\n  spike policy create --name shop-db --permissions read --path-pattern '^app/db$' \\"
+            + "\n    --spiffeid-pattern '^spiffe://example\\.org/workload/shop$'"
+            + "\n  spike policy create --template tenant-workload-read --tenant acme"))
         .with(Flag
-            .value("TEMPLATE", "what flags that are not given say: " + String.join(", ", PolicyTemplate.words()),
+            .value("TEMPLATE",
+                "template that provides defaults for the policy flags: " + String.join(", ", PolicyTemplate.words()),
                 TEMPLATE)
             .withChoices(PolicyTemplate.words().toArray(String[]::new)))
-        .with(Flag.value("NAME", "the tenant of the template", TENANT));
+        .with(Flag.value("NAME", "tenant to fill into the template", TENANT));
   }
 
   @Override
@@ -63,7 +67,7 @@ public final class PolicyCreate extends ClusterVerb {
         .usage(TEMPLATE + " must be one of " + String.join(", ", PolicyTemplate.words()) + "."));
     String tenant = parsed.value(TENANT, "");
     if (!TENANT_NAME.matcher(tenant).matches())
-      throw CommandException.usage(TENANT + " must name a tenant: 1 to 63 small letters, digits and hyphens.");
+      throw CommandException.usage(TENANT + " must be a tenant name: 1 to 63 lowercase letters, digits and hyphens.");
     return PolicyArguments.checked(parsed.value(PolicyArguments.NAME, template.name(tenant)),
         parsed.value(PolicyArguments.SPIFFE_ID_PATTERN, template.spiffeIdPattern(HomeDomain.of(console), tenant)),
         parsed.value(PolicyArguments.PATH_PATTERN, template.pathPattern(tenant)),

@@ -21,8 +21,8 @@ public final class PolicyDelete extends ClusterVerb {
   @Override
   protected Command declare() {
     return Confirmation.addTo(PolicyArguments.addName(Command.named("delete", "[name]",
-        "Deletes a policy, after a question that 'y' on standard input answers.",
-        "What it allowed is denied at once, on every node.")));
+        "Delete a policy. Prompts for confirmation.",
+        "The access that it granted is revoked immediately on all nodes.")));
   }
 
   @Override

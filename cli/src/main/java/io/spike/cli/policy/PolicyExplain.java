@@ -18,7 +18,7 @@ import io.spike.client.CallOptions;
 import java.io.PrintStream;
 import java.util.List;
 
-/** {@code spike policy explain}: whether somebody may do something, by which policy, and what is missing otherwise. */
+/** {@code spike policy explain}: whether an identity has a permission, and why or why not. */
 public final class PolicyExplain extends ClusterVerb {
 
   private static final String SPIFFE_ID = "--spiffeid";
@@ -33,11 +33,14 @@ public final class PolicyExplain extends ClusterVerb {
   @Override
   protected Command declare() {
     return ReadArguments.addTo(Format.addTo(Command.named("explain", "",
-        "Tells whether somebody may do something, and which policy says so.",
-        "Exit code 0 says yes, 3 says no; then the policies follow that would allow it, but for one thing.")
-        .with(Flag.value("ID", "whose SPIFFE ID", SPIFFE_ID))
-        .with(Flag.value("PATH", "a secret's path, or one of spike/system/acl, .../secret and .../cipher/exec", PATH))
-        .with(Flag.value("WORD", "read, write, list, execute or super", ACTION))));
+        "Check whether an identity has a permission, and show the policy that grants it.",
+        "Exits with 0 if allowed and 3 if denied. A denial also lists the policies that fail only one "
+            + "condition." + "\n\nExample:"
+            + "\n  spike policy explain --spiffeid spiffe://example.org/workload/shop --path app/db --action read")
+        .with(Flag.value("ID", "SPIFFE ID to check; required", SPIFFE_ID))
+        .with(Flag.value("PATH",
+            "a secret path, spike/system/acl, spike/system/secret or spike/system/cipher/exec; required", PATH))
+        .with(Flag.value("WORD", "permission to check: read, write, list, execute or super; required", ACTION))));
   }
 
   @Override
@@ -50,7 +53,7 @@ public final class PolicyExplain extends ClusterVerb {
     parsed.arguments(0, 0);
     for (String flag : List.of(SPIFFE_ID, PATH, ACTION)) {
       if (parsed.value(flag, "").isEmpty())
-        throw CommandException.usage(flag + " is missing.");
+        throw CommandException.usage(flag + " is required.");
     }
     ExplainRequest question = new ExplainRequest(parsed.value(SPIFFE_ID, ""), parsed.value(PATH, ""),
         PolicyArguments.permission(parsed.value(ACTION, ""), ""));

@@ -25,7 +25,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Policies in YAML or JSON files: SPIKE's form, and what {@code policy get} and {@code policy list} print. */
+/**
+ * Reads policies from YAML or JSON files, in SPIKE's format or as printed by {@code policy get} and {@code policy
+ * list}.
+ */
 public final class PolicyFiles {
 
   private static final int MAX_BYTES = 1 << 20;
@@ -33,7 +36,7 @@ public final class PolicyFiles {
   /** By lowercase spelling: SPIKE prints lowercase names in YAML, and misspells one in JSON. */
   private static final Map<String, String> FIELDS = Map.of("name", "name", "spiffeidpattern", "spiffeidPattern",
       "spiffiedpattern", "spiffeidPattern", "pathpattern", "pathPattern", "permissions", "permissions");
-  /** Set by the server or meant for readers; none of them says what a policy allows. */
+  /** Server-set or descriptive fields, which do not affect what a policy allows. */
   private static final Set<String> INFORMATIONAL = Set.of("id", "createdat", "updatedat", "version", "idregex",
       "pathregex", "description");
 
@@ -46,11 +49,11 @@ public final class PolicyFiles {
       for (YamlFile.Mapping mapping : mappings(console, place)) {
         PutPolicyRequest policy = policy(mapping.place(), mapping.fields());
         if (policies.put(policy.name(), policy) != null)
-          throw CommandException.usage(mapping.place() + ": policy '" + policy.name() + "' is there a second time.");
+          throw CommandException.usage(mapping.place() + ": policy '" + policy.name() + "' is defined more than once.");
       }
     }
     if (policies.isEmpty())
-      throw CommandException.usage(String.join(", ", places) + ": there is no .yaml, .yml or .json file in it.");
+      throw CommandException.usage(String.join(", ", places) + ": no .yaml, .yml or .json files found.");
     return policies;
   }
 
@@ -88,7 +91,7 @@ public final class PolicyFiles {
         long size = Files.size(file);
         if (size > MAX_BYTES)
           throw CommandException
-              .usage(file + ": a file of policies must be at most " + MAX_BYTES + " bytes, not " + size + ".");
+              .usage(file + ": a policy file must be at most " + MAX_BYTES + " bytes, not " + size + ".");
       } catch (IOException e) {
         throw unreadable(file, e);
       }
@@ -122,7 +125,7 @@ public final class PolicyFiles {
   private static String text(String file, Map<?, ?> fields, String field) throws CommandException {
     if (fields.get(field) instanceof String text && !text.isEmpty())
       return text;
-    throw CommandException.usage(file + ": " + field + " must be text, and not empty.");
+    throw CommandException.usage(file + ": " + field + " must be a non-empty string.");
   }
 
   private static List<String> permissions(String file, Map<?, ?> fields) throws CommandException {
@@ -131,6 +134,6 @@ public final class PolicyFiles {
       list.forEach(word -> words.add(String.valueOf(word)));
       return words;
     }
-    throw CommandException.usage(file + ": permissions must be a list, and not empty.");
+    throw CommandException.usage(file + ": permissions must be a non-empty list.");
   }
 }

@@ -32,7 +32,7 @@ public final class PolicyGet extends ClusterVerb {
   @Override
   protected Command declare() {
     return ReadArguments.addTo(Format.addTo(VersionArgument.addTo(PolicyArguments.addName(
-        Command.named("get", "[name]", "Gets a policy.")))));
+        Command.named("get", "[name]", "Show a policy.")))));
   }
 
   @Override

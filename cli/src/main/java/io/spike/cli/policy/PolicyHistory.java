@@ -31,8 +31,8 @@ public final class PolicyHistory extends ClusterVerb {
   @Override
   protected Command declare() {
     return Format.addTo(PolicyArguments.addName(Command.named("history", "[name]",
-        "Tells who wrote and deleted the versions of a policy, and when; the newest first.",
-        "'spike policy get --version' shows what one of them said, in force or not.")));
+        "Show who wrote or deleted each version of a policy, newest first.",
+        "To see the contents of any version, use 'spike policy get --version'.")));
   }
 
   @Override
@@ -63,7 +63,7 @@ public final class PolicyHistory extends ClusterVerb {
             .add("position", change.position()).add("time", change.time()).add("actor", change.actor()))
         .toList();
     new Renderer(out, format).print(json, new Fields().add("changes", yaml), () -> {
-      Table table = new Table("VERSION", "WHAT", "POSITION", "TIME", "BY");
+      Table table = new Table("VERSION", "CHANGE", "POSITION", "TIME", "BY");
       changes.forEach(change -> table.row(Long.toString(change.version()), change.deleted() ? "deleted" : "written",
           change.position().toString(), GoTime.format(change.time()), change.actor()));
       table.print(out);

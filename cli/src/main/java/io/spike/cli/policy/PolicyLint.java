@@ -16,7 +16,7 @@ import io.spike.cli.line.Parsed;
 import java.io.PrintStream;
 import java.util.List;
 
-/** {@code spike policy lint}: what about policies is probably not meant. */
+/** {@code spike policy lint}: finds likely mistakes in policies. */
 public final class PolicyLint extends ClusterVerb {
 
   private static final String TENANT = "--tenant";
@@ -28,12 +28,15 @@ public final class PolicyLint extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Format.addTo(Command.named("lint", "[file]...", "Tells what about policies is probably not meant.",
-        "Looks at the policies in force, or at those in files and directories as if they were. Exit code 1 says that",
-        "there is something: unanchored (a pattern is found in a part of a text), unescaped-dot (in an ID),",
-        "crosses-tenants, shadowed (another policy allows as much), unused (no secret's path matches) or operator-written",
-        "(an operator's policy in a tenant that is closed to operators).")
-        .with(Flag.value("NAME", "the policies of this tenant (default: those that 'policy list' has)", TENANT)));
+    return Format.addTo(Command.named("lint", "[file]...", "Check policies for likely mistakes.",
+        "Checks the active policies, or those in the given files and directories. Exits with 1 on any finding:",
+        "  unanchored        a pattern can match a substring"
+            + "\n  unescaped-dot     a SPIFFE ID pattern has an unescaped dot",
+        "  crosses-tenants   the policy reaches across tenants"
+            + "\n  shadowed          another policy already grants the same access"
+            + "\n  unused            the path pattern matches no secret",
+        "  operator-written  an operator wrote the policy in a tenant that is closed to operators")
+        .with(Flag.value("NAME", "check this tenant's policies (default: those shown by 'policy list')", TENANT)));
   }
 
   @Override
@@ -57,7 +60,7 @@ public final class PolicyLint extends ClusterVerb {
       answer.findings()
           .forEach(finding -> out.println(finding.policy() + ": " + finding.rule() + ": " + finding.text()));
       if (answer.unchecked() > 0)
-        console.hint("whether they are used was not looked at for " + answer.unchecked()
+        console.hint("the 'unused' check was skipped for " + answer.unchecked()
             + " policies: there are too many policies and secrets");
     });
   }

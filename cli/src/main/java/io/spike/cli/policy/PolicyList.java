@@ -28,9 +28,9 @@ public final class PolicyList extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return ReadArguments.addTo(Format.addTo(Command.named("list", "", "Lists the policies in force.")
-        .with(Flag.value("RE", "only policies with exactly this pattern", PolicyArguments.PATH_PATTERN))
-        .with(Flag.value("RE", "only policies with exactly this pattern", PolicyArguments.SPIFFE_ID_PATTERN))));
+    return ReadArguments.addTo(Format.addTo(Command.named("list", "", "List the active policies.")
+        .with(Flag.value("RE", "list only policies with exactly this pattern", PolicyArguments.PATH_PATTERN))
+        .with(Flag.value("RE", "list only policies with exactly this pattern", PolicyArguments.SPIFFE_ID_PATTERN))));
   }
 
   @Override

@@ -26,13 +26,15 @@ public final class PolicySimulate extends ClusterVerb {
   @Override
   protected Command declare() {
     return Format.addLongTo(Rehearsal.addTo(Command.named("simulate", "",
-        "Tells who would lose or gain access by changed policies, from what was asked for lately.",
-        "Exits with 10 if anybody would, else with 9 if records were unavailable, else with 0. Changes nothing.")
+        "Show who would gain or lose access after a policy change, based on recent requests.",
+        "Changes nothing. Exits with 10 if any access would change, otherwise with 9 if audit records were\n"
+            + "unavailable, otherwise with 0." + "\n\nExamples:" + "\n  spike policy simulate -f policies/ --since 7d"
+            + "\n  spike policy simulate --without old-readers")
         .with(
-            Flag.value("FILE", "a file, or a directory of .yaml, .yml and .json files; may be given again", "-f", FILE)
+            Flag.value("FILE", "policy file, or directory of .yaml, .yml and .json files; repeatable", "-f", FILE)
                 .repeatable())
         .with(
-            Flag.value("NAME", "as if this policy were deleted; may be given again", Rehearsal.WITHOUT).repeatable())));
+            Flag.value("NAME", "simulate deleting this policy; repeatable", Rehearsal.WITHOUT).repeatable())));
   }
 
   @Override
@@ -40,11 +42,11 @@ public final class PolicySimulate extends ClusterVerb {
     parsed.arguments(0, 0);
     Format format = Format.of(parsed);
     if (format == Format.YAML)
-      throw CommandException.usage("effects are not available as YAML; --format json gives one object a line.");
+      throw CommandException.usage("this command does not support YAML; use --format json for one object per line.");
     List<String> deleted = parsed.values(Rehearsal.WITHOUT);
     if (!parsed.has(FILE) && deleted.isEmpty())
-      throw CommandException.usage("name changed policies by " + FILE + ", or those to do without by "
-          + Rehearsal.WITHOUT + ".");
+      throw CommandException
+          .usage("specify changed policies with " + FILE + ", or deleted policies with " + Rehearsal.WITHOUT + ".");
     List<PutPolicyRequest> written = parsed.has(FILE) ? read(parsed, console) : List.of();
     Instant since = Rehearsal.since(parsed);
     return client -> {

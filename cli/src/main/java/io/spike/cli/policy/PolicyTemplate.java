@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Policies that most tenants have, for identities that name their tenant: {@code spiffe://<trust domain>/tenant/<name>/...}. Each is
- * about one tenant's paths alone.
+ * Common policies for identities of the form {@code spiffe://<trust domain>/tenant/<name>/...}. Each covers only one
+ * tenant's paths.
  */
 public enum PolicyTemplate {
   /** Its workloads get secrets. */
@@ -41,7 +41,7 @@ public enum PolicyTemplate {
     return Arrays.stream(values()).filter(template -> template.word().equals(word)).findFirst();
   }
 
-  /** What the policy is called for a tenant. */
+  /** The policy's name for a tenant. */
   public String name(String tenant) {
     return tenant + "-" + role;
   }
@@ -56,7 +56,7 @@ public enum PolicyTemplate {
     return "^tenants/" + tenant + "/.*$";
   }
 
-  /** What it permits. */
+  /** The permissions that it grants. */
   public String permission() {
     return permission;
   }

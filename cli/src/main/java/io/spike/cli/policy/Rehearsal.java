@@ -24,7 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What changed policies would have meant for accesses on record. */
+/** Simulates policy changes against recorded accesses. */
 final class Rehearsal {
 
   /** Names policies to do without. */
@@ -37,7 +37,8 @@ final class Rehearsal {
 
   /** Declares {@code --since}. */
   static Command addTo(Command command) {
-    return command.with(Flag.value("TIME", "count accesses since a time, a date, or 7d (ago) (default: 30d)", SINCE));
+    return command
+        .with(Flag.value("TIME", "use requests since a timestamp, a date or a time ago (7d) (default: 30d)", SINCE));
   }
 
   static Instant since(Parsed parsed) throws CommandException {
@@ -69,12 +70,12 @@ final class Rehearsal {
     for (Effect effect : effects) {
       renderer.record(RawJson.of(SimulateCodecs.line(effect)), () -> console.out()
           .println((effect.gains() ? "+ " : "- ") + effect.actor() + (effect.gains() ? " gains " : " loses ")
-              + effect.operation() + " of " + effect.path() + " by " + effect.rule() + "; asked for " + effect.count()
+              + effect.operation() + " of " + effect.path() + " by " + effect.rule() + "; requested " + effect.count()
               + (effect.count() == 1 ? " time" : " times") + ", last "
               + effect.last().truncatedTo(ChronoUnit.SECONDS)));
     }
     if (effects.isEmpty() && gaps.isEmpty())
-      console.hint("nobody who asked for anything would lose or gain it");
+      console.hint("no recorded request would be affected");
     int completeness = gaps.end(console, format);
     return effects.isEmpty() ? completeness : ExitCode.CHANGES;
   }

@@ -10,7 +10,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 
-/** Arguments that several secret commands share, with SPIKE's sentences about them. */
+/** Arguments shared by the secret commands, with SPIKE's error messages. */
 final class SecretArguments {
 
   private static final String VERSIONS = "--versions";
@@ -18,7 +18,7 @@ final class SecretArguments {
 
   private SecretArguments() {}
 
-  /** Refuses what the server would refuse. */
+  /** Validates a path by the server's rules. */
   static String path(String path) throws CommandException {
     String fault = Validation.secretPath(path);
     if (fault != null)
@@ -28,7 +28,7 @@ final class SecretArguments {
 
   static Command addVersions(Command command) {
     return command.with(
-        Flag.value("N,...", "the versions, separated by commas; 0 is the current one (default: 0)", "-v", VERSIONS)
+        Flag.value("N,...", "comma-separated version numbers; 0 is the current version (default: 0)", "-v", VERSIONS)
             .commaSeparated());
   }
 
@@ -46,7 +46,8 @@ final class SecretArguments {
 
   static Command addCas(Command command) {
     return command.with(
-        Flag.value("N", "only while version N is current, 0 for none; else nothing changes, and exit code 5", CAS));
+        Flag.value("N", "check-and-set: exit with 5 and change nothing unless the current version is N (0 for none)",
+            CAS));
   }
 
   /** The version that must be current; empty for any. */

@@ -41,20 +41,22 @@ public final class SecretGet extends ClusterVerb {
   @Override
   protected Command declare() {
     Command command = VersionArgument.addTo(
-        Command.named("get", "<path> [key]", "Gets a secret, or the value of one key in it.",
-            "A value that does not end with a newline is printed with one behind it, unless --raw or -o is given.",
-            "Several secrets at once: spike secret get --paths a b c."))
+        Command.named("get", "<path> [key]", "Read a secret, or the value of one key.",
+            "Adds a trailing newline to a value that has none, unless --raw or -o is given.",
+            "\nExamples:" + "\n  spike secret get app/db" + "\n  spike secret get app/db password --raw"
+                + "\n  spike secret get --paths app/db app/api -f env"))
         .with(Flag.value("FORMAT",
-            "human, h, plain or p; json or j; yaml or y; env for shells; dotenv for Node and Python; docker-env for Docker (default: human)",
+            "output format: human (h, plain, p), json (j), yaml (y), env (shells), dotenv (Node, Python) "
+                + "or docker-env (default: human)",
             "-f",
             FORMAT)
             .withChoices("human", "json", "yaml", ENV, DOTENV, DOCKER_ENV));
     return ReadArguments.addTo(Variables.addTo(command))
-        .with(Flag.value("KEY", "the value of this key alone, as behind the path", "-k", KEY))
-        .with(Flag.toggle("all arguments are paths; none is a key", PATHS))
-        .with(Flag.toggle("print the value of one key exactly, to the last byte", RAW))
-        .with(Flag.toggle("the value is base64: give the bytes that it stands for", BASE64))
-        .with(Flag.value("FILE", "write it there instead, readable for its owner alone", "-o", OUT));
+        .with(Flag.value("KEY", "print only this key's value; same as the [key] argument", "-k", KEY))
+        .with(Flag.toggle("treat all arguments as paths, to read several secrets", PATHS))
+        .with(Flag.toggle("print the exact bytes of one key's value", RAW))
+        .with(Flag.toggle("decode the value from base64", BASE64))
+        .with(Flag.value("FILE", "write the output to this file, readable only by its owner", "-o", OUT));
   }
 
   @Override
@@ -75,7 +77,7 @@ public final class SecretGet extends ClusterVerb {
     String name = parsed.value(FORMAT, "");
     if (name.equals(ENV) || name.equals(DOTENV) || name.equals(DOCKER_ENV)) {
       if (parsed.has(RAW) || parsed.has(BASE64))
-        throw CommandException.usage((parsed.has(RAW) ? RAW : BASE64) + " does not go with another format.");
+        throw CommandException.usage((parsed.has(RAW) ? RAW : BASE64) + " cannot be used with another output format.");
       return client -> {
         try (Variables variables = new Variables(parsed, console)) {
           for (String path : paths) {
@@ -97,12 +99,13 @@ public final class SecretGet extends ClusterVerb {
       };
     }
     if (parsed.has(Variables.ENV_NAMES))
-      throw CommandException.usage(Variables.ENV_NAMES + " needs -f env, dotenv or docker-env.");
+      throw CommandException.usage(Variables.ENV_NAMES + " requires -f env, dotenv or docker-env.");
     Format format = Format.named(name, ENV, DOTENV, DOCKER_ENV);
     ValuePrinter printer = new ValuePrinter(format, console.out());
     if (several) {
       if (isExact(parsed))
-        throw CommandException.usage(exactFlag(parsed) + " is for one value, and " + PATHS + " for several secrets.");
+        throw CommandException
+            .usage(exactFlag(parsed) + " applies to a single value and cannot be used with " + PATHS + ".");
       return client -> {
         try (Secrets secrets = Secrets.get(client, paths, version)) {
           printer.print(secrets, key);
@@ -134,7 +137,7 @@ public final class SecretGet extends ClusterVerb {
     if (!parsed.has(KEY))
       return argument;
     if (argument != null)
-      throw CommandException.usage(KEY + " does not go with a key behind the path.");
+      throw CommandException.usage(KEY + " cannot be used with a key argument.");
     return parsed.value(KEY, "");
   }
 
@@ -148,9 +151,9 @@ public final class SecretGet extends ClusterVerb {
 
   private static void checkExact(Parsed parsed, @Nullable String key, Format format) throws CommandException {
     if (key == null)
-      throw CommandException.usage(exactFlag(parsed) + " is for one value: name its key behind the path.");
+      throw CommandException.usage(exactFlag(parsed) + " applies to a single value; specify its key after the path.");
     if (format != Format.HUMAN)
-      throw CommandException.usage(exactFlag(parsed) + " does not go with another format.");
+      throw CommandException.usage(exactFlag(parsed) + " cannot be used with another output format.");
   }
 
   /** Line ends are fine, as the {@code base64} program writes them. */
@@ -164,7 +167,7 @@ public final class SecretGet extends ClusterVerb {
     try {
       return Base64.getDecoder().decode(Arrays.copyOf(text, length));
     } catch (IllegalArgumentException _) {
-      throw CommandException.usage("the value of '" + key + "' is not base64.");
+      throw CommandException.usage("the value of '" + key + "' is not valid base64.");
     }
   }
 

@@ -43,12 +43,13 @@ public final class SecretList extends ClusterVerb {
   @Override
   protected Command declare() {
     Command command = find
-        ? Command.named("find", "<text>", "Finds secrets whose paths have a text, in small letters or capitals.")
-        : Command.named("list", "[folder]", "Lists the paths of all secrets, or what lies in a folder.",
-            "A folder is what stands before a slash; '' is the topmost. Folders in it end with a slash.")
-            .with(Flag.toggle("all secrets below the folder, instead of one level", "-r", ALL_BELOW));
+        ? Command.named("find", "<text>", "Find secrets whose path contains the text, ignoring case.")
+        : Command.named("list", "[folder]", "List all secret paths, or the contents of a folder.",
+            "A folder is a path prefix up to a slash; '' is the top level. Subfolders are shown with a "
+                + "trailing slash." + "\n\nExample:" + "\n  spike secret list tenants/acme -r")
+            .with(Flag.toggle("list the folder recursively", "-r", ALL_BELOW));
     return ReadArguments.addTo(Format.addTo(command
-        .with(Flag.toggle("those that are deleted and can come back as well, marked", DELETED))));
+        .with(Flag.toggle("also list deleted secrets that can be undeleted, marked as deleted", DELETED))));
   }
 
   @Override
@@ -61,7 +62,7 @@ public final class SecretList extends ClusterVerb {
     List<String> arguments = parsed.arguments(find ? 1 : 0, 1);
     String argument = arguments.isEmpty() ? "" : arguments.getFirst();
     if (find && argument.isEmpty())
-      throw CommandException.usage("the text to find is empty; 'spike secret list' lists all.");
+      throw CommandException.usage("the search text is empty; use 'spike secret list' to list all secrets.");
     boolean deep = find || arguments.isEmpty() || parsed.has(ALL_BELOW);
     String folder = find || argument.isEmpty() || argument.endsWith("/") ? argument : argument + "/";
     boolean deleted = parsed.has(DELETED);
@@ -69,7 +70,7 @@ public final class SecretList extends ClusterVerb {
     Renderer renderer = new Renderer(console.out(), Format.of(parsed));
     return client -> {
       if (!print(client, request, renderer, console) && arguments.isEmpty()) {
-        // Who may list nothing at all is told so, and not that there is nothing.
+        // Report a denial, not an empty list, if the caller may not list anything.
         client.list();
       }
       renderer.endList(() -> console.out().print("No secrets found.\n"));

@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** {@code spike secret metadata get}: SPIKE's fields first, then what it does not tell. */
+/** {@code spike secret metadata get}: prints SPIKE's fields first, then additional ones. */
 public final class SecretMetadataGet extends ClusterVerb {
 
   private static final String RULE = "-".repeat(50) + "\n";
@@ -43,8 +43,9 @@ public final class SecretMetadataGet extends ClusterVerb {
   @Override
   protected Command declare() {
     return ReadArguments.addTo(Format.addTo(VersionArgument.addTo(
-        Command.named("get", "<path>", "Gets versions, times, writers and keys of a secret, never its values.",
-            "Also of one that is deleted: it says what can come back. With -v that version must be on record."))));
+        Command.named("get", "<path>", "Show a secret's versions, timestamps, writers and key names, without values.",
+            "Also works for a deleted secret, and shows which versions can be undeleted. With -v, fails if that\n"
+                + "version does not exist."))));
   }
 
   @Override
@@ -64,7 +65,7 @@ public final class SecretMetadataGet extends ClusterVerb {
           .mapToLong(Version::number).findFirst().orElse(0);
       boolean newestAlone = known.size() == Limits.MAX_VERSIONS_DESCRIBED;
       if (newestAlone && details.currentVersion() != 0) {
-        // Says less of each version, but has all; there is no such answer where none is live.
+        // This call has fewer details but covers all versions. It fails if no version is live.
         SecretMetadataAnswer all = client.metadata(path, 0);
         known.addAll(all.versions().keySet());
         oldest = all.metadata().oldestVersion();
@@ -72,7 +73,7 @@ public final class SecretMetadataGet extends ClusterVerb {
       if (version != 0 && !known.contains(version))
         throw new CommandException(ExitCode.NOT_FOUND, "Resource not found.");
       if (newestAlone)
-        console.notice("these are the newest " + Limits.MAX_VERSIONS_DESCRIBED + " versions");
+        console.notice("showing only the newest " + Limits.MAX_VERSIONS_DESCRIBED + " versions");
       print(console.out(), format, details, oldest);
       return ExitCode.OK;
     };
@@ -140,7 +141,7 @@ public final class SecretMetadataGet extends ClusterVerb {
       else if (expiry != null)
         out.print("  Expires: " + seconds(expiry) + "\n");
       out.print("  State:   " + version.state().wire()
-          + (version.restorable() ? ", undelete -v " + version.number() + " brings it back" : "") + "\n");
+          + (version.restorable() ? ", undelete -v " + version.number() + " restores it" : "") + "\n");
       if (!version.writtenBy().isEmpty())
         out.print("  Writer:  " + version.writtenBy() + "\n");
       if (!version.keys().isEmpty())

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code spike run}: becomes a program that has secrets in its environment. */
+/** {@code spike run}: executes a program with secrets in its environment. */
 public final class SecretRun extends ClusterVerb {
 
   /** Reads. */
@@ -29,9 +29,11 @@ public final class SecretRun extends ClusterVerb {
   protected Command declare() {
     return ReadArguments.addTo(Variables.addTo(
         Command.named("run", "<path>... -- <program> [argument]...",
-            "Runs a program with the keys of secrets as variables of its environment, and no file.",
-            "Of two secrets with the same key the later one wins, and a line says so. The program takes the place of this",
-            "command: signals reach it, and its exit code is its own.")));
+            "Run a program with secrets as environment variables.",
+            "Nothing is written to disk. If two secrets have the same key, the later one wins and a "
+                + "warning is printed.",
+            "The program replaces this process, so it receives signals directly and sets the exit code."
+                + "\n\nExample:" + "\n  spike run --env-names app/db -- ./server --port 8080")));
   }
 
   @Override
@@ -44,7 +46,8 @@ public final class SecretRun extends ClusterVerb {
     List<String> arguments = parsed.arguments(0, Integer.MAX_VALUE);
     int paths = arguments.size() - parsed.behindDashes();
     if (paths == 0 || paths == arguments.size())
-      throw CommandException.usage("name secrets, then the program behind --: spike run app/db -- ./server --port 80");
+      throw CommandException
+          .usage("specify secret paths, then -- and the program, for example: spike run app/db -- ./server --port 80");
     for (String path : arguments.subList(0, paths)) {
       SecretArguments.path(path);
     }

@@ -44,17 +44,21 @@ public final class SecretVersions extends ClusterVerb {
   @Override
   protected Command declare() {
     Command command = switch (change) {
-      case DELETE -> Command.named("delete", "<path>", "Deletes versions of a secret; undelete brings them back.",
-          "Without -v the current version is deleted, and readers get the one before it, which the command tells.");
-      case UNDELETE -> Command.named("undelete", "<path>", "Brings deleted versions of a secret back.",
-          "Without -v the newest deleted version comes back where no version is live.");
-      case DESTROY -> Command.named("destroy", "<path>", "Destroys versions of a secret; nothing brings them back.",
-          "Their values are removed on every node; that they existed stays on record. -v or --all must be given.");
+      case DELETE -> Command.named("delete", "<path>", "Soft-delete versions of a secret.",
+          "Without -v, deletes the current version; readers then get the previous one, whose number is printed.\n"
+              + "Use 'spike secret undelete' to restore deleted versions." + "\n\nExample:"
+              + "\n  spike secret delete app/db -v 1,2");
+      case UNDELETE -> Command.named("undelete", "<path>", "Restore deleted versions of a secret.",
+          "Without -v, restores the newest deleted version if the secret has no live version." + "\n\nExample:"
+              + "\n  spike secret undelete app/db -v 2");
+      case DESTROY -> Command.named("destroy", "<path>", "Permanently destroy versions of a secret.",
+          "Requires -v or --all. The values are removed from every node; the log still shows that they existed."
+              + "\n\nExample:" + "\n  spike secret destroy app/db -v 1");
     };
     return SecretArguments.addCas(SecretArguments.addVersions(command).with(Flag.toggle(switch (change) {
-      case DELETE -> "all versions: readers find no secret any more";
-      case UNDELETE -> "all versions that can come back";
-      case DESTROY -> "all versions: lists do not have the secret any more";
+      case DELETE -> "delete all versions, so that reads no longer find the secret";
+      case UNDELETE -> "undelete all restorable versions";
+      case DESTROY -> "destroy all versions and remove the secret from listings";
     }, ALL)));
   }
 
@@ -63,18 +67,18 @@ public final class SecretVersions extends ClusterVerb {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
     boolean all = parsed.has(ALL);
     if (all && SecretArguments.hasVersions(parsed))
-      throw CommandException.usage("--all does not go with --versions.");
+      throw CommandException.usage("--all cannot be used with --versions.");
     if (change == Change.DESTROY && !all && !SecretArguments.hasVersions(parsed))
       throw CommandException
-          .usage("--versions is missing: name the versions that shall be gone for good, or give --all.");
+          .usage("specify the versions to destroy permanently with --versions, or use --all.");
     RemoveVersionsRequest request = new RemoveVersionsRequest(path, SecretArguments.versions(parsed), all,
         SecretArguments.cas(parsed));
     return client -> {
       long current = send(client, request);
       console.out().println("OK");
       console.notice(current == 0
-          ? "readers get no version from now on"
-          : "readers get version " + current + " from now on");
+          ? "the secret now has no current version"
+          : "the current version is now " + current);
       return ExitCode.OK;
     };
   }

@@ -41,18 +41,22 @@ public final class SecretWrite extends ClusterVerb {
   @Override
   protected Command declare() {
     Command command = patch
-        ? Command.named("patch", "<path> [key=value]...", "Changes some keys of a secret; the others stay as they are.",
-            "Makes a new version. Values are given as 'spike secret put' takes them.")
-            .with(Flag.value("KEY", "take this key away; may be given again", REMOVE).repeatable())
-        : Command.named("put", "<path> <key=value>...", "Puts a new version of a secret.",
-            "A value given as - is read from standard input (one value only), @FILE from a file, @base64:FILE from a file",
-            "of any bytes. The newline behind a single line is removed; several lines stay as they are. Other values stand",
-            "on the command line, where every process of this machine can read them: SPIKE_NO_ARGV_SECRETS=true refuses",
-            "that. A JSON object of keys and values comes from @FILE or - without a key.");
+        ? Command.named("patch", "<path> [key=value]...", "Update or remove some keys of a secret and keep the others.",
+            "Creates a new version. Values use the same syntax as in 'spike secret put'." + "\n\nExample:"
+                + "\n  spike secret patch app/db password=@password.txt --remove old-password")
+            .with(Flag.value("KEY", "remove this key; repeatable", REMOVE).repeatable())
+        : Command.named("put", "<path> <key=value>...", "Write a new version of a secret.",
+            "key=- reads a value from standard input (one key only), key=@FILE from a text file, and",
+            "key=@base64:FILE from a binary file. The trailing newline of a single-line value is removed.",
+            "@FILE or - without a key reads a JSON object of keys and values. Values on the command line are",
+            "visible to every process on this machine; set SPIKE_NO_ARGV_SECRETS=true to reject them." + "\n\nExamples:"
+                + "\n  spike secret put app/db user=app password=-"
+                + "\n  spike secret put app/tls tls.crt=@tls.crt tls.key=@tls.key");
     return SecretArguments.addCas(command
-        .with(Flag.value("FILE", "take the keys and values of a .env file; pairs beside it win", ENV_FILE).repeatable())
-        .with(Flag.toggle("take values that begin with - or @ as they are, as SPIKE does", LITERAL))
-        .with(Flag.toggle("keep the newline behind a single line, too", RAW)));
+        .with(Flag.value("FILE", "read keys and values from a .env file; key=value arguments override them", ENV_FILE)
+            .repeatable())
+        .with(Flag.toggle("treat values that start with - or @ as literal text, as SPIKE (Go) does", LITERAL))
+        .with(Flag.toggle("keep the trailing newline of a single-line value", RAW)));
   }
 
   @Override
@@ -64,10 +68,10 @@ public final class SecretWrite extends ClusterVerb {
     SecretValues values = new ValueReader(console, parsed.has(LITERAL), parsed.has(RAW))
         .read(parsed.values(ENV_FILE), arguments.subList(1, arguments.size()));
     if (patch && values.isEmpty() && removed.isEmpty())
-      throw CommandException.usage("nothing is to be changed: give key=value, " + ENV_FILE + " or " + REMOVE + " KEY.");
+      throw CommandException.usage("nothing to change; specify key=value, " + ENV_FILE + " or " + REMOVE + " KEY.");
     for (String key : removed) {
       if (values.utf8(key) != null)
-        throw CommandException.usage("'" + key + "' is given a value and removed at once.");
+        throw CommandException.usage("the key '" + key + "' cannot be both set and removed.");
     }
     return client -> {
       try (WriteSecretRequest request = new WriteSecretRequest(path, values, patch, removed, cas)) {
@@ -81,12 +85,12 @@ public final class SecretWrite extends ClusterVerb {
 
   private static void tell(WriteSecretAnswer answer, Console console) {
     if (!answer.lostKeys().isEmpty())
-      console.notice("version " + answer.version() + " does not have these keys of the version before: "
-          + String.join(", ", answer.lostKeys()) + " ('spike secret patch' keeps them)");
+      console.notice("version " + answer.version() + " drops these keys of the previous version: "
+          + String.join(", ", answer.lostKeys()) + " (use 'spike secret patch' to keep other keys)");
     if (!answer.missingKeys().isEmpty())
-      console.notice("there was nothing to remove under " + String.join(", ", answer.missingKeys()));
+      console.notice("keys to remove were not found: " + String.join(", ", answer.missingKeys()));
     for (String neighbour : answer.neighbours()) {
-      console.notice("there is another secret whose path differs by slashes alone: " + neighbour);
+      console.notice("another secret has a path that differs only in slashes: " + neighbour);
     }
   }
 }

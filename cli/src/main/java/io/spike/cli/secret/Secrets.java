@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The values of several secrets by their paths, in the order asked for. */
+/** The values of several secrets by path, in request order. */
 record Secrets(Map<String, SecretValues> byPath) implements AutoCloseable {
 
   /** All of them, or none. */
@@ -43,10 +43,10 @@ record Secrets(Map<String, SecretValues> byPath) implements AutoCloseable {
     } catch (SpikeException e) {
       if (named && e.kind() == SpikeException.Kind.NOT_FOUND)
         throw new CommandException(ExitCode.NOT_FOUND, "Resource not found: " + path
-            + (e.neighbour() == null ? "." : "; there is one at '" + e.neighbour() + "'."));
+            + (e.neighbour() == null ? "." : "; did you mean '" + e.neighbour() + "'?"));
       if (named && e.kind() == SpikeException.Kind.DENIED)
         throw new CommandException(ExitCode.DENIED, "Unauthorized access: " + path
-            + ". Why, an administrator learns from: spike why " + ShellWord.of(e.requestId()));
+            + ". For the reason, an administrator can run: spike why " + ShellWord.of(e.requestId()));
       throw e;
     }
   }

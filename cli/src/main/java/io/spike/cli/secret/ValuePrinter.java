@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Prints values of secrets in the form that was asked for. */
+/** Prints secret values in the requested format. */
 record ValuePrinter(Format format, PrintStream out) {
 
   /** One value. */
@@ -33,9 +33,9 @@ record ValuePrinter(Format format, PrintStream out) {
   }
 
   /**
-   * Several secrets: maps by their paths in JSON and YAML, else one below the other.
+   * Prints several secrets: keyed by path in JSON and YAML, otherwise in sequence.
    *
-   * @param key whose values alone are wanted, for people one a line; null for all
+   * @param key the only key to print, one value per line in the human format; null for all
    */
   void print(Secrets secrets, @Nullable String key) throws CommandException {
     if (key == null) {

@@ -82,7 +82,7 @@ final class ValueReader {
       warn();
     byte[] read = fromInput == null ? null : values.get(fromInput);
     if (read != null && read.length == 0)
-      console.notice("standard input was empty, and so is '" + fromInput + "'; --literal takes the dash itself");
+      console.notice("standard input was empty, so '" + fromInput + "' is empty; use --literal to store a dash");
     return SecretValues.owning(values);
   }
 
@@ -117,20 +117,20 @@ final class ValueReader {
 
   private void takeInput(String key) throws CommandException {
     if (fromInput != null) {
-      throw CommandException.usage("standard input can give one value, not those of '" + fromInput + "' and '" + key
-          + "'; --literal takes a dash as the value itself.");
+      throw CommandException.usage("'" + fromInput + "' and '" + key
+          + "' cannot both be read from standard input; use --literal to store a dash.");
     }
     fromInput = key;
   }
 
   private byte[] standardInput(String key) throws CommandException {
     takeInput(key);
-    Optional<byte[]> typed = console.hiddenLines("Value of '" + key + "' (not shown; then Enter and Ctrl-D): ");
+    Optional<byte[]> typed = console.hiddenLines("Value of '" + key + "' (hidden; finish with Enter and Ctrl-D): ");
     if (typed.isPresent())
       return text(key, raw ? typed.get() : withoutEmptyLines(typed.get()));
     if (console.isTyped())
       console
-          .hint("type the value of '" + key + "', then Ctrl-D on a line of its own; --literal takes the dash itself");
+          .hint("type the value of '" + key + "', then Ctrl-D on an empty line; use --literal to store a dash");
     try {
       return text(key, console.in());
     } catch (IOException e) {
@@ -139,7 +139,7 @@ final class ValueReader {
     }
   }
 
-  /** Without those at the end: who does not see what is typed may press Enter more than once. */
+  /** Strips trailing empty lines, because users may press Enter repeatedly at a hidden prompt. */
   private static byte[] withoutEmptyLines(byte[] bytes) {
     int length = bytes.length;
     while (length > 1 && bytes[length - 1] == '\n' && bytes[length - 2] == '\n') {
@@ -172,15 +172,15 @@ final class ValueReader {
     try (InputStream in = Files.newInputStream(console.directory().resolve(name))) {
       return reading.from(in);
     } catch (NoSuchFileException _) {
-      throw CommandException.usage("the file '" + name + "' with the value of '" + key
-          + "' does not exist; --literal takes a value that begins with @ as it is.");
+      throw CommandException.usage("the file '" + name + "' for key '" + key
+          + "' does not exist; use --literal to store a value that starts with @.");
     } catch (IOException | InvalidPathException e) {
-      throw CommandException.usage("the file '" + name + "' with the value of '" + key + "' cannot be read: "
-          + e.getMessage() + ".");
+      throw CommandException
+          .usage("the file '" + name + "' for key '" + key + "' cannot be read: " + e.getMessage() + ".");
     }
   }
 
-  /** All there is, at most what a value may be. */
+  /** Reads the whole stream, up to the value size limit. */
   private byte[] text(String key, InputStream in) throws IOException, CommandException {
     return text(key, in.readNBytes(Limits.MAX_VALUE_BYTES + 1));
   }
@@ -188,8 +188,8 @@ final class ValueReader {
   private byte[] text(String key, byte[] bytes) throws CommandException {
     limited(key, bytes);
     if (Utf8.repair(bytes) != bytes) {
-      throw CommandException.usage("the value of '" + key + "' is not UTF-8; " + key
-          + "=@base64:FILE stores a file of any bytes, and 'spike secret get --base64' gives it back.");
+      throw CommandException.usage("the value of '" + key + "' is not valid UTF-8; store binary files with " + key
+          + "=@base64:FILE and read them with 'spike secret get --base64'.");
     }
     return raw ? bytes : withoutLineEnd(bytes);
   }
@@ -200,7 +200,7 @@ final class ValueReader {
     return bytes;
   }
 
-  /** {@code echo secret > file} puts a newline behind the secret. Where there are several lines it belongs to the last, as in a key file. */
+  /** Strips the newline that {@code echo secret > file} adds. A multi-line value, such as a key file, keeps it. */
   private static byte[] withoutLineEnd(byte[] bytes) {
     int length = bytes.length - 1;
     if (length < 0 || bytes[length] != '\n')
@@ -217,7 +217,7 @@ final class ValueReader {
   }
 
   private void warn() {
-    console.hint("values on the command line can be read by every process of this machine and stay in the shell's"
-        + " history; key=- or key=@FILE avoids both");
+    console.hint("values on the command line are visible to every process on this machine and are saved in the "
+        + "shell history; use key=- or key=@FILE instead");
   }
 }

@@ -1,4 +1,4 @@
-/** The commands below {@code spike secret}, one class each. */
+/** The {@code spike secret} commands. */
 @NullMarked
 package io.spike.cli.secret;
 

@@ -17,21 +17,21 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * One thing that is looked at. Names never change. Levels are as in the multi-tenancy benchmarks of Kubernetes: 1 for every cluster
- * that tenants share, 2 where they do not trust each other, 3 where they do not trust the operator.
+ * One isolation check. IDs are stable. Levels follow the Kubernetes multi-tenancy benchmarks: 1 for any shared cluster,
+ * 2 if tenants distrust each other, 3 if they distrust the operator.
  */
 enum Check {
   /** No policy of the system reaches more than one tenant. */
   POLICY_CROSSES_TENANTS("policy-crosses-tenants", "isolation", 1,
-      "begin pathPattern with ^tenants/<name>/, or delete the policy") {
+      "start pathPattern with ^tenants/<name>/, or delete the policy") {
     @Override
     List<String> faults(Seen seen) {
       return seen.findings("crosses-tenants");
     }
   },
-  /** No policy, also of a tenant, is about more identities, or paths, than it looks. */
+  /** No system or tenant policy matches more identities or paths than it appears to. */
   POLICY_LOOSE_PATTERN("policy-loose-pattern", "isolation", 1,
-      "begin patterns with ^, end them with $ or .*, and write \\. for a dot") {
+      "start patterns with ^, end them with $ or .*, and escape dots as \\.") {
     @Override
     List<String> faults(Seen seen) {
       return Stream.concat(seen.findings("unanchored").stream(), seen.findings("unescaped-dot").stream()).distinct()
@@ -40,7 +40,7 @@ enum Check {
   },
   /** An identity of one tenant, and one of none, gets and changes no secret of another. Decided by the cluster itself. */
   FOREIGN_IDENTITY_ALLOWED("foreign-identity-allowed", "isolation", 1,
-      "'spike policy explain' names the policy; have its spiffeidPattern name the tenant") {
+      "find the policy with 'spike policy explain', and restrict its spiffeidPattern to the tenant") {
     @Override
     List<String> faults(Seen seen) {
       List<String> faults = new ArrayList<>();
@@ -56,7 +56,7 @@ enum Check {
       return faults;
     }
   },
-  /** Nobody can fill the store for all. */
+  /** No tenant can fill the shared store. */
   TENANT_WITHOUT_STORAGE_LIMIT("tenant-without-storage-limit", "fairness", 1,
       "spike tenant update NAME --limit bytes=N") {
     @Override
@@ -64,7 +64,7 @@ enum Check {
       return seen.without(TenantLimit.BYTES);
     }
   },
-  /** Nobody can take the nodes' time from all. */
+  /** No tenant can monopolize the nodes. */
   TENANT_WITHOUT_REQUEST_LIMIT("tenant-without-request-limit", "fairness", 2,
       "spike tenant update NAME --limit requests=N") {
     @Override
@@ -92,14 +92,14 @@ enum Check {
   },
   /** No operator has left a way into a closed tenant. */
   OPERATOR_POLICY_IN_CLOSED_TENANT("operator-policy-in-closed-tenant", "operators", 3,
-      "as the tenant's pilot: spike policy delete NAME, and create it again if it is wanted") {
+      "as the tenant's pilot, run 'spike policy delete NAME', and recreate the policy if it is needed") {
     @Override
     List<String> faults(Seen seen) {
       return seen.findings("operator-written");
     }
   };
 
-  /** How many secrets of a tenant are asked about: each takes up to four calls. */
+  /** Secrets sampled per tenant; each takes up to four calls. */
   private static final int MAX_SECRETS = 10;
   private static final String ACTIVE = "active";
 
@@ -116,10 +116,10 @@ enum Check {
   }
 
   /**
-   * What it looks at: asked of the cluster once.
+   * The cluster state to check, fetched once.
    *
-   * @param tenants all but erased ones
-   * @param findings about the policies of the system and of all tenants
+   * @param tenants all except erased ones
+   * @param findings lint findings for system and tenant policies
    */
   record Seen(SpikeClient client, String trustDomain, List<TenantDetails> tenants, List<Finding> findings) {
 
@@ -127,7 +127,7 @@ enum Check {
       return findings.stream().filter(finding -> finding.rule().equals(rule)).map(Finding::policy).distinct().toList();
     }
 
-    /** Where a policy may let somebody in: some of its first secrets, from as many folders as possible, and where none is. */
+    /** Paths to probe: a sample of the tenant's secrets from as many folders as possible, and one unused path. */
     private List<String> paths(TenantDetails tenant) {
       String root = "tenants/" + tenant.name() + "/";
       List<String> secrets = secrets(tenant, root);
@@ -169,7 +169,7 @@ enum Check {
     }
   }
 
-  /** Names of what is not as it should be; none where all is. */
+  /** The names of the violations; empty if the check passes. */
   abstract List<String> faults(Seen seen);
 
   String id() {

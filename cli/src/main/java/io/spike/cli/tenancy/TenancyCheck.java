@@ -32,7 +32,7 @@ public final class TenancyCheck extends ClusterVerb {
     super(false);
   }
 
-  /** @param faults names of what is not as it should be */
+  /** @param faults the names of the violations */
   private record Result(Check check, List<String> faults) {
     private String word() {
       return faults.isEmpty() ? "pass" : "fail";
@@ -41,10 +41,11 @@ public final class TenancyCheck extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Format.addTo(Command.named("check", "", "Looks whether tenants are kept apart; changes nothing.",
-        "For superusers. Level 1 is for every cluster that tenants share, 2 for tenants that do not trust each other, 3 for such",
-        "as do not trust the operator. Exit code 10 says that something fails.")
-        .with(Flag.value("N", "the highest level that is looked at, 1 to 3", LEVEL).withDefault(2)));
+    return Format.addTo(Command
+        .named("check", "", "Run read-only checks of tenant isolation. Requires the superuser role.",
+            "Level 1 applies to every shared cluster, level 2 to tenants that do not trust each other, and level 3",
+            "to tenants that do not trust the operator. Exits with 10 if any check fails.")
+        .with(Flag.value("N", "highest level to check, 1 to 3", LEVEL).withDefault(2)));
   }
 
   @Override
@@ -52,11 +53,11 @@ public final class TenancyCheck extends ClusterVerb {
     parsed.arguments(0, 0);
     int level = parsed.has(LEVEL) ? parsed.number(LEVEL) : 2;
     if (level < 1 || level > HIGHEST)
-      throw CommandException.usage(LEVEL + " " + level + " is not from 1 to " + HIGHEST + ".");
+      throw CommandException.usage(LEVEL + " must be between 1 and " + HIGHEST + ", not " + level + ".");
     Format format = Format.of(parsed);
     String trustDomain = HomeDomain.of(console);
     return client -> {
-      // An erased tenant serves nobody, and nothing about it can be changed any more.
+      // An erased tenant serves no requests and cannot be changed.
       List<TenantDetails> tenants = client.tenants().list().stream().filter(tenant -> !tenant.state().equals(ERASED))
           .toList();
       Check.Seen seen = new Check.Seen(client, trustDomain, tenants, findings(client, tenants));
@@ -68,7 +69,7 @@ public final class TenancyCheck extends ClusterVerb {
     };
   }
 
-  /** About the system's policies, and about those of each tenant, which say whose they are. */
+  /** Lint findings for the system's policies and, labelled by tenant, for each tenant's. */
   private static List<Finding> findings(SpikeClient client, List<TenantDetails> tenants) {
     List<Finding> findings = new ArrayList<>(client.lint("", List.of()).findings());
     for (TenantDetails tenant : tenants) {
@@ -80,7 +81,7 @@ public final class TenancyCheck extends ClusterVerb {
 
   private static void print(PrintStream out, Format format, List<Result> results) {
     new Renderer(out, format).print(results.stream().map(TenancyCheck::fields).toList(), () -> {
-      Table table = new Table("ID", "CATEGORY", "LEVEL", "RESULT", "WHAT");
+      Table table = new Table("ID", "CATEGORY", "LEVEL", "RESULT", "FINDINGS");
       results.forEach(result -> table.row(result.check.id(), result.check.category(),
           Integer.toString(result.check.level()), result.word(), String.join(", ", result.faults)));
       table.print(out);

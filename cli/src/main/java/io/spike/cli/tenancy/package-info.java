@@ -1,4 +1,4 @@
-/** {@code spike tenancy}: how well tenants are kept apart. */
+/** {@code spike tenancy}: checks of tenant isolation. */
 @NullMarked
 package io.spike.cli.tenancy;
 

@@ -11,7 +11,7 @@ import io.spike.cli.Table;
 import java.io.PrintStream;
 import java.util.List;
 
-/** The forms in which parts of a tenant are printed: what they use, and may use. */
+/** Prints the usage and limits of a tenant's scopes. */
 final class PartText {
 
   private PartText() {}
@@ -19,13 +19,13 @@ final class PartText {
   static void print(PrintStream out, Format format, List<Part> parts) {
     RawJson json = RawJson.of(TenantPartCodecs.ANSWER.encode(new TenantPartsAnswer(parts, null)));
     new Renderer(out, format, Renderer.Style.INDENTED_LISTS).print(json, () -> {
-      Table table = new Table("PART", "WHAT", "USE", "LIMIT");
+      Table table = new Table("SCOPE", "RESOURCE", "USED", "LIMIT");
       for (Part part : parts) {
         for (TenantLimit limit : TenantLimit.values()) {
           String use = TenantText.number(part.use(), limit);
-          String most = TenantText.number(part.limits(), limit);
-          if (!(use + most).isEmpty())
-            table.row(part.part(), limit.wire(), use, most);
+          String max = TenantText.number(part.limits(), limit);
+          if (!(use + max).isEmpty())
+            table.row(part.part(), limit.wire(), use, max);
         }
       }
       table.print(out);

@@ -9,7 +9,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.io.IOException;
 
-/** {@code spike tenant advise}: a deployment for each tenant, or one for all? Asks no cluster. */
+/** {@code spike tenant advise}: recommends an isolation model. Works offline. */
 public final class TenantAdvise implements Verb {
 
   private static final String ISOLATION = "--isolation";
@@ -18,8 +18,8 @@ public final class TenantAdvise implements Verb {
 
   @Override
   public Command command() {
-    return Command.named("advise", "", "Says how to keep tenants apart: by deployments, scoped pilots or policies.",
-        "Each flag answers a question with yes or no; what is needed and not given is asked.")
+    return Command.named("advise", "", "Recommend an isolation model: separate deployments, scoped pilots or policies.",
+        "Each flag answers one question with yes or no. Prompts for any other answer that it needs.")
         .with(answer("do tenants require complete administrative isolation?", ISOLATION))
         .with(answer("are they external customers or competitors?", EXTERNAL))
         .with(answer("is a trusted central operator acceptable?", OPERATOR));
@@ -34,14 +34,16 @@ public final class TenantAdvise implements Verb {
     parsed.arguments(0, 0);
     console.out().print(yes(parsed, console, ISOLATION, "Do tenants require complete administrative isolation?")
         ? yes(parsed, console, EXTERNAL, "Are they external customers or competitors?")
-            ? "A deployment for each tenant: 'spike tenant spire-entries NAME' registers its identities.\n"
-            : "One deployment, a scoped pilot for each tenant, closed to operators: 'spike tenant spire-entries NAME --shared'\n"
-                + "registers the pilot, 'spike tenant close NAME' closes it.\n"
+            ? "Use one deployment per tenant. 'spike tenant spire-entries NAME' prints its SPIRE "
+                + "registration entries.\n"
+            : "Use one deployment with a scoped pilot per tenant, closed to operators. Register the pilot "
+                + "with\n'spike tenant spire-entries NAME --shared', then run 'spike tenant close NAME'.\n"
         : yes(parsed, console, OPERATOR, "Is a trusted central operator acceptable?")
-            ? "One deployment, tenants kept apart by policies: 'spike policy create --template tenant-workload-read --tenant NAME'.\n"
-            : "One deployment, a scoped pilot for each tenant, closed to operators: 'spike tenant spire-entries NAME --shared'\n"
-                + "registers the pilot, 'spike tenant close NAME' closes it. Where operators of the machines are not trusted either,\n"
-                + "a deployment for each tenant.\n");
+            ? "Use one deployment and isolate tenants with policies: 'spike policy create --template "
+                + "tenant-workload-read --tenant NAME'.\n"
+            : "Use one deployment with a scoped pilot per tenant, closed to operators. Register the pilot "
+                + "with\n'spike tenant spire-entries NAME --shared', then run 'spike tenant close NAME'.\nIf "
+                + "the administrators of the machines are not trusted either, use one deployment per tenant.\n");
     return ExitCode.OK;
   }
 
@@ -50,13 +52,13 @@ public final class TenantAdvise implements Verb {
     return switch (answer) {
       case "yes", "y" -> true;
       case "no", "n" -> false;
-      default -> throw CommandException.usage(question + " Say " + flag + " yes or " + flag + " no.");
+      default -> throw CommandException.usage(question + " Specify " + flag + " yes or " + flag + " no.");
     };
   }
 
   private static String asked(Console console, String flag, String question) throws CommandException {
     if (!console.isTyped())
-      throw CommandException.usage(question + " Say " + flag + " yes or " + flag + " no.");
+      throw CommandException.usage(question + " Specify " + flag + " yes or " + flag + " no.");
     console.err().print(question + " (yes/no) ");
     console.err().flush();
     StringBuilder answer = new StringBuilder();

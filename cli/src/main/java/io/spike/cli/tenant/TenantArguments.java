@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What is said of a tenant on the command line. */
+/** The flags that describe a tenant. */
 final class TenantArguments {
 
   private static final String CLASS = "--class";
@@ -25,12 +25,12 @@ final class TenantArguments {
 
   static Command addTo(Command command) {
     return command
-        .with(Flag.value("WORD", "what kind of tenant it is, such as enterprise; '' for none", CLASS).orEmpty())
-        .with(Flag.value("NAME=TEXT", "a label; may be given again, and then these are all", LABEL).repeatable())
-        .with(Flag.value("WHAT=N", "the most of: "
+        .with(Flag.value("WORD", "tenant class, such as enterprise; '' for none", CLASS).orEmpty())
+        .with(Flag.value("NAME=TEXT", "set a label; repeatable; replaces all existing labels", LABEL).repeatable())
+        .with(Flag.value("NAME=N", "set a quota on one of: "
             + Arrays.stream(TenantLimit.values()).map(TenantLimit::wire).collect(Collectors.joining(", "))
-            + "; 0 for any number; may be given again", LIMIT).repeatable())
-        .with(Flag.value("BOOL", "whether superusers get no values of it without a grant", CLOSED)
+            + "; 0 for unlimited; repeatable", LIMIT).repeatable())
+        .with(Flag.value("BOOL", "require a break-glass grant before superusers can read the tenant's values", CLOSED)
             .withChoices("true", "false"));
   }
 
@@ -39,7 +39,7 @@ final class TenantArguments {
     return parsed.arguments(1, 1).getFirst();
   }
 
-  /** What the flags say of the tenant. */
+  /** Builds the request from the flags. */
   static TenantRequest request(String name, Parsed parsed) throws CommandException {
     Map<String, Long> limits = new TreeMap<>();
     for (Map.Entry<String, String> limit : parsed.pairs(LIMIT).entrySet()) {
@@ -49,7 +49,7 @@ final class TenantArguments {
         parsed.has(LABEL) ? parsed.pairs(LABEL) : null, limits, closed(parsed), "", List.of());
   }
 
-  /** Throws for what is no limit, or no number that it takes. */
+  /** Parses a limit's value; throws for an unknown limit or an invalid number. */
   static long number(String limit, String value) throws CommandException {
     try {
       TenantLimit.fromWire(limit);
@@ -65,7 +65,7 @@ final class TenantArguments {
   }
 
   private static CommandException noNumber(String limit, String value) {
-    return CommandException.usage("limit " + limit + " is '" + value + "', not a whole number from 0 on.");
+    return CommandException.usage("limit " + limit + " must be a whole number of 0 or more, not '" + value + "'.");
   }
 
   private static @Nullable Boolean closed(Parsed parsed) throws CommandException {
@@ -73,7 +73,7 @@ final class TenantArguments {
       case "" -> null;
       case "true" -> true;
       case "false" -> false;
-      default -> throw CommandException.usage(CLOSED + " is true or false.");
+      default -> throw CommandException.usage(CLOSED + " must be true or false.");
     };
   }
 }

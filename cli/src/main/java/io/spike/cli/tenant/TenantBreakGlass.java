@@ -26,10 +26,11 @@ public final class TenantBreakGlass extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("break-glass", "<name>", "Gives superusers the values of a closed tenant for a time.",
-        "Who did it, why and until when is on record; the tenant's auditor sees it by 'spike tenant grants'.")
-        .with(Flag.value("TEXT", "why, in your words", REASON))
-        .with(Flag.value("TIME", "how long, such as 30m or 1h, at most 24h; 0s ends it now", FOR));
+    return Command.named("break-glass", "<name>", "Grant superusers temporary access to the values of a closed tenant.",
+        "The requester, reason and expiry are audited; the tenant's auditor sees them in 'spike tenant grants'."
+            + "\n\nExample:" + "\n  spike tenant break-glass acme --reason 'incident 4711' --for 1h")
+        .with(Flag.value("TEXT", "reason for the access; required", REASON))
+        .with(Flag.value("TIME", "duration, such as 30m or 1h, at most 24h; 0s revokes the grant; required", FOR));
   }
 
   @Override
@@ -37,13 +38,13 @@ public final class TenantBreakGlass extends ClusterVerb {
     String name = TenantArguments.name(parsed);
     String reason = parsed.value(REASON, "").strip();
     if (reason.isEmpty() || !parsed.has(FOR))
-      throw CommandException.usage("say why and how long: " + REASON + " TEXT " + FOR + " TIME.");
+      throw CommandException.usage("a reason and a duration are required: " + REASON + " TEXT " + FOR + " TIME.");
     Duration time = time(parsed.value(FOR, ""));
     return client -> {
       Grant grant = client.tenants().breakGlass(name, reason, time);
       console.out().println(time.isZero()
           ? "Tenant " + name + " is closed to superusers again."
-          : "Superusers get the values of tenant " + name + " until " + GoTime.format(grant.until()) + ".");
+          : "Superusers can access the values of tenant " + name + " until " + GoTime.format(grant.until()) + ".");
       return ExitCode.OK;
     };
   }

@@ -31,18 +31,21 @@ public final class TenantErase extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("erase", "<name>", "Ends a tenant for good: its keys and values are removed on every node.",
-        "Asks for the name again. Its entries stay in the log, and every proof stays valid. Once no node's files have",
-        "anything of it, there is a certificate, which 'spike audit verify' takes. Repeat the command to get it later.")
-        .with(Flag.value("NAME", "the name again, instead of the question", CONFIRM))
-        .with(Flag.value("FILE", "wait until there is a certificate, and write it there", "-o", CERTIFICATE));
+    return Command.named("erase", "<name>", "Permanently erase a tenant's keys and values from every node.",
+        "Prompts for the name to confirm. The tenant's log entries remain, and all proofs stay valid. "
+            + "Once every",
+        "node has purged its files, an erasure certificate is available; check it with 'spike audit verify'.\n"
+            + "Run the command again to fetch the certificate later." + "\n\nExample:"
+            + "\n  spike tenant erase acme --confirm acme --certificate acme.json --timeout 10m")
+        .with(Flag.value("NAME", "repeat the tenant name to skip the prompt", CONFIRM))
+        .with(Flag.value("FILE", "wait for the erasure certificate and write it to this file", "-o", CERTIFICATE));
   }
 
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
     if (!name.equals(parsed.has(CONFIRM) ? parsed.value(CONFIRM, "") : typed(console, name)))
-      throw CommandException.usage("That is not '" + name + "': nothing was erased.");
+      throw CommandException.usage("The confirmation does not match '" + name + "'; nothing was erased.");
     String file = parsed.value(CERTIFICATE, "");
     Duration timeout = GlobalOptions.of(parsed, console).timeout();
     return client -> {
@@ -58,14 +61,15 @@ public final class TenantErase extends ClusterVerb {
         }
         write(client, tenant, file, console);
       } else if (tenant.certificate() == 0) {
-        console.notice("nodes rid their files of it now; for a certificate, repeat this with " + CERTIFICATE + " FILE");
+        console.notice("the nodes are now purging the tenant from their files; for an erasure certificate, run this "
+            + "again with " + CERTIFICATE + " FILE");
       }
       return ExitCode.OK;
     };
   }
 
   private static String typed(Console console, String name) {
-    console.err().print("Nothing brings tenant " + name + " back. Type its name to erase it: ");
+    console.err().print("Erasing tenant " + name + " cannot be undone. Type its name to confirm: ");
     console.err().flush();
     StringBuilder line = new StringBuilder();
     try {
@@ -84,8 +88,9 @@ public final class TenantErase extends ClusterVerb {
     TenantDetails tenant = erased;
     while (tenant.certificate() == 0) {
       if (System.nanoTime() - end > 0)
-        throw new CommandException(ExitCode.UNAVAILABLE, "Files of some node still have something of the tenant: repeat"
-            + " this command later, or with a longer --timeout.");
+        throw new CommandException(ExitCode.UNAVAILABLE,
+            "Timed out waiting for all nodes to purge the tenant's data; run this command again later, or "
+                + "with a longer --timeout.");
       try {
         Thread.sleep(PAUSE_MILLIS);
       } catch (InterruptedException e) {

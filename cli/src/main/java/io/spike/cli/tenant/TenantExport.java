@@ -25,12 +25,14 @@ public final class TenantExport extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("export", "<name>", "Writes a tenant into a file that one other cluster alone can open.",
-        "Has all versions of its secrets, its policies, limits and labels, as of now. 'spike tenant import' takes it there.",
-        "Audit retention is included. Keys and tokens are not; the command lists what is left out.",
-        "Also for the tenant's own pilot. Suspend the tenant before, so that nothing is written behind the file.")
-        .with(Flag.value("KEY", "what 'spike tenant import-key' prints at that cluster, or @FILE", FOR))
-        .with(Flag.value("FILE", "write it there, readable for its owner alone", "-o", OUT));
+    return Command.named("export", "<name>", "Export a tenant to a file that only the destination cluster can decrypt.",
+        "The file contains all secret versions, policies, limits, labels and audit retention settings. It does",
+        "not contain keys or tokens; the command lists what is left out. Load it with 'spike tenant import'.",
+        "The tenant's pilot can also run this. Suspend the tenant first, so that no later writes are missed."
+            + "\n\nExample:" + "\n  spike tenant export acme --for @destination.key -o acme.tenant")
+        .with(
+            Flag.value("KEY", "the destination cluster's key from 'spike tenant import-key', or @FILE; required", FOR))
+        .with(Flag.value("FILE", "output file, readable only by its owner; required", "-o", OUT));
   }
 
   @Override
@@ -39,7 +41,7 @@ public final class TenantExport extends ClusterVerb {
     String taker = parsed.textOrFile(FOR, console.directory());
     String out = parsed.value(OUT, "");
     if (taker.isEmpty() || out.isEmpty())
-      throw CommandException.usage((taker.isEmpty() ? FOR : OUT) + " is missing.");
+      throw CommandException.usage((taker.isEmpty() ? FOR : OUT) + " is required.");
     return client -> {
       try (Target file = Target.of(out, console)) {
         Tenants.Exported exported;
@@ -47,7 +49,7 @@ public final class TenantExport extends ClusterVerb {
           exported = client.tenants().export(name, taker, progress.counting(file));
         }
         file.finish();
-        console.out().println("Tenant " + name + " is in " + out + ": " + exported.secrets() + " secrets with "
+        console.out().println("Exported tenant " + name + " to " + out + ": " + exported.secrets() + " secrets with "
             + exported.versions() + " versions.");
         exported.notCarried().forEach(loss -> console.notice("not exported: " + loss.what() + "; " + loss.why()));
       } catch (IOException e) {

@@ -29,8 +29,8 @@ public final class TenantGrants extends ClusterVerb {
   @Override
   protected Command declare() {
     return Format
-        .addTo(Command.named("grants", "<name>", "Lists when superusers got the values of a closed tenant, and why.",
-            "The newest hundred, newest first; also for the tenant's pilot and auditor."));
+        .addTo(Command.named("grants", "<name>", "List the break-glass grants of a closed tenant.",
+            "Shows the latest 100, newest first. The tenant's pilot and auditor can also run this."));
   }
 
   @Override

@@ -36,11 +36,12 @@ public final class TenantHoldKey extends ClusterVerb {
   @Override
   protected Command declare() {
     return Command.named("hold-key", "<name>",
-        "Has a tenant opened by shards of its own alone, and prints them, once; for its own pilot.",
-        "After all nodes were down, or the tenant was sealed, it takes so many of them; the operator's shards do not do.",
-        "Run again, it makes others, and the old ones open nothing any more.")
-        .with(Flag.value("N", "how many shards there are (default: 5)", SHARDS))
-        .with(Flag.value("K", "how many of them open the tenant (default: 3)", THRESHOLD));
+        "Switch to a tenant-held key and print its shards once. Requires the tenant's pilot role.",
+        "After a full cluster outage or 'spike tenant seal', only a threshold of these shards can unseal the",
+        "tenant; the operator's shards cannot. Running this again creates new shards and invalidates "
+            + "the old ones." + "\n\nExample:" + "\n  spike tenant hold-key acme --shards 5 --threshold 3")
+        .with(Flag.value("N", "number of shards to create (default: 5)", SHARDS))
+        .with(Flag.value("K", "number of shards required to unseal the tenant (default: 3)", THRESHOLD));
   }
 
   @Override
@@ -48,29 +49,30 @@ public final class TenantHoldKey extends ClusterVerb {
     String name = TenantArguments.name(parsed);
     if (parsed.has(GlobalOptions.REQUEST_ID))
       throw CommandException
-          .usage(GlobalOptions.REQUEST_ID + " does not go with hold-key, which makes other shards each time.");
+          .usage(GlobalOptions.REQUEST_ID + " cannot be used with hold-key, which creates new shards each time.");
     int shares = number(parsed, SHARDS, 5);
     int threshold = number(parsed, THRESHOLD, 3);
     if (threshold > shares)
-      throw CommandException.usage(THRESHOLD + " is " + threshold + ", more than the " + shares + " shards there are.");
+      throw CommandException.usage(THRESHOLD + " " + threshold + " exceeds the number of shards, " + shares + ".");
     return client -> {
       SortedMap<Integer, byte[]> shards = new TreeMap<>();
       try {
-        // They come before the key: none may be needed that nobody has.
-        dealt(console, threshold, shares, shards);
+        // Print the shards before switching keys, so that the tenant never depends on shards that nobody has.
+        distribution(console, threshold, shares, shards);
         client.tenants().holdKey(name, threshold, shards);
       } catch (SpikeException e) {
         console.notice(e.outcomeUnknown()
-            ? "either these shards open tenant " + name + ", or those from before: keep both, and run"
-                + " 'spike tenant hold-key' again until it succeeds; then the last ones count"
-            : "these shards open nothing, and what opened tenant " + name + " before still does");
+            ? "the outcome is unknown: either these shards or the previous ones unseal tenant " + name
+                + ". Keep both, and run 'spike tenant hold-key' again until it succeeds; then only the last "
+                + "shards are valid"
+            : "these shards are not valid; the key of tenant " + name + " is unchanged");
         // A repetition has other shards, so the same request id would prove nothing.
         throw Failures.of(e, false);
       } finally {
         shards.values().forEach(shard -> Arrays.fill(shard, (byte) 0));
       }
-      console.notice("any " + threshold + " of these " + shares + " shards open tenant " + name
-          + ". Give them to different people: nobody can show them again");
+      console.notice("any " + threshold + " of these " + shares + " shards unseal tenant " + name
+          + ". Give them to different people; they cannot be shown again");
       return ExitCode.OK;
     };
   }
@@ -78,11 +80,11 @@ public final class TenantHoldKey extends ClusterVerb {
   private static int number(Parsed parsed, String flag, int otherwise) throws CommandException {
     String text = parsed.value(flag, String.valueOf(otherwise));
     if (!text.matches("[1-9][0-9]{0,2}") || Integer.parseInt(text) > MAX)
-      throw CommandException.usage(flag + " is '" + text + "', not a whole number from 1 to " + MAX + ".");
+      throw CommandException.usage(flag + " must be a whole number from 1 to " + MAX + ", not '" + text + "'.");
     return Integer.parseInt(text);
   }
 
-  private static void dealt(Console console, int threshold, int shares, SortedMap<Integer, byte[]> all)
+  private static void distribution(Console console, int threshold, int shares, SortedMap<Integer, byte[]> all)
       throws CommandException {
     SecureRandom random = new SecureRandom();
     try (SecretBytes key = Shamir.newKey(random); ShareSet shareSet = Shamir.shareSet(key, threshold, shares, random)) {
@@ -97,6 +99,7 @@ public final class TenantHoldKey extends ClusterVerb {
       }
     }
     if (console.out().checkError())
-      throw new CommandException(ExitCode.UNAVAILABLE, "the shards cannot be written: nothing was changed.");
+      throw new CommandException(ExitCode.UNAVAILABLE,
+          "cannot write the shards to standard output; nothing was changed.");
   }
 }

@@ -18,8 +18,9 @@ public final class TenantImportKey extends ClusterVerb {
   @Override
   protected Command declare() {
     return Command.named("import-key", "",
-        "Prints the key that other clusters encrypt a tenant for that is to come here.",
-        "It is no secret, and stays the same. Its private part never leaves the nodes of this cluster.");
+        "Print this cluster's public key for tenant imports.",
+        "Pass it to 'spike tenant export --for' on the source cluster. The key is not secret and does "
+            + "not change.\n" + "Its private key never leaves this cluster's nodes.");
   }
 
   @Override

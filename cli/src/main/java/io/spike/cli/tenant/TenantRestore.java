@@ -35,12 +35,15 @@ public final class TenantRestore extends ClusterVerb {
   @Override
   protected Command declare() {
     return Confirmation.addTo(Command.named("restore", "<name>",
-        "Has the secrets of a tenant go back to what they were at an earlier moment.",
-        "Takes a tenant, a folder such as tenants/acme/team-a/, or one secret. Shows what differs, without values, and asks. Each",
-        "secret gets a new version with the values of then; one that was not there is deleted, and 'spike secret undelete' brings",
-        "it back. Policies stay as they are. Exit code 5 says that some secrets could not go back, which are listed.")
-        .with(Flag.value("MOMENT", "a position such as 1.42, a time, a date, or 2h (ago)", AS_OF))
-        .with(Flag.toggle("show what differs, and change nothing; exit code 10 when anything does", DRY_RUN)));
+        "Roll back a tenant's secrets to an earlier point in time.",
+        "Accepts a tenant, a folder such as tenants/acme/team-a/, or one secret. Shows the differences without",
+        "values and prompts for confirmation. Each changed secret gets a new version with the earlier values.",
+        "Secrets that did not exist then are deleted; 'spike secret undelete' restores them. Policies are not\n"
+            + "changed. Lists any secrets that cannot be rolled back and then exits with 5." + "\n\nExample:"
+            + "\n  spike tenant restore acme --as-of 2h --dry-run")
+        .with(Flag.value("MOMENT", "a log position (1.42), a timestamp, a date or a time ago (2h); required", AS_OF))
+        .with(Flag.toggle("show the differences without changing anything; exit with 10 if any can be rolled back",
+            DRY_RUN)));
   }
 
   @Override
@@ -48,12 +51,12 @@ public final class TenantRestore extends ClusterVerb {
     String name = TenantArguments.name(parsed);
     String path = name.indexOf('/') < 0 ? "tenants/" + name + "/" : name;
     if (!parsed.has(AS_OF))
-      throw CommandException.usage(AS_OF + " is missing.");
+      throw CommandException.usage(AS_OF + " is required.");
     AsOf moment = ReadArguments.moment(parsed, AS_OF);
     return client -> {
       Found found = differences(client, path, moment.toString());
       if (found.changes.isEmpty()) {
-        console.out().println("All secrets are as they were at " + found.to + ".");
+        console.out().println("Nothing to roll back: all secrets match their state at " + found.to + ".");
         return ExitCode.OK;
       }
       print(console, found.changes);
@@ -61,28 +64,28 @@ public final class TenantRestore extends ClusterVerb {
       if (parsed.has(DRY_RUN))
         return some == 0 ? ExitCode.CONFLICT : ExitCode.CHANGES;
       if (some == 0 || !Confirmation.given(parsed, console,
-          "Have " + some + (some == 1 ? " secret" : " secrets") + " go back to " + found.to + "?"))
+          "Roll back " + some + (some == 1 ? " secret" : " secrets") + " to " + found.to + "?"))
         return some == 0 ? ExitCode.CONFLICT : ExitCode.OK;
       Found done = all(client, new TenantRestoreRequest(found.path, found.to, found.seen, "", false));
       List<Change> left = done.changes.stream().filter(change -> change.becomes() == Becomes.CONFLICT).toList();
       if (!left.isEmpty())
         print(console, left);
       console.out().println(done.changes.stream().filter(change -> !stays(change)).count() + " of "
-          + done.changes.size() + " went back to " + found.to + ".");
+          + done.changes.size() + " rolled back to " + found.to + ".");
       return done.changes.stream().anyMatch(TenantRestore::stays) ? ExitCode.CONFLICT : ExitCode.OK;
     };
   }
 
-  /** The answers of all pages together. */
+  /** The combined result of all pages. */
   private record Found(String path, String to, String seen, List<Change> changes) {}
 
-  /** Of what has this path; of the folder, where no secret has it. */
+  /** The differences for the secret at this path or, if there is none, for the folder. */
   private static Found differences(SpikeClient client, String path, String to) throws CommandException {
     Found found = all(client, new TenantRestoreRequest(path, to, "", "", true));
     if (!found.changes.isEmpty() || isThere(client, path))
       return found;
     if (path.endsWith("/"))
-      throw new CommandException(ExitCode.NOT_FOUND, "There is no secret in " + path + ".");
+      throw new CommandException(ExitCode.NOT_FOUND, "No secrets found in " + path + ".");
     return differences(client, path + "/", to);
   }
 
@@ -116,12 +119,12 @@ public final class TenantRestore extends ClusterVerb {
   }
 
   private static void print(Console console, List<Change> changes) {
-    Table table = new Table("SECRET", "NOW", "THEN", "BECOMES");
+    Table table = new Table("SECRET", "CURRENT", "TARGET", "RESULT");
     changes.forEach(change -> table.row(change.path(), version(change.now()), version(change.then()),
         switch (change.becomes()) {
           case WRITE -> "a new version with the values of " + version(change.then());
           case DELETE -> "deleted";
-          case LOST, CONFLICT -> "stays: " + change.why();
+          case LOST, CONFLICT -> "unchanged: " + change.why();
         }));
     table.print(console.out());
   }

@@ -45,11 +45,12 @@ public final class TenantShow extends ClusterVerb {
   @Override
   protected Command declare() {
     return Format.addTo(switch (name) {
-      case "list" -> Command.named(name, "", "Lists the tenants.");
-      case "show" -> Command.named(name, "<name>", "Shows state, labels, limits and use of a tenant.");
-      default -> Command.named(name, "[<name>]", "Shows what a tenant uses against its limits; without a name, all.",
-          "Bytes are those that are stored, with what encryption adds.")
-          .with(Flag.toggle("only parts of the tenant that have limits; also for the pilot of a part", PARTS));
+      case "list" -> Command.named(name, "", "List tenants.");
+      case "show" -> Command.named(name, "<name>", "Show a tenant's state, labels, limits and usage.");
+      default -> Command.named(name, "[<name>]", "Show usage and limits for one tenant or all tenants.",
+          "Byte counts are stored sizes, including encryption overhead.")
+          .with(
+              Flag.toggle("show only the tenant's scopes that have limits; a scope's pilot can also use this", PARTS));
     });
   }
 
@@ -63,7 +64,7 @@ public final class TenantShow extends ClusterVerb {
     Format format = Format.of(parsed);
     boolean parts = name.equals("usage") && parsed.has(PARTS);
     if (parts && names.isEmpty())
-      throw CommandException.usage(PARTS + " takes the name of a tenant.");
+      throw CommandException.usage(PARTS + " requires a tenant name.");
     return client -> {
       if (parts) {
         PartText.print(console.out(), format, client.tenants().parts(names.getFirst()));

@@ -15,7 +15,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** {@code spike tenant spire-entries}: what SPIRE has to know of a tenant. Asks no cluster. */
+/** {@code spike tenant spire-entries}: prints a tenant's SPIRE registration entries. Works offline. */
 public final class TenantSpireEntries implements Verb {
 
   private static final String SHARED = "--shared";
@@ -39,15 +39,16 @@ public final class TenantSpireEntries implements Verb {
 
   @Override
   public Command command() {
-    return Command.named("spire-entries", "<name>", "Prints what registers a tenant's identities with SPIRE.",
-        "For a deployment of its own, whose trust root is tenant/NAME, or with --shared for its pilot, auditor and workloads in",
-        "a deployment that others share. Asks no cluster.")
-        .with(Flag.toggle("the identities in a shared deployment", SHARED))
-        .with(Flag.value("PATH", "with --shared: the pilot and the auditor of this part of the tenant, such as team-a",
+    return Command.named("spire-entries", "<name>", "Print the SPIRE registration entries for a tenant's identities.",
+        "By default, prints entries for a dedicated deployment with the trust root tenant/NAME. With --shared,",
+        "prints entries for the tenant's pilot, auditor and workloads in a shared deployment. Works offline.")
+        .with(Flag.toggle("print entries for a shared deployment", SHARED))
+        .with(Flag.value("PATH", "with --shared: print entries for the pilot and auditor of this scope, such as team-a",
             PART))
         .with(Flag.value("NAME", "the Kubernetes namespace (default: NAME-secrets)", NAMESPACE))
-        .with(Flag.value("SPIFFE-ID", "the agent's (default: /spire/agent/k8s/NAMESPACE in the trust domain)", PARENT))
-        .with(Flag.value("FORM", "commands for spire-server, or yaml for its controller manager", FORMAT)
+        .with(Flag.value("SPIFFE-ID",
+            "SPIFFE ID of the SPIRE agent (default: /spire/agent/k8s/NAMESPACE in the trust domain)", PARENT))
+        .with(Flag.value("FORM", "output: commands for spire-server, or yaml for the SPIRE Controller Manager", FORMAT)
             .withChoices(COMMANDS, YAML).withDefault(COMMANDS));
   }
 
@@ -57,12 +58,13 @@ public final class TenantSpireEntries implements Verb {
     String part = parsed.value(PART, "");
     String form = parsed.value(FORMAT, COMMANDS);
     if (!NAME.matcher(name).matches())
-      throw CommandException.usage("a tenant's name is 1 to 63 small letters, digits and hyphens.");
+      throw CommandException.usage("a tenant name must be 1 to 63 lowercase letters, digits and hyphens.");
     if (!part.isEmpty() && (!SEGMENTS.matcher(part).matches() || !parsed.has(SHARED)))
       throw CommandException
-          .usage(PART + " goes with " + SHARED + " and is letters, digits, '.', '_', '-' and '/' between them.");
+          .usage(PART + " requires " + SHARED
+              + " and must be segments of letters, digits, '.', '_' and '-', separated by '/'.");
     if (!form.equals(COMMANDS) && !form.equals(YAML))
-      throw CommandException.usage(FORMAT + " is " + COMMANDS + " or " + YAML + ".");
+      throw CommandException.usage(FORMAT + " must be " + COMMANDS + " or " + YAML + ".");
     String domain = HomeDomain.of(console);
     String namespace = parsed.value(NAMESPACE, name + "-secrets");
     String parent = parsed.value(PARENT, "spiffe://" + domain + "/spire/agent/k8s/" + namespace);

@@ -25,39 +25,41 @@ public final class TenantState extends ClusterVerb {
   /** {@code spike tenant suspend}. */
   public static TenantState suspend() {
     return new TenantState(Tenants::suspend, "suspend",
-        "Has reads and writes of a tenant refused until 'spike tenant resume'.",
-        "Changes no data. What was under way is refused too, unless it landed before.");
+        "Reject a tenant's reads and writes until 'spike tenant resume'.",
+        "No data is changed. In-flight requests are also rejected, unless they were already committed.");
   }
 
   /** {@code spike tenant resume}. */
   public static TenantState resume() {
-    return new TenantState(Tenants::resume, "resume", "Has a suspended tenant served again.");
+    return new TenantState(Tenants::resume, "resume", "Resume a suspended tenant.");
   }
 
   /** {@code spike tenant close}. */
   public static TenantState close() {
-    return new TenantState(Tenants::close, "close", "Closes the values of a tenant to superusers.",
-        "They still see names, versions and counts. 'spike tenant break-glass' lets them in for a time, on record.",
-        "Policies of the system no longer count there: the tenant's own decide. Its pilot opens it again.");
+    return new TenantState(Tenants::close, "close", "Block superusers from accessing a tenant's secret values.",
+        "They still see names, versions and counts; 'spike tenant break-glass' grants temporary, "
+            + "audited access.",
+        "Only the tenant's own policies apply, not system policies. Only the tenant's pilot can reopen it.");
   }
 
   /** {@code spike tenant open}. */
   public static TenantState open() {
-    return new TenantState(Tenants::open, "open", "Opens the values of a tenant to superusers; for its own pilot.");
+    return new TenantState(Tenants::open, "open",
+        "Allow superusers to access a tenant's values again. Requires the tenant's pilot role.");
   }
 
   /** {@code spike tenant seal}. */
   public static TenantState seal() {
     return new TenantState(Tenants::seal, "seal",
-        "Has all nodes wipe the keys of a tenant until 'spike tenant unseal'.",
-        "Other tenants are served meanwhile. Its data stays as it is, encrypted.");
+        "Seal a tenant: all nodes wipe its keys from memory until 'spike tenant unseal'.",
+        "Its data stays stored and encrypted. Other tenants are not affected.");
   }
 
   /** {@code spike tenant return-key}. */
   public static TenantState returnKey() {
     return new TenantState(Tenants::returnKey, "return-key",
-        "Has a tenant opened by the cluster's own key alone again; for its own pilot.",
-        "Ends what 'spike tenant hold-key' began. The shards of its holders open nothing any more.");
+        "Switch from a tenant-held key back to the cluster's key. Requires the tenant's pilot role.",
+        "Reverses 'spike tenant hold-key'. The key holders' shards stop working.");
   }
 
   @Override

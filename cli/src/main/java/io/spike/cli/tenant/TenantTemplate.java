@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What tenants of a kind begin with: YAML or JSON with {@code class}, {@code labels}, {@code limits} and {@code policies}, each of which may
- * be missing. {@code {tenant}} stands for the tenant's name wherever it is.
+ * A tenant template: YAML or JSON with optional {@code class}, {@code labels}, {@code limits} and {@code policies}.
+ * Every {@code {tenant}} is replaced by the tenant's name.
  */
 record TenantTemplate(TenantRequest request) {
 
@@ -40,11 +40,12 @@ record TenantTemplate(TenantRequest request) {
     String text = text(base.resolve(place), place).replace(TENANT, tenant);
     List<YamlFile.Mapping> documents = YamlFile.mappings(place, text, "a template");
     if (documents.size() > 1)
-      throw CommandException.usage(place + ": a template is one document, not " + documents.size() + ".");
+      throw CommandException.usage(place + ": a template must be one document, not " + documents.size() + ".");
     Map<?, ?> fields = documents.getFirst().fields();
     for (Object field : fields.keySet()) {
       if (!FIELDS.contains(String.valueOf(field)))
-        throw CommandException.usage(place + ": there is no field '" + field + "' in a template.");
+        throw CommandException
+            .usage(place + ": unknown field '" + field + "'; a template has class, labels, limits and policies.");
     }
     Map<String, String> labels = new TreeMap<>();
     map(place, fields, "labels").forEach((name, value) -> labels.put(name.toString(), String.valueOf(value)));
@@ -58,7 +59,7 @@ record TenantTemplate(TenantRequest request) {
         labels, limits, null, "", policies(place, fields.get("policies"))));
   }
 
-  /** This template with what {@code flags} say besides. */
+  /** This template, overridden by {@code flags}. */
   TenantRequest with(TenantRequest flags) {
     Map<String, Long> limits = new TreeMap<>(request.limits());
     limits.putAll(flags.limits());
@@ -73,7 +74,7 @@ record TenantTemplate(TenantRequest request) {
       if (Files.exists(file))
         return TextFile.read(file, place);
       if (!SHIPPED.contains(place))
-        throw CommandException.usage("there is no template '" + place + "': no file, and none of "
+        throw CommandException.usage("template '" + place + "' not found; use a file or one of "
             + String.join(", ", SHIPPED) + ".");
       try (InputStream in = Objects.requireNonNull(TenantTemplate.class.getResourceAsStream(place + ".yaml"))) {
         return new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -101,7 +102,7 @@ record TenantTemplate(TenantRequest request) {
       throw CommandException.usage(place + ": policies must be a list.");
     for (Object each : list) {
       if (!(each instanceof Map<?, ?> fields))
-        throw CommandException.usage(place + ": a policy must be a map of its fields.");
+        throw CommandException.usage(place + ": a policy must be a map of fields.");
       policies.add(PolicyFiles.policy(place, fields));
     }
     return policies;

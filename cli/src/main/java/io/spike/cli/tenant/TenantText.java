@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The forms in which tenants are printed. */
+/** Prints tenants in each output format. */
 final class TenantText {
 
   private TenantText() {}
@@ -32,9 +32,9 @@ final class TenantText {
         out.println("Labels:  " + tenant.labels().entrySet().stream().map(Object::toString)
             .collect(Collectors.joining(", ")));
       if (tenant.closedToOperator())
-        out.print("Closed:  superusers get no values without a grant\n");
+        out.print("Closed:  superusers need a break-glass grant to access values\n");
       if (tenant.threshold() > 0)
-        out.print("Key:     of its holders, " + tenant.threshold() + " of " + tenant.shards() + " shards\n");
+        out.print("Key:     tenant-held, " + tenant.threshold() + " of " + tenant.shards() + " shards\n");
       out.print("\n");
       usage(out, List.of(tenant), false);
     });
@@ -54,15 +54,15 @@ final class TenantText {
 
   /** Use against limits, of one or of all. */
   static void usage(PrintStream out, List<TenantDetails> tenants, boolean named) {
-    Table table = named ? new Table("TENANT", "WHAT", "USE", "LIMIT") : new Table("WHAT", "USE", "LIMIT");
+    Table table = named ? new Table("TENANT", "RESOURCE", "USED", "LIMIT") : new Table("RESOURCE", "USED", "LIMIT");
     for (TenantDetails tenant : tenants) {
       for (TenantLimit limit : TenantLimit.values()) {
         String use = number(tenant.use(), limit);
-        String most = number(tenant.limits(), limit);
+        String max = number(tenant.limits(), limit);
         if (named && !use.isEmpty()) {
-          table.row(tenant.name(), limit.wire(), use, most);
-        } else if (!named && !(use + most).isEmpty()) {
-          table.row(limit.wire(), use, most);
+          table.row(tenant.name(), limit.wire(), use, max);
+        } else if (!named && !(use + max).isEmpty()) {
+          table.row(limit.wire(), use, max);
         }
       }
     }

@@ -23,9 +23,9 @@ public final class TenantUnseal extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("unseal", "<name>", "Has all nodes open the keys of a sealed tenant again.",
-        "Where its holders have a key ('spike tenant hold-key'), their shards are asked for without showing them, or read",
-        "from standard input, one a line. Others may give theirs by the same command, until none is needed any more.");
+    return Command.named("unseal", "<name>", "Unseal a sealed tenant on all nodes.",
+        "For a tenant-held key ('spike tenant hold-key'), prompts for shards without echoing them, or reads one",
+        "per line from standard input. Key holders can each run this command until the threshold is reached.");
   }
 
   @Override
@@ -54,8 +54,8 @@ public final class TenantUnseal extends ClusterVerb {
   private static Optional<RestoreAnswer> typed(Console console, Tenants tenants, String name) throws CommandException {
     RestoreAnswer last = give(console, tenants, name, ShardInput.one(console, "Shard of tenant " + name + ": "));
     while (!last.restored()) {
-      Optional<RestoreRequest> next = ShardInput.typedOrNone(console, "Another one (" + last.remaining()
-          + " still needed; Enter to leave them to others): ");
+      Optional<RestoreRequest> next = ShardInput.typedOrNone(console,
+          "Next shard (" + last.remaining() + " still needed; press Enter to leave the rest to other key holders): ");
       if (next.isEmpty())
         break;
       last = give(console, tenants, name, next.get());

@@ -37,14 +37,18 @@ public final class TenantWrite extends ClusterVerb {
   @Override
   protected Command declare() {
     Command command = creates
-        ? Command.named("create", "<name>", "Creates a tenant: keys, policies and limits of its own.",
-            "Its secrets lie below tenants/NAME/. A name is small letters, digits and hyphens, and never given again.")
-            .with(Flag.value("FILE|NAME", "begin with the class, limits and policies of a template: a file, or one of "
-                + String.join(", ", TenantTemplate.SHIPPED) + "; flags win", TEMPLATE))
-        : Command.named("update", "<name>", "Changes limits, class and labels of a tenant.",
-            "What is not mentioned stays as it is.",
-            "Limits of a part hold besides the tenant's; its own pilot does not change them.")
-            .with(Flag.value("FOLDER", "change limits of a part of the tenant instead, such as team-a", PART));
+        ? Command.named("create", "<name>", "Create a tenant with its own keys, policies and limits.",
+            "Its secrets are stored under tenants/NAME/. A name consists of lowercase letters, digits and "
+                + "hyphens,\n" + "and can never be reused." + "\n\nExample:"
+                + "\n  spike tenant create acme --template enterprise --limit secrets=500")
+            .with(Flag.value("FILE|NAME", "take the class, limits and policies from a template: a file, or one of "
+                + String.join(", ", TenantTemplate.SHIPPED) + "; other flags override it", TEMPLATE))
+        : Command.named("update", "<name>", "Update a tenant's limits, class and labels.",
+            "Settings that you do not specify are unchanged. A scope's limits apply in addition to the tenant's,",
+            "and the scope's own pilot cannot change them." + "\n\nExample:"
+                + "\n  spike tenant update acme --part team-a --limit secrets=10")
+            .with(
+                Flag.value("FOLDER", "update the limits of this scope (a folder in the tenant), such as team-a", PART));
     return Format.addTo(TenantArguments.addTo(command));
   }
 
@@ -70,7 +74,8 @@ public final class TenantWrite extends ClusterVerb {
       throws CommandException {
     TenantRequest limits = new TenantRequest(tenant, null, null, flags.limits(), null, "", List.of());
     if (flags.limits().isEmpty() || !flags.equals(limits))
-      throw CommandException.usage(PART + " takes one --limit at least, and nothing else of a tenant.");
+      throw CommandException
+          .usage(PART + " requires at least one --limit and cannot be used with other tenant settings.");
     return client -> {
       PartText.print(console.out(), format, List.of(client.tenants().limitPart(tenant, part, flags.limits())));
       return ExitCode.OK;

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 
 /**
- * Runs a command after changes, never twice at a time: all that changes while it runs is answered by one more run. What it prints goes
- * to standard error, since changes are on standard output.
+ * Runs a command after changes, one run at a time; changes during a run trigger one more. Its output goes to standard
+ * error, because changes are printed on standard output.
  */
 final class Reaction implements AutoCloseable {
 
@@ -45,13 +45,13 @@ final class Reaction implements AutoCloseable {
     try {
       int exit = program.start().waitFor();
       if (exit != 0)
-        console.notice("'" + command + "' ended with " + exit);
+        console.notice("'" + command + "' exited with status " + exit);
     } catch (IOException e) {
-      console.notice("'" + command + "' does not start: " + e.getMessage());
+      console.notice("cannot start '" + command + "': " + e.getMessage());
     }
   }
 
-  /** Leaves what runs alone. */
+  /** Does not stop a running command. */
   @Override
   public void close() {
     thread.interrupt();

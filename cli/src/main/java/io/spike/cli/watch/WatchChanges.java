@@ -24,12 +24,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike watch}: tells of changes until it is interrupted. */
+/** {@code spike watch}: prints changes until interrupted. */
 public final class WatchChanges extends ClusterVerb {
 
   private static final String FROM = "--from";
   private static final String EXEC = "--exec";
-  /** Status of an answer that told something before it ended. */
+  /** The HTTP status of a watch that started successfully. */
   private static final int BEGUN = 200;
 
   /** Reads. */
@@ -39,12 +39,14 @@ public final class WatchChanges extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Format.addTo(Command.named("watch", "[path]", "Tells of changes as they come, until interrupted.",
-        "The path is that of a secret, or of a folder with all below; without one, all secrets and policies that you may",
-        "read are watched. Values are not told. It goes on by itself when a node stops, and ends with 3 once you may read",
-        "nothing of it any more.")
-        .with(Flag.value("POSITION", "begin behind this position, such as 1.42 (default: now)", FROM))
-        .with(Flag.value("COMMAND", "have sh run this after each change, such as 'systemctl restart app'", EXEC)));
+    return Format.addTo(Command.named("watch", "[path]", "Stream changes to secrets and policies until interrupted.",
+        "Watches one secret or a folder recursively; without a path, all secrets and policies that "
+            + "you can read.",
+        "Secret values are never shown. Reconnects automatically if a node stops. Exits with 3 if you lose read",
+        "access to everything being watched." + "\n\nExample:"
+            + "\n  spike watch app/db --exec 'systemctl restart app'")
+        .with(Flag.value("POSITION", "start after this log position, such as 1.42 (default: now)", FROM))
+        .with(Flag.value("COMMAND", "shell command to run after each change, such as 'systemctl restart app'", EXEC)));
   }
 
   @Override
@@ -57,7 +59,7 @@ public final class WatchChanges extends ClusterVerb {
     List<String> arguments = parsed.arguments(0, 1);
     Format format = Format.of(parsed);
     if (format == Format.YAML)
-      throw CommandException.usage("changes are not available as YAML; -f json gives one object a line.");
+      throw CommandException.usage("this command does not support YAML; use -f json for one object per line.");
     Position from = from(parsed);
     String command = parsed.value(EXEC, "");
     if (parsed.has(EXEC) && command.isBlank())
@@ -76,7 +78,7 @@ public final class WatchChanges extends ClusterVerb {
         if (e.kind() != Kind.DENIED || e.status() != BEGUN)
           throw e;
         throw new CommandException(ExitCode.DENIED,
-            "You may not read anything of this any more. Why, an administrator learns from: spike why "
+            "Permission denied: read access was revoked. For the reason, an administrator can run: spike why "
                 + ShellWord.of(e.requestId()));
       }
     };

@@ -195,7 +195,7 @@ class BundleVerifierTest {
     assertThatThrownBy(() -> VerifierKey.parse("x")).hasMessage("the log key is not of the form <name>+<hash>+<key>");
     String damaged = log.key().replace("spike/", "spook/");
     assertThatThrownBy(() -> VerifierKey.parse(damaged))
-        .hasMessage("the log key is damaged: its hash is not that of its name and key");
+        .hasMessage("the log key is corrupt: its hash does not match its name and key");
     assertThat(VerifierKey.parse(" " + log.key() + "\n").id()).isEqualTo(log.bundle(1).logKey());
   }
 
@@ -237,7 +237,7 @@ class BundleVerifierTest {
     byte[] forged = Files.readAllBytes(SAMPLES.resolve("forged.json"));
     assertThat(BundleVerifier.verify(genuine, sampled).record().kind()).isEqualTo("SecretWritten");
     assertThatThrownBy(() -> BundleVerifier.verify(forged, sampled)).isInstanceOf(UnprovenException.class)
-        .hasMessage("the record does not say what the entry says");
+        .hasMessage("the record does not match the entry");
     assertThat(python("@" + keyFile, List.of(genuine, forged))).containsExactly(true, false);
   }
 

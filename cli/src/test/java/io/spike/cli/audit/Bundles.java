@@ -78,14 +78,14 @@ public final class Bundles implements AutoCloseable {
       log.store.unseal(key.duplicate());
     }
     log.propose(log.store.control().distributed(SUPERUSER, 1));
-    log.mutation(0, new TenantMutation.CreateTenant("pepsi"));
+    log.append(0, new TenantMutation.CreateTenant("pepsi"));
     int pepsi = log.store.tenant("pepsi").orElseThrow();
-    log.mutation(pepsi, write("db/creds"));
-    log.mutation(0, write("über/<&>\u2028\"\\"));
-    log.mutation(0,
+    log.append(pepsi, write("db/creds"));
+    log.append(0, write("über/<&>\u2028\"\\"));
+    log.append(0,
         new DenialMutation("db/creds", "secret get", new AuditEvent.AccessDenied("nexus-1", 3, START, START + SECOND)));
     log.sign();
-    log.mutation(pepsi, write("db/creds"));
+    log.append(pepsi, write("db/creds"));
     log.sign();
     return log;
   }
@@ -103,7 +103,7 @@ public final class Bundles implements AutoCloseable {
     fork.clock = clock;
     fork.count = count;
     for (String path : List.of("db/other", "db/another")) {
-      fork.mutation(store.tenant("pepsi").orElseThrow(), write(path));
+      fork.append(store.tenant("pepsi").orElseThrow(), write(path));
       fork.sign();
     }
     return fork;
@@ -113,7 +113,7 @@ public final class Bundles implements AutoCloseable {
     return Mutation.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10), VALUE.getBytes(UTF_8));
   }
 
-  private void mutation(int tenant, Mutation mutation) throws IOException {
+  private void append(int tenant, Mutation mutation) throws IOException {
     propose(store.encrypt(tenant, SUPERUSER, "request-" + ++count, clock + SECOND, store.state(), List.of(mutation)));
   }
 
@@ -186,9 +186,9 @@ public final class Bundles implements AutoCloseable {
   /** Has retention remove the answers of this entry of the system tenant. */
   public void expire(long answers) throws IOException {
     upgrade();
-    mutation(0, Mutation.of("", new AuditEvent.RetentionChanged(1, 0)));
+    append(0, Mutation.of("", new AuditEvent.RetentionChanged(1, 0)));
     clock += 2 * 86_400 * SECOND;
-    mutation(0, write("later"));
+    append(0, write("later"));
     propose(store.expired().propose(new ExpiredRecords.Place(0, RetentionHead.Records.ANSWERS), List.of(answers),
         SUPERUSER));
     sign();
@@ -197,7 +197,7 @@ public final class Bundles implements AutoCloseable {
   /** Erases the tenant that is there. */
   public void erase() throws IOException {
     upgrade();
-    mutation(0, Mutation.of("pepsi", new TenantEvent.TenantErased(store.tenant("pepsi").orElseThrow())));
+    append(0, Mutation.of("pepsi", new TenantEvent.TenantErased(store.tenant("pepsi").orElseThrow())));
     sign();
   }
 
@@ -208,12 +208,12 @@ public final class Bundles implements AutoCloseable {
     for (TenantSetting setting : List.of(TenantSetting.SUSPENDED, TenantSetting.SEALED,
         TenantSetting.CLOSED_TO_OPERATOR)) {
       for (long value : new long[]{1, 0}) {
-        mutation(0, Mutation.of("pepsi", new TenantEvent.TenantChanged(pepsi, TenantSettings.of(setting, value))));
+        append(0, Mutation.of("pepsi", new TenantEvent.TenantChanged(pepsi, TenantSettings.of(setting, value))));
       }
     }
-    mutation(pepsi, write("it's --node 'x"));
+    append(pepsi, write("it's --node 'x"));
     for (int tenant : List.of(0, pepsi)) {
-      mutation(tenant, new DenialMutation(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",
+      append(tenant, new DenialMutation(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",
           new AuditEvent.AccessDenied("nexus-2", 1, clock, clock)));
     }
     propose(store.encrypt(pepsi, new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER), "presented",
@@ -250,20 +250,20 @@ public final class Bundles implements AutoCloseable {
   public void policies() throws IOException {
     int pepsi = store.tenant("pepsi").orElseThrow();
     for (String path : List.of("^tenants/pepsi/old/", "^tenants/pepsi/new/")) {
-      mutation(pepsi, Mutation.of("readers", new PolicyCommand.WritePolicy(OptionalLong.empty()),
+      append(pepsi, Mutation.of("readers", new PolicyCommand.WritePolicy(OptionalLong.empty()),
           new PolicyText("^spiffe://spike.ist/app$", path, List.of(Permission.READ, Permission.LIST), PatternForm.FULL)
               .encode()));
     }
-    mutation(pepsi, Mutation.of("readers", new PolicyCommand.DeletePolicy(OptionalLong.empty())));
+    append(pepsi, Mutation.of("readers", new PolicyCommand.DeletePolicy(OptionalLong.empty())));
     sign();
   }
 
   /** All pages of the history of the tenant that is there, over so many entries of the log each. */
-  public List<AuditHistory> history(int most) {
+  public List<AuditHistory> history(int max) {
     List<AuditHistory> pages = new ArrayList<>();
     for (long next = 1; next <= size(); next = pages.getLast().last() + 1) {
       pages.add(
-          new Prover(store).history(store.tenant("pepsi").orElseThrow(), checkpoints.getLast(), size(), next, most));
+          new Prover(store).history(store.tenant("pepsi").orElseThrow(), checkpoints.getLast(), size(), next, max));
     }
     return pages;
   }

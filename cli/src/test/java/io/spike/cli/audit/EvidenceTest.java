@@ -27,7 +27,7 @@ class EvidenceTest {
           throw new AssertionError("nothing is asked");
         });
     assertThatThrownBy(() -> Evidence.write("proof", new byte[64 << 20], console)).isInstanceOf(CommandException.class)
-        .hasMessageContaining("'spike audit verify' reads 67108864 at most");
+        .hasMessageContaining("'spike audit verify' reads at most 67108864");
     assertThat(directory).isEmptyDirectory();
   }
 }

@@ -106,6 +106,6 @@ class SpanVerifierTest {
     entries.set(entries.size() - 1,
         new AuditSpan.Entry(told.entry(), told.parts(), told.seed(), without(told.answers(), 0)));
     refused(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries),
-        "tells of other answers");
+        "the access records do not match entry");
   }
 }

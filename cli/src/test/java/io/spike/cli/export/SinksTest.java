@@ -78,7 +78,7 @@ class SinksTest {
       assertThatThrownBy(() -> sink.take(List.of(Entries.of(1, 1)))).isExactlyInstanceOf(IOException.class)
           .hasMessageContaining("timed out");
     }
-    assertThat(notices).singleElement().asString().startsWith("the sink does not accept entries from 1.1 on");
+    assertThat(notices).singleElement().asString().startsWith("cannot send entries starting at 1.1 to the sink");
   }
 
   @Test
@@ -96,7 +96,7 @@ class SinksTest {
       Thread.ofVirtual().start(accepted);
       try (Sink sink = syslog(server, () -> ExternalTls.context(ca, null, Map.of()), 3000)) {
         assertThatThrownBy(() -> sink.take(List.of(Entries.reads(5000, "p".repeat(5000)))))
-            .hasMessage("the server read nothing for 3 s");
+            .hasMessage("write timed out: the server read nothing for 3 s");
       }
       accepted.get().close();
     }
@@ -132,7 +132,7 @@ class SinksTest {
 
       Files.writeString(headers, "Authorization: Bearer two\n");
       assertThatThrownBy(() -> sink.take(List.of(Entries.reads(1, "p".repeat(100_000)))))
-          .hasMessageContaining("413 to a single record; raise its request size limit");
+          .hasMessageContaining("413 for a single record; raise its request size limit");
       assertThat(tokens).startsWith("Bearer one").endsWith("Bearer two");
     } finally {
       server.stop(0);

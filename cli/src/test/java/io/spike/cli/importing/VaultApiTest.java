@@ -88,7 +88,7 @@ class VaultApiTest {
   @Test
   void retries_end() {
     vault = exchange -> respond(exchange, 429, "{'errors':['rate limit']}");
-    assertThatThrownBy(() -> new VaultApi(transport).read("a")).hasMessage("answered 429: rate limit");
+    assertThatThrownBy(() -> new VaultApi(transport).read("a")).hasMessage("responded with status 429: rate limit");
   }
 
   @Test

@@ -126,7 +126,7 @@ class VaultImporterTest {
   void a_secret_whose_metadata_finds_no_place_for_the_moment_stays_out_so_that_a_repeat_brings_both() {
     there.put("secret/metadata/db", "{'cas_required':true,'created_time':'2026-01-01T00:00:00Z','versions':{'1':"
         + VERSION + "}}");
-    assertThatThrownBy(() -> run("secret")).isInstanceOf(IOException.class).hasMessage("answered 429");
+    assertThatThrownBy(() -> run("secret")).isInstanceOf(IOException.class).hasMessage("responded with status 429");
     assertThat(requests).contains("secret/metadata/db").noneMatch(asked -> asked.startsWith("secret/data/"));
   }
 
@@ -136,8 +136,8 @@ class VaultImporterTest {
     there.put("secret/metadata/team/?list=true", "{'keys':['x']}");
     mount("team", "x", "y");
     assertThat(run("secret", "team", "secret/"))
-        .contains("that of mount secret/ stays out, since secret/ and team/ both have one for this place")
-        .contains("that of mount team/ stays out");
+        .contains("skipped in mount secret/ because secret/ and team/ both have a secret that maps to this path")
+        .contains("skipped in mount team/");
     assertThat(written).filteredOn(each -> each.contains("'path'")).isNotEmpty()
         .allMatch(each -> each.contains("'tenants/acme/db'") || each.contains("'tenants/acme/team/y'"));
   }
@@ -146,7 +146,8 @@ class VaultImporterTest {
   void versions_do_not_come_on_top_of_another_secret_that_came_earlier() throws Exception {
     String ours = "'versions':{'1':" + VERSION + "}}";
     here.put("secret/metadata/db", "{'created_time':'2025-01-01T00:00:00Z'," + ours);
-    assertThat(run("secret")).contains("secret db version 2  the secret here is another one, made at another time");
+    assertThat(run("secret"))
+        .contains("secret db version 2  this cluster has a different secret at this path, with another creation time");
     assertThat(written).noneMatch(each -> each.contains("'version':2"));
 
     here.put("secret/metadata/db", "{'created_time':'2026-01-01T00:00:00Z'," + ours);
@@ -193,14 +194,14 @@ class VaultImporterTest {
     there.put("sys/policies/acl/all", "{'policy':'path \\\"secret/*\\\" { capabilities = [\\\"read\\\", \\\"list\\\"] }"
         + " path \\\"team/*\\\" { capabilities = [\\\"read\\\", \\\"list\\\"] }'}");
     assertThat(run("secret", "team"))
-        .contains("'tenants/acme/*' reaches more here than the secrets that come from there");
+        .contains("'tenants/acme/*' would also grant access to paths that were not imported from this mount");
     assertThat(written).filteredOn(each -> each.contains("pathPattern':'^")).singleElement().asString()
         .contains("'^tenants/acme/team/.*$'");
 
     written.clear();
     names = "{'path':'tenants/acme/team/x','folder':false,'deleted':false}";
     assertThat(run("secret")).as("that mount alone, where the other's secrets are already")
-        .contains("'tenants/acme/*' reaches more here than the secrets that come from there");
+        .contains("'tenants/acme/*' would also grant access to paths that were not imported from this mount");
     assertThat(written).noneMatch(each -> each.contains("pathPattern':'^"));
   }
 }

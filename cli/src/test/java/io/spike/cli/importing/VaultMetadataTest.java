@@ -14,14 +14,14 @@ class VaultMetadataTest {
   private static final String THERE = """
       {"cas_required":true,"custom_metadata":{"owner":"web"},"delete_version_after":"0s","max_versions":5}""";
 
-  private static VaultMetadata terms(String there, String ours) throws Exception {
+  private static VaultMetadata metadata(String there, String ours) throws Exception {
     return VaultMetadata.of(MOUNT, RawJson.parse(there.getBytes(UTF_8)).members(),
         RawJson.parse(ours.getBytes(UTF_8)).members());
   }
 
   @Test
   void what_is_said_there_comes_with_a_secret_that_is_not_here() throws Exception {
-    VaultMetadata first = terms(THERE, "{}");
+    VaultMetadata first = metadata(THERE, "{}");
     assertThat(first.toWrite())
         .isEqualTo("{\"cas_required\":true,\"custom_metadata\":{\"owner\":\"web\"},\"max_versions\":5}");
     assertThat(first.staying()).isEmpty();
@@ -29,14 +29,14 @@ class VaultMetadataTest {
 
   @Test
   void a_repeat_with_nothing_changed_has_nothing_to_do_and_to_say() throws Exception {
-    VaultMetadata again = terms(THERE, THERE);
+    VaultMetadata again = metadata(THERE, THERE);
     assertThat(again.toWrite()).isEmpty();
     assertThat(again.staying()).isEmpty();
   }
 
   @Test
   void a_repeat_writes_nothing_over_what_was_changed_here_and_names_it_without_the_texts_of_labels() throws Exception {
-    VaultMetadata changed = terms(THERE, """
+    VaultMetadata changed = metadata(THERE, """
         {"cas_required":false,"custom_metadata":null,"delete_version_after":"0s","max_versions":50}""");
     assertThat(changed.toWrite()).isEmpty();
     assertThat(changed.staying()).isEqualTo("cas_required=true, custom_metadata, max_versions=5");

@@ -39,7 +39,7 @@ class VaultPermissionsTest {
   @Test
   void reading_a_folder_without_listing_it_is_more_here_and_does_not_come() {
     assertThat(rights("path \"secret/data/web/*\" { capabilities = [\"read\"] }")).isEmpty();
-    assertThat(lost).singleElement().asString().contains("sees the names");
+    assertThat(lost).singleElement().asString().contains("reveals secret names");
   }
 
   @Test
@@ -86,7 +86,7 @@ class VaultPermissionsTest {
         .filter(rule -> rule.can().contains(VaultRule.DENY)).toList();
     assertThat(new VaultPermissions(grants, denials).in("secret/", true, lost::add))
         .noneMatch(right -> right.permissions().contains("read"));
-    assertThat(lost).anyMatch(why -> why.contains("another rule takes away part of 'app/*'"));
+    assertThat(lost).anyMatch(why -> why.contains("another rule restricts part of 'app/*'"));
   }
 
   @Test

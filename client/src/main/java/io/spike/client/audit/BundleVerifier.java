@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies a bundle by docs/verify.md, section "Proof bundles": needs its bytes and the log's public key, and neither a
- * server nor a file of its own. Stateless and thread-safe.
+ * Verifies a proof bundle as specified in docs/verify.md, section "Proof bundles". Needs only the bundle and the log's
+ * public key. Stateless and thread-safe.
  */
 public final class BundleVerifier {
 
@@ -24,17 +24,17 @@ public final class BundleVerifier {
   private BundleVerifier() {}
 
   /**
-   * What is proven.
+   * The verified content of a bundle.
    *
    * @param log the log's name
-   * @param head the signed head; others than the log may have signed it too
-   * @param size entries that it covers
-   * @param sequence of the entry
-   * @param record the entry in words, each of which the signature covers
+   * @param head the signed tree head, which may also have other signatures
+   * @param size the number of entries that the head covers
+   * @param sequence the entry's sequence number
+   * @param record the entry in readable form, fully covered by the signature
    */
   public record Proven(String log, String head, long size, long sequence, AuditRecord record) {
 
-    /** Without the head's text. */
+    /** Creates a result without the head's text. */
     public Proven(String log, long size, long sequence, AuditRecord record) {
       this(log, "", size, sequence, record);
     }
@@ -46,39 +46,39 @@ public final class BundleVerifier {
   }
 
   /**
-   * What the bundle proves.
+   * Verifies a bundle and returns what it proves.
    *
-   * @param bundle as the server answered it, in JSON
-   * @throws UnprovenException when it proves nothing, with one sentence that says why
+   * @param bundle the JSON returned by the server
+   * @throws UnprovenException if verification fails
    */
   public static Proven verify(byte[] bundle, VerifierKey key) throws UnprovenException {
     AuditBundle read;
     try {
       read = AuditCodecs.BUNDLE.decode(bundle);
     } catch (BadMessageException e) {
-      throw new UnprovenException("the bundle cannot be read: " + e.getMessage());
+      throw new UnprovenException("cannot parse the bundle: " + e.getMessage());
     }
     return verify(read, key);
   }
 
   private static Proven verify(AuditBundle bundle, VerifierKey key) throws UnprovenException {
     if (!bundle.format().equals(AuditBundle.FORMAT)) {
-      throw new UnprovenException("the bundle is not of the form " + AuditBundle.FORMAT);
+      throw new UnprovenException("the bundle is not in format " + AuditBundle.FORMAT);
     }
     if (!bundle.logKey().equals(key.id())) {
-      throw new UnprovenException("the bundle is not of the log " + key.name());
+      throw new UnprovenException("the bundle does not belong to log " + key.name());
     }
     TreeHead head = TreeHead.of(bundle.checkpoint(), key);
     if (!head.includes(bundle.entry(), bundle.sequence() - 1, bundle.inclusion())) {
-      throw new UnprovenException("the entry is not in the log at this sequence");
+      throw new UnprovenException("the entry is not in the log at this sequence number");
     }
     StoredEntry entry = StoredEntry.read(bundle.entry());
     if (entry.sequence() != bundle.sequence()) {
-      throw new UnprovenException("the entry is not of the sequence that the bundle names");
+      throw new UnprovenException("the entry's sequence number does not match the bundle");
     }
     AuditRecord proven = record(entry, descriptor(bundle.parts(), entry));
     if (!proven.equals(bundle.record())) {
-      throw new UnprovenException("the record does not say what the entry says");
+      throw new UnprovenException("the record does not match the entry");
     }
     return new Proven(key.name(), bundle.checkpoint(), head.size(), bundle.sequence(), proven);
   }
@@ -88,22 +88,22 @@ public final class BundleVerifier {
       return null;
     }
     if (parts.size() > 1) {
-      throw new UnprovenException("the bundle opens something else than the entry's descriptor");
+      throw new UnprovenException("the bundle discloses a payload other than the entry's descriptor");
     }
     return Descriptor.read(opened(parts.getFirst(), DESCRIPTOR, entry));
   }
 
-  /** The content of a part that must be {@code number}, as the entry committed to it. */
+  /** Returns the content of payload {@code number} after checking it against the entry's commitment. */
   static byte[] opened(OpenedPart part, int number, StoredEntry entry) throws UnprovenException {
     byte[] commitment = entry.commitments().get(part.part());
     if (part.part() != number || commitment == null) {
-      throw new UnprovenException("the bundle opens something else than the entry's descriptor");
+      throw new UnprovenException("the bundle discloses a payload other than the entry's descriptor");
     }
     byte[] length = ByteBuffer.allocate(4).putInt(part.content().length).array();
     byte[] committed = Sha256.of(new byte[]{2, (byte) number}, part.salt(), length, part.content());
     if (part.salt().length != SALT || !Arrays.equals(commitment, committed)) {
       throw new UnprovenException(
-          "the " + (number == DESCRIPTOR ? "descriptor" : "text") + " is not what the entry committed to");
+          "the " + (number == DESCRIPTOR ? "descriptor" : "text") + " does not match the entry's commitment");
     }
     return part.content();
   }
@@ -111,7 +111,7 @@ public final class BundleVerifier {
   static AuditRecord record(StoredEntry entry, @Nullable Descriptor said) throws UnprovenException {
     String kind = EntryKinds.names().get(entry.kind());
     if (kind == null) {
-      throw new UnprovenException("entries of kind " + entry.kind() + " are newer than this verifier");
+      throw new UnprovenException("this verifier does not support entry kind " + entry.kind() + "; upgrade it");
     }
     String time = GoTime.format(Instant.ofEpochSecond(0, entry.time()));
     return said == null

@@ -1,20 +1,20 @@
 package io.spike.client.audit;
 
 /**
- * Part 1 of an entry: who, what, why. Texts are empty where the entry has none.
+ * Payload 1 of an entry: who did what and why. Absent fields are empty.
  *
- * @param actor SPIFFE ID
- * @param path inside the tenant, or a tenant's name
- * @param policy that decided
- * @param reason given by the caller
- * @param address of the client
- * @param operation where the kind does not say it
+ * @param actor the caller's SPIFFE ID
+ * @param path a path within the tenant, or a tenant's name
+ * @param policy the policy that decided
+ * @param reason the reason given by the caller
+ * @param address the client's address
+ * @param operation set if the entry's kind does not imply it
  * @param presenter SPIFFE ID of the client certificate, if it presented the actor's token
  */
 record Descriptor(String actor, String path, String policy, String reason, String address, String operation,
     String presenter) {
 
-  /** Reads the protobuf message; fields that are not known are passed over. */
+  /** Parses the protobuf message, skipping unknown fields. */
   static Descriptor read(byte[] message) throws UnprovenException {
     Fields fields = Fields.read(message);
     return new Descriptor(fields.text(1), fields.text(2), fields.text(3), fields.text(4), fields.text(5),

@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What entries tell that are in the log, each after the one before: checked against what they committed to. For one thread. */
+/** Checks the disclosed content of consecutive proven entries against their commitments. Not thread-safe. */
 final class EntryClaims {
 
   private static final byte[] LABEL = "spike/v1/record".getBytes(US_ASCII);
@@ -33,24 +33,27 @@ final class EntryClaims {
   private final Removals removals = new Removals();
   private long closed;
 
-  /** @param withTexts whether the texts of policies are among what must be told */
+  /** @param withTexts whether policy texts must be disclosed */
   EntryClaims(boolean withTexts) {
     this.withTexts = withTexts;
   }
 
-  /** Each entry since the last call, then the answers that it tells of, in order, and those that are missing before them. */
+  /**
+   * Returns each entry added since the last call, followed by its access records in order, including any gap before
+   * them.
+   */
   List<Numbered> take() {
     List<Numbered> taken = records;
     records = new ArrayList<>();
     return taken;
   }
 
-  /** Takes note of a proven entry that is not among those that are added. */
+  /** Registers a proven supporting entry that is not one of the added entries. */
   void support(StoredEntry stored) {
     removals.proven(stored);
   }
 
-  /** How many entries are without what they tell; throws unless the log itself removed that. */
+  /** Counts the entries whose content is missing. Throws unless the log records its removal. */
   long closed() throws UnprovenException {
     removals.requireAccountedFor();
     return closed;
@@ -87,11 +90,11 @@ final class EntryClaims {
     if (isAnswers && !entry.answers().isEmpty()) {
       answers(entry, stored.sequence(), record);
     } else if (!isAnswers && !entry.answers().isEmpty()) {
-      throw new UnprovenException("an entry that tells of no answers has some");
+      throw new UnprovenException("access records are attached to an entry of another kind");
     }
   }
 
-  /** The numbers that an entry has answers of. */
+  /** The range of access record numbers in an entry. */
   private record Answers(String node, long start, long first, long last) {
 
     static Answers of(byte[] entry) {
@@ -106,10 +109,10 @@ final class EntryClaims {
     }
 
     /**
-     * What is missing since the entry before.
+     * Describes the records missing since the previous entry.
      *
-     * @param before null where it is not known
-     * @param isFirst whether there is none in the log
+     * @param before the previous range; null if unknown
+     * @param isFirst whether the log has no earlier range
      */
     Optional<String> gapBehind(@Nullable Answers before, boolean isFirst) {
       long known = before != null && before.start == start ? before.last : 0;
@@ -142,7 +145,8 @@ final class EntryClaims {
     }
     if (leaves.size() != last - first + 1
         || !Arrays.equals(root, Subtrees.root(leaves, 0, leaves.size(), new ArrayDeque<>()))) {
-      throw new UnprovenException("entry " + sequence + " tells of other answers: one is missing, or was changed");
+      throw new UnprovenException(
+          "the access records do not match entry " + sequence + ": one is missing or was modified");
     }
   }
 }

@@ -2,7 +2,7 @@ package io.spike.client.audit;
 
 import java.util.Map;
 
-/** Names of kinds of entries, docs/verify.md, section "Subjects and kinds". */
+/** The names of entry kinds; see docs/verify.md, section "Subjects and kinds". */
 public final class EntryKinds {
 
   private static final Map<Integer, String> NAMES = Map.ofEntries(Map.entry(1, "Initialized"),
@@ -30,7 +30,7 @@ public final class EntryKinds {
 
   private EntryKinds() {}
 
-  /** Code to name, of all kinds that this version knows. */
+  /** Maps the code of every kind known to this version to its name. */
   public static Map<Integer, String> names() {
     return NAMES;
   }

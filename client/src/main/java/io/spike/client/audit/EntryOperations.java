@@ -23,7 +23,7 @@ final class EntryOperations {
 
   private EntryOperations() {}
 
-  /** @param path as the entry's descriptor has it */
+  /** @param path the path in the entry's descriptor */
   static String of(StoredEntry entry, String path) {
     return switch (entry.kind()) {
       case TENANT_CHANGED -> ofSettings(entry.facts().position(4));

@@ -9,9 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A protobuf message by its fields; of those that are there again the last counts.
+ * A protobuf message indexed by field number. If a field repeats, the last value wins.
  *
- * @param numbers those written as varints or fixed64
+ * @param numbers varint and fixed64 fields
  * @param contents strings, bytes, messages and packed numbers, not copied
  */
 record Fields(Map<Long, Long> numbers, Map<Long, byte[]> contents) {
@@ -42,7 +42,7 @@ record Fields(Map<Long, Long> numbers, Map<Long, byte[]> contents) {
     return fields;
   }
 
-  /** A string; empty where there is none. */
+  /** A string field; empty if absent. */
   String text(long field) throws UnprovenException {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(content(field))).toString();
@@ -51,7 +51,7 @@ record Fields(Map<Long, Long> numbers, Map<Long, byte[]> contents) {
     }
   }
 
-  /** Bytes; empty where there are none. */
+  /** A bytes field; empty if absent. */
   byte[] content(long field) {
     return contents.getOrDefault(field, new byte[0]);
   }
@@ -79,6 +79,6 @@ record Fields(Map<Long, Long> numbers, Map<Long, byte[]> contents) {
   }
 
   private static UnprovenException malformed() {
-    return new UnprovenException("what is opened of the entry is not a message of its kind");
+    return new UnprovenException("the entry's disclosed payload is malformed");
   }
 }

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Verifies findings by docs/verify.md, section "Findings": their span, and that the records they list are those that their
- * query selects from it. Stateless and thread-safe.
+ * Verifies findings as specified in docs/verify.md, section "Findings": the span is valid, and the listed records are
+ * exactly those that the query selects from it. Stateless and thread-safe.
  */
 public final class FindingsVerifier {
 
@@ -26,37 +26,38 @@ public final class FindingsVerifier {
   private FindingsVerifier() {}
 
   /**
-   * What is proven, and what is not.
+   * The result of verifying findings.
    *
    * @param query the filter that was applied
-   * @param found the records that the findings list: all that are known to match, and none that is known not to
-   * @param span proven
-   * @param undecided records that are not listed and may match: their request id is blinded, or the file lacks their tenant's name
+   * @param found the listed records: all that are known to match, and none that is known not to
+   * @param span the verified span
+   * @param undecided unlisted records that may match: their request ID is blinded, or the file lacks their tenant's
+   *     name
    */
   public record Proven(String query, Set<Found> found, SpanVerifier.Proven span, Set<Found> undecided) {
 
-    /** With nothing undecided. */
+    /** Creates a result with no undecided records. */
     public Proven(String query, Set<Found> found, SpanVerifier.Proven span) {
       this(query, found, span, Set.of());
     }
   }
 
   /**
-   * What findings prove.
+   * Verifies findings and returns what they prove.
    *
-   * @param findings as {@code spike audit query --prove} wrote them
-   * @throws UnprovenException when they prove nothing, with one sentence that says why
+   * @param findings the output of {@code spike audit query --prove}
+   * @throws UnprovenException if verification fails
    */
   public static Proven verify(byte[] findings, VerifierKey key) throws UnprovenException {
     AuditFindings read;
     try {
       read = AuditCodecs.FINDINGS.decode(findings);
     } catch (BadMessageException e) {
-      throw new UnprovenException("the findings cannot be read: " + e.getMessage());
+      throw new UnprovenException("cannot parse the query proof: " + e.getMessage());
     }
     boolean old = read.format().equals(AuditFindings.FORMAT);
     if (!old && !read.format().equals(AuditFindings.FORMAT_2)) {
-      throw new UnprovenException("the findings are not of the form that this version knows");
+      throw new UnprovenException("this version does not support the format of the query proof");
     }
     SpanVerifier.Proven span = SpanVerifier.verify(read.span(), key);
     ProvenQuery query = ProvenQuery.parse(read.query(), old);
@@ -65,7 +66,7 @@ public final class FindingsVerifier {
     Set<Found> listed = new HashSet<>();
     for (Found found : read.found()) {
       if (!listed.add(found)) {
-        throw new UnprovenException(describe(found) + " is said to be found twice");
+        throw new UnprovenException(describe(found) + " is listed twice in the results");
       }
     }
     return new Proven(read.query(), Set.copyOf(listed), span, recompute(query, read.span(), listed));
@@ -91,18 +92,21 @@ public final class FindingsVerifier {
         continue;
       }
       if (matches == possible.size() && !query.needsBlindedRequest(record)) {
-        throw new UnprovenException(describe(record.place()) + " matches the query, but is not listed as found");
+        throw new UnprovenException(describe(record.place()) + " matches the query but is missing from the results");
       }
       undecided.add(record.place());
     }
     if (!surplus.isEmpty()) {
-      throw new UnprovenException("the query does not select " + describe(surplus.iterator().next())
-          + ", which is said to be found");
+      throw new UnprovenException(
+          "the results include " + describe(surplus.iterator().next()) + ", which does not match the query");
     }
     return Set.copyOf(undecided);
   }
 
-  /** By number: from the entries that created tenants, and from reads, which are recorded in their secret's tenant. */
+  /**
+   * Tenant names by number, taken from tenant creation entries and from reads, which are recorded in their secret's
+   * tenant.
+   */
   private static Map<Long, String> tenantNames(AuditSpan span, List<SpanRecord> records) throws UnprovenException {
     Map<Long, String> names = new HashMap<>();
     records.stream().filter(record -> record.operation().equals("secret get") && record.outcome().isEmpty())

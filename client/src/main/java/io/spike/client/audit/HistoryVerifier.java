@@ -22,46 +22,47 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Verifies the history of a tenant by docs/verify.md, section "Histories": that it has every entry of the tenant, from the first of the log on,
- * and every answer that these tell of. Takes one page at a time into memory. Stateless and thread-safe.
+ * Verifies a tenant's history as specified in docs/verify.md, section "Histories": it contains every entry of the
+ * tenant since the start of the log, and all their access records. Holds one page in memory at a time. Stateless and
+ * thread-safe.
  */
 public final class HistoryVerifier {
 
   private static final byte[] LABEL = "spike/v1/history".getBytes(US_ASCII);
-  /** Pages have a megabyte at most. */
+  /** Pages are at most one megabyte. */
   private static final int LONGEST_PAGE = 4 << 20;
-  /** Numbers of tenants have 32 bits, and no sign. */
+  /** Tenant numbers are unsigned 32-bit integers. */
   private static final long LAST_TENANT = 0xFFFF_FFFFL;
 
   private HistoryVerifier() {}
 
   /**
-   * What is proven.
+   * The result of verifying a history.
    *
    * @param log the log's name
-   * @param head the signed head; others than the log may have signed it too
-   * @param size entries that it covers
-   * @param tenant its number there
-   * @param entries that are the tenant's
-   * @param closed entries of which the history does not have what they tell: the log removed it
+   * @param head the signed tree head, which may also have other signatures
+   * @param size the number of entries that the head covers
+   * @param tenant the tenant's number in the log
+   * @param entries the number of the tenant's entries
+   * @param closed the number of entries whose content the log has removed
    */
   public record Proven(String log, String head, long size, long tenant, long entries, long closed) {}
 
   /**
-   * What a history proves.
+   * Verifies a history and returns what it proves.
    *
-   * @param history pages, one a line; not closed
-   * @param each told of the records of each page, in order; only when this returns they are known to be all
-   * @throws UnprovenException when it proves nothing, with one sentence that says why
+   * @param history one page per line; not closed by this method
+   * @param each called with the records in order; they are known to be complete only when this method returns
+   * @throws UnprovenException if verification fails
    */
   public static Proven verify(InputStream history, VerifierKey key, Consumer<Numbered> each)
       throws IOException, UnprovenException {
     AuditHistory begin = page(history).orElseThrow(() -> new UnprovenException("the history is empty"));
     if (!begin.format().equals(AuditHistory.FORMAT) || !begin.logKey().equals(key.id())) {
-      throw new UnprovenException("the history is not one of the log " + key.name());
+      throw new UnprovenException("the history does not belong to log " + key.name());
     }
     if (begin.tenant() < 0 || begin.tenant() > LAST_TENANT) {
-      throw new UnprovenException("the history is of tenant " + begin.tenant() + ", which cannot be a tenant's number");
+      throw new UnprovenException("the history has an invalid tenant number: " + begin.tenant());
     }
     TreeHead head = TreeHead.of(begin.checkpoint(), key);
     EntryClaims told = new EntryClaims(true);
@@ -72,7 +73,7 @@ public final class HistoryVerifier {
       if (!page.format().equals(begin.format()) || !page.logKey().equals(begin.logKey())
           || !page.checkpoint().equals(begin.checkpoint()) || page.tenant() != begin.tenant()
           || page.first() != next || page.last() < next || page.last() > head.size()) {
-        throw new UnprovenException("a page is missing from the history, or is not of it");
+        throw new UnprovenException("a page of the history is missing or belongs to another history");
       }
       verify(page, head, key, told);
       told.take().forEach(each);
@@ -80,7 +81,7 @@ public final class HistoryVerifier {
       next = page.last() + 1;
     }
     if (next <= head.size()) {
-      throw new UnprovenException("the history ends before its signed head does");
+      throw new UnprovenException("the history is truncated: it ends before its checkpoint");
     }
     return new Proven(key.name(), begin.checkpoint(), head.size(), begin.tenant(), entries, told.closed());
   }
@@ -95,7 +96,7 @@ public final class HistoryVerifier {
     for (AuditSpan.Entry entry : page.entries()) {
       StoredEntry stored = StoredEntry.read(entry.entry());
       if (stored.sequence() <= before || stored.sequence() > page.last()) {
-        throw new UnprovenException("an entry is not where it belongs in the history");
+        throw new UnprovenException("an entry in the history is out of order");
       }
       before = stored.sequence();
       leaves.put(before - 1, Sha256.of(new byte[]{0}, entry.entry()));
@@ -104,17 +105,18 @@ public final class HistoryVerifier {
     }
     Deque<byte[]> beside = new ArrayDeque<>(page.beside());
     if (!key.verifies(signed.array(), page.signature())) {
-      throw new UnprovenException("the tenant has other entries: one is missing, or is not its own");
+      throw new UnprovenException(
+          "the entries do not match the tenant's signed history: one is missing or belongs to another tenant");
     }
     if (!Arrays.equals(Subtrees.root(leaves, 0, head.size(), beside), head.root()) || !beside.isEmpty()) {
-      throw new UnprovenException("the log has other entries: one was changed");
+      throw new UnprovenException("the entries do not match the log's checkpoint: one was modified");
     }
     for (int i = 0; i < all.size(); i++) {
       told.add(page.entries().get(i), all.get(i));
     }
   }
 
-  /** The next page; empty behind the last. */
+  /** The next page; empty after the last. */
   private static Optional<AuditHistory> page(InputStream in) throws IOException, UnprovenException {
     int begin = in.read();
     if (begin < 0) {
@@ -123,7 +125,7 @@ public final class HistoryVerifier {
     try {
       return Optional.of(AuditCodecs.HISTORY.decode(line(begin, in)));
     } catch (BadMessageException e) {
-      throw new UnprovenException("the history cannot be read: " + e.getMessage());
+      throw new UnprovenException("cannot parse the history: " + e.getMessage());
     }
   }
 

@@ -2,10 +2,10 @@ package io.spike.client.audit;
 
 import java.util.List;
 
-/** What a policy says, for people: from the value of the entry that brought it, docs/verify.md, section "Parts". */
+/** Renders a policy as readable text from the value payload of its entry; see docs/verify.md, section "Parts". */
 final class PolicyWords {
 
-  /** Of the entry. */
+  /** The number of the payload that holds the policy. */
   static final int PART = 2;
   private static final int ENCODING = 2;
   private static final int INSIDE = 2;
@@ -18,12 +18,12 @@ final class PolicyWords {
     Fields text = Fields.read(outer.content(2));
     byte[] permissions = text.content(3);
     if (outer.numbers().getOrDefault(1L, 0L) != ENCODING || permissions.length == 0) {
-      throw new UnprovenException("the text of a policy is none");
+      throw new UnprovenException("a policy's text is malformed");
     }
     StringBuilder codes = new StringBuilder();
     for (byte code : permissions) {
       if (code < 1 || code > PERMISSIONS.size()) {
-        throw new UnprovenException("a policy permits what this verifier does not know");
+        throw new UnprovenException("a policy has a permission that this verifier does not support");
       }
       codes.append(codes.isEmpty() ? "" : ", ").append(PERMISSIONS.get(code - 1));
     }

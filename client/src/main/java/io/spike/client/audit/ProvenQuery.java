@@ -42,7 +42,7 @@ public final class ProvenQuery {
     this.until = flags.containsKey("until") ? Instant.parse(flag("until")) : Instant.MAX;
   }
 
-  /** A query as findings hold it, ending at the entry {@code last}. */
+  /** Formats a query for a findings file, ending at entry {@code last}. */
   public static String text(AuditQuery query, long last) {
     List<String> words = new ArrayList<>();
     String tenant = query.tenant();
@@ -89,7 +89,7 @@ public final class ProvenQuery {
   }
 
   private static UnprovenException unreadable() {
-    return new UnprovenException("the query of the findings cannot be read");
+    return new UnprovenException("cannot parse the query in the proof");
   }
 
   private static long sequence(String position) {
@@ -103,10 +103,10 @@ public final class ProvenQuery {
   /** Throws if entries that the query covers were cut off either end of the span. */
   void requireCoveredBy(StoredEntry first, StoredEntry last) throws UnprovenException {
     if (first.sequence() > Math.max(1, from) && !instant(first.time()).isBefore(since)) {
-      throw new UnprovenException("the span begins after the query does");
+      throw new UnprovenException("the proof does not cover the start of the query range");
     }
     if (!old && (to == 0 || last.sequence() < to)) {
-      throw new UnprovenException("the span ends before the query does");
+      throw new UnprovenException("the proof does not cover the end of the query range");
     }
   }
 
@@ -119,7 +119,7 @@ public final class ProvenQuery {
     return names;
   }
 
-  /** Whether it asks for a request id that the record has only blinded. */
+  /** Whether the query filters on a request ID that the record has only in blinded form. */
   boolean needsBlindedRequest(SpanRecord record) {
     return !flag("request").isEmpty() && record.request() == null;
   }

@@ -6,10 +6,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Tells what the log removed from what somebody stripped from a proof: the log has an entry for each removal. For one thread. */
+/**
+ * Distinguishes content that the log removed from content stripped from a proof: the log has an entry for each removal.
+ * Not thread-safe.
+ */
 final class Removals {
 
-  /** What an entry can lack, by the codes of RecordsRemoved; only an erasure removes anything else. */
+  /** Kinds of removable content, using the codes of RecordsRemoved. Only an erasure removes anything else. */
   static final int ANSWERS = 1;
   static final int DENIAL = 2;
   static final int OTHER = 0;
@@ -20,11 +23,11 @@ final class Removals {
   private record Place(long tenant, int code) {}
 
   private final Set<Long> erased = new HashSet<>();
-  /** The newest sequence of each: records expire oldest first. */
+  /** The latest removed sequence number for each key; records expire oldest first. */
   private final Map<Place, Long> removed = new HashMap<>();
   private final Map<Place, Long> lacking = new HashMap<>();
 
-  /** Takes note of an entry that is proven to be in the log. */
+  /** Registers an entry that is proven to be in the log. */
   void proven(StoredEntry entry) {
     ByteBuffer facts = entry.facts();
     if (entry.kind() == TENANT_ERASED) {
@@ -38,13 +41,14 @@ final class Removals {
     lacking.merge(new Place(entry.tenant(), code), entry.sequence(), Math::max);
   }
 
-  /** Throws unless proven entries account for all that is lacking. */
+  /** Throws unless proven entries account for all missing content. */
   void requireAccountedFor() throws UnprovenException {
     for (Map.Entry<Place, Long> each : lacking.entrySet()) {
       if (!erased.contains(each.getKey().tenant) && removed.getOrDefault(each.getKey(), 0L) < each.getValue()) {
         throw new UnprovenException(
-            "entry " + each.getValue() + " lacks its records, and nothing in the file shows that"
-                + " the log removed them: it was edited, or made by an older version and must be made again");
+            "the records of entry " + each.getValue()
+                + " are missing, and the file has no evidence that the log removed them; the file was edited, "
+                + "or was created by an older version and must be recreated");
       }
     }
   }

@@ -3,12 +3,12 @@ package io.spike.client.audit;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** SHA-256 as every JVM has it. */
+/** SHA-256, which every JVM provides. */
 final class Sha256 {
 
   private Sha256() {}
 
-  /** Of the parts in order. */
+  /** Hashes the concatenation of the arrays. */
   static byte[] of(byte[]... parts) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -17,7 +17,7 @@ final class Sha256 {
       }
       return digest.digest();
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not usable in this JVM", e);
+      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
   }
 }

@@ -12,48 +12,49 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Verifies a span of the log by docs/verify.md, section "Spans": that it holds every entry from its first to its last, and every
- * answer that these tell of. Stateless and thread-safe.
+ * Verifies a span of the log as specified in docs/verify.md, section "Spans": it contains every entry from its first to
+ * its last, and all their access records. Stateless and thread-safe.
  */
 public final class SpanVerifier {
 
   private SpanVerifier() {}
 
   /**
-   * What is proven.
+   * The verified content of a span.
    *
    * @param log the log's name
-   * @param head the signed head; others than the log may have signed it too
-   * @param size entries that it covers
-   * @param first sequence of the first entry
-   * @param last sequence of the last one
-   * @param records each entry, then the answers that it tells of, in order, and those that are missing before them
-   * @param closed entries of which the span does not have what they tell: the log removed it
+   * @param head the signed tree head, which may also have other signatures
+   * @param size the number of entries that the head covers
+   * @param first the sequence number of the first entry
+   * @param last the sequence number of the last entry
+   * @param records each entry followed by its access records in order, including any gap before them
+   * @param closed the number of entries whose content the log has removed
    */
   public record Proven(String log, String head, long size, long first, long last, List<Numbered> records,
       long closed) {}
 
   /**
-   * A record; the reason of an answer is what went wrong.
+   * A record and its place in the log. For an access record, the reason is the error, if any.
    *
-   * @param sequence of its entry
-   * @param ordinal its place among the answers that this tells of, from 0; 0 for an entry that tells of none, -1 for one that does
-   * @param policyText what a policy says that the entry brought, in words; empty for others, and in a span
+   * @param sequence the sequence number of its entry
+   * @param ordinal its index among the entry's access records, from 0; for the entry itself, -1 if it has access
+   *     records and 0 otherwise
+   * @param policyText the readable text of the policy that the entry wrote; empty for other entries and in spans
    */
   public record Numbered(long sequence, long ordinal, AuditRecord record, String policyText) {}
 
   /**
-   * What the span proves.
+   * Verifies a span and returns what it proves.
    *
-   * @param span as the server answered it, in JSON
-   * @throws UnprovenException when it proves nothing, with one sentence that says why
+   * @param span the JSON returned by the server
+   * @throws UnprovenException if verification fails
    */
   public static Proven verify(byte[] span, VerifierKey key) throws UnprovenException {
     AuditSpan read;
     try {
       read = AuditCodecs.SPAN.decode(span);
     } catch (BadMessageException e) {
-      throw new UnprovenException("the span cannot be read: " + e.getMessage());
+      throw new UnprovenException("cannot parse the span: " + e.getMessage());
     }
     return verify(read, key);
   }
@@ -61,13 +62,13 @@ public final class SpanVerifier {
   static Proven verify(AuditSpan read, VerifierKey key) throws UnprovenException {
     String format = read.support().isEmpty() ? AuditSpan.FORMAT : AuditSpan.FORMAT_WITH_SUPPORT;
     if (!read.format().equals(format) || !read.logKey().equals(key.id())) {
-      throw new UnprovenException("the span is not one of the log " + key.name());
+      throw new UnprovenException("the span does not belong to log " + key.name());
     }
     TreeHead head = TreeHead.of(read.checkpoint(), key);
     long first = read.first();
     long last = first + read.entries().size() - 1;
     if (first < 1 || last < first || last > head.size()) {
-      throw new UnprovenException("the signed head does not cover the span");
+      throw new UnprovenException("the checkpoint does not cover the span");
     }
     SortedMap<Long, byte[]> leaves = new TreeMap<>();
     for (AuditSpan.Entry entry : read.entries()) {
@@ -76,7 +77,7 @@ public final class SpanVerifier {
     Deque<byte[]> beside = new ArrayDeque<>(read.beside());
     byte[] root = Subtrees.root(leaves, 0, head.size(), beside);
     if (!beside.isEmpty() || !Arrays.equals(root, head.root())) {
-      throw new UnprovenException("the log has other entries in this span: one is missing, or was changed");
+      throw new UnprovenException("the entries in this span do not match the log: one is missing or was modified");
     }
     EntryClaims told = new EntryClaims(false);
     for (AuditSpan.Support support : read.support()) {
@@ -91,7 +92,7 @@ public final class SpanVerifier {
       AuditSpan.Entry entry = read.entries().get(i);
       StoredEntry stored = StoredEntry.read(entry.entry());
       if (stored.sequence() != first + i) {
-        throw new UnprovenException("an entry is not of the sequence that its place in the span means");
+        throw new UnprovenException("an entry's sequence number does not match its place in the span");
       }
       told.add(entry, stored);
     }

@@ -6,17 +6,17 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a proof shows of an entry: read from its stored bytes, docs/verify.md, section "Entry".
+ * An entry parsed from its stored bytes in a proof; see docs/verify.md, section "Entry".
  *
- * @param sequence place in the log
- * @param previous sequence of the entry before it that is about the same, 0 where it is the first
- * @param tenant number
- * @param kind its code
+ * @param sequence its sequence number
+ * @param previous the sequence number of the previous entry with the same subject; 0 if none
+ * @param tenant the tenant's number
+ * @param kind the kind's code
  * @param time log time, nanoseconds since 1970
- * @param version of the secret written, 0 for none
- * @param commitments by number of the part, 32 bytes each
- * @param subject its code
- * @param stored all its bytes
+ * @param version the secret version written; 0 for none
+ * @param commitments 32 bytes each, by payload number
+ * @param subject the subject's code
+ * @param stored the complete stored bytes
  */
 record StoredEntry(long sequence, long previous, long tenant, int kind, long time, long version,
     Map<Integer, byte[]> commitments, int subject, ByteBuffer stored) {
@@ -40,7 +40,7 @@ record StoredEntry(long sequence, long previous, long tenant, int kind, long tim
 
   private static StoredEntry read(ByteBuffer in) throws UnprovenException {
     if (in.getShort(0) != FORMAT) {
-      throw new UnprovenException("the entry is of a newer form than this verifier");
+      throw new UnprovenException("the entry's format is newer than this verifier supports; upgrade the verifier");
     }
     Map<Integer, byte[]> commitments = new HashMap<>();
     in.position(159);
@@ -61,6 +61,6 @@ record StoredEntry(long sequence, long previous, long tenant, int kind, long tim
   }
 
   private static UnprovenException malformed() {
-    return new UnprovenException("the entry is not header and facts");
+    return new UnprovenException("the entry is malformed: expected a header followed by event data");
   }
 }

@@ -4,7 +4,10 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.SortedMap;
 
-/** The log's tree of which some leaves are known, and else what lies beside them: docs/verify.md, section "Spans". */
+/**
+ * Computes the log's Merkle root from some of its leaves and the hashes of the remaining subtrees; see docs/verify.md,
+ * section "Spans".
+ */
 final class Subtrees {
 
   private static final int HASH = 32;
@@ -12,10 +15,10 @@ final class Subtrees {
   private Subtrees() {}
 
   /**
-   * The root over the leaves from {@code begin} to before {@code end}.
+   * The root over the leaves from {@code begin} (inclusive) to {@code end} (exclusive).
    *
-   * @param leaves hashes by index, all of them in that range
-   * @param beside hashes of subtrees without any of them, from left to right: those that are needed are taken out
+   * @param leaves known leaf hashes by index, all within that range
+   * @param beside hashes of the subtrees with no known leaf, left to right; removed as they are used
    */
   static byte[] root(SortedMap<Long, byte[]> leaves, long begin, long end, Deque<byte[]> beside)
       throws UnprovenException {

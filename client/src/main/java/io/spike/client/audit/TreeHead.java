@@ -8,10 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A signed head of the log, verified. Immutable.
+ * A verified, signed tree head. Immutable.
  *
- * @param size entries that it covers, from 1
- * @param root of the Merkle tree over them, 32 bytes, not copied
+ * @param size the number of entries it covers, at least 1
+ * @param root the Merkle root, 32 bytes, not copied
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record TreeHead(long size, byte[] root) {
@@ -22,7 +22,7 @@ public record TreeHead(long size, byte[] root) {
       .compile("(([^\n]+)\n([1-9][0-9]{0,17})\n([A-Za-z0-9+/]{43}=)\n)\n(.+)\n", Pattern.DOTALL);
   private static final Pattern SIGNATURE_LINE = Pattern.compile("\u2014 ([^ \n]+) ([A-Za-z0-9+/]+={0,2})");
 
-  /** Whether {@code text} is a checkpoint by its form, whoever signed it. */
+  /** Returns whether {@code text} is a well-formed checkpoint, without checking signatures. */
   public static boolean isWritten(String text) {
     Matcher parts = NOTE.matcher(text);
     return parts.matches()
@@ -30,17 +30,17 @@ public record TreeHead(long size, byte[] root) {
   }
 
   /**
-   * Reads a checkpoint and verifies the log's signature. Lines that others signed, as witnesses do, are ignored.
+   * Parses a checkpoint and verifies the log's signature. Other signatures, such as those of witnesses, are ignored.
    *
-   * @throws UnprovenException when it is none, or not signed by {@code key}, with one sentence that says why
+   * @throws UnprovenException if it is malformed or not signed by {@code key}
    */
   public static TreeHead of(String checkpoint, VerifierKey key) throws UnprovenException {
     Matcher parts = NOTE.matcher(checkpoint);
     if (!parts.matches()) {
-      throw new UnprovenException("the checkpoint is not a signed note of five lines or more");
+      throw new UnprovenException("the checkpoint is malformed: expected a signed note of at least five lines");
     }
     if (!parts.group(2).equals(key.name())) {
-      throw new UnprovenException("the checkpoint is not of the log " + key.name());
+      throw new UnprovenException("the checkpoint does not belong to log " + key.name());
     }
     List<byte[]> signatures = signatures(parts, key);
     if (signatures.isEmpty() || !signatures.stream()
@@ -50,14 +50,14 @@ public record TreeHead(long size, byte[] root) {
     return new TreeHead(Long.parseLong(parts.group(3)), base64(parts.group(4)));
   }
 
-  /** What is signed of a checkpoint, and what a key signed of it: not verified yet. */
+  /** The signed text of a checkpoint and one key's signatures, not yet verified. */
   record Signed(String text, List<byte[]> signatures) {}
 
-  /** The signatures of {@code key}; none where it signed nothing. */
+  /** Extracts the signatures made by {@code key}, if any. */
   static Signed signed(String checkpoint, VerifierKey key) throws UnprovenException {
     Matcher parts = NOTE.matcher(checkpoint);
     if (!parts.matches()) {
-      throw new UnprovenException("the checkpoint is not a signed note of five lines or more");
+      throw new UnprovenException("the checkpoint is malformed: expected a signed note of at least five lines");
     }
     return new Signed(parts.group(1), signatures(parts, key));
   }
@@ -67,7 +67,7 @@ public record TreeHead(long size, byte[] root) {
     for (String line : note.group(5).split("\n", -1)) {
       Matcher parts = SIGNATURE_LINE.matcher(line);
       if (!parts.matches()) {
-        throw new UnprovenException("the checkpoint has a line behind its text that is no signature");
+        throw new UnprovenException("the checkpoint has a malformed signature line");
       }
       byte[] signed = base64(parts.group(2));
       if (parts.group(1).equals(key.name()) && key.isNamedBy(Arrays.copyOf(signed, VerifierKey.HASH))) {
@@ -84,9 +84,9 @@ public record TreeHead(long size, byte[] root) {
         return bytes;
       }
     } catch (IllegalArgumentException e) {
-      throw new UnprovenException("the checkpoint holds what is not base64: " + e.getMessage());
+      throw new UnprovenException("the checkpoint contains invalid base64: " + e.getMessage());
     }
-    throw new UnprovenException("the checkpoint is not written in the one form there is");
+    throw new UnprovenException("the checkpoint is not in canonical form");
   }
 
   /** Whether {@code entry} is number {@code index} of the tree; RFC 9162, section 2.1.3.2. */
@@ -117,19 +117,19 @@ public record TreeHead(long size, byte[] root) {
   }
 
   /**
-   * Verifies that the log of {@code older} is the beginning of this head's.
+   * Verifies that the log of {@code older} is a prefix of this head's log.
    *
-   * @param proof hashes as the server answered them
-   * @throws UnprovenException when that is not so, or not proven, with one sentence that says what happened to the log
+   * @param proof the consistency proof returned by the server
+   * @throws UnprovenException if it is not, or the proof is invalid; the message says what happened to the log
    */
   public void checkExtends(TreeHead older, List<byte[]> proof) throws UnprovenException {
     if (size < older.size) {
-      throw new UnprovenException("the log was cut back: its newest signed head covers " + size
-          + " entries, the older one " + older.size);
+      throw new UnprovenException("the log was truncated: its latest checkpoint covers " + size
+          + " entries, but the older one covers " + older.size);
     }
     if (!begins(older, proof)) {
-      throw new UnprovenException("the log was forked: the " + size + " entries of its newest signed head are not"
-          + " proven to begin with the " + older.size + " of the older one");
+      throw new UnprovenException("the log was forked: cannot prove that the " + size
+          + " entries of its latest checkpoint start with the " + older.size + " entries of the older one");
     }
   }
 

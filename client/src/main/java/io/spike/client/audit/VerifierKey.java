@@ -16,10 +16,10 @@ import java.util.regex.Pattern;
 /** The Ed25519 public key of a log, or of a witness, with its name (C2SP signed-note). Immutable. */
 public final class VerifierKey {
 
-  /** Bytes of a key hash. */
+  /** The length of a key hash in bytes. */
   static final int HASH = 4;
   private static final int ED25519 = 1;
-  /** The same keys, where they sign the heads of others' logs. */
+  /** The key type of a witness, which cosigns the heads of other logs. */
   private static final int COSIGNATURE = 4;
   private static final int RAW = 32;
   private static final Pattern FORM = Pattern.compile("([^+\\s]+)\\+([0-9a-f]{8})\\+([A-Za-z0-9+/]{44})");
@@ -37,17 +37,17 @@ public final class VerifierKey {
   }
 
   /**
-   * Reads {@code <name>+<hash, 8 hex digits>+<base64 of 0x01 and the raw key>}; white space around it is ignored.
+   * Parses {@code <name>+<hash, 8 hex digits>+<base64 of 0x01 and the raw key>}, ignoring surrounding whitespace.
    *
-   * @throws IllegalArgumentException with one sentence, for anything else
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static VerifierKey parse(String text) {
     return parse(text, ED25519, "the log key");
   }
 
-  /** The same of a witness, whose base64 begins with 0x04. */
+  /** Parses a witness key, whose base64 data begins with 0x04. */
   static VerifierKey ofWitness(String text) {
-    return parse(text, COSIGNATURE, "the witness's key");
+    return parse(text, COSIGNATURE, "the witness key");
   }
 
   private static VerifierKey parse(String text, int type, String what) {
@@ -58,10 +58,10 @@ public final class VerifierKey {
     byte[] typed = Base64.getDecoder().decode(parts.group(3));
     byte[] hash = Arrays.copyOf(Sha256.of(parts.group(1).getBytes(UTF_8), new byte[]{'\n'}, typed), HASH);
     if (typed.length != 1 + RAW || !parts.group(2).equals(HexFormat.of().formatHex(hash))) {
-      throw new IllegalArgumentException(what + " is damaged: its hash is not that of its name and key");
+      throw new IllegalArgumentException(what + " is corrupt: its hash does not match its name and key");
     }
     if (typed[0] != type) {
-      throw new IllegalArgumentException(what + " is of signature type " + typed[0] + ", not " + type);
+      throw new IllegalArgumentException(what + " has signature type " + typed[0] + ", expected " + type);
     }
     return new VerifierKey(parts.group(1), hash, Arrays.copyOfRange(typed, 1, typed.length));
   }
@@ -76,17 +76,16 @@ public final class VerifierKey {
     return name + "+" + HexFormat.of().formatHex(hash);
   }
 
-  /** Whether a note's four bytes name this key. */
+  /** Whether the four-byte key hash in a signed note identifies this key. */
   boolean isNamedBy(byte[] keyHash) {
     return Arrays.equals(hash, keyHash);
   }
 
-  /** Whether {@code signature} of {@code text} is good. */
+  /** Whether {@code signature} is valid for {@code text}. */
   boolean verifies(String text, byte[] signature) {
     return verifies(text.getBytes(UTF_8), signature);
   }
 
-  /** The same of bytes. */
   boolean verifies(byte[] text, byte[] signature) {
     byte[] spki = Arrays.copyOf(SPKI, SPKI.length + RAW);
     System.arraycopy(raw, 0, spki, SPKI.length, RAW);

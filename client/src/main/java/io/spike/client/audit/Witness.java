@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /**
- * Somebody outside who signs heads of the log, each only when it extends those before (C2SP tlog-cosignature with Ed25519). Who
- * sees that signature knows that everybody was shown the same log. Immutable.
+ * An external party that cosigns a tree head only if it extends the previous ones (C2SP tlog-cosignature with Ed25519).
+ * Its signature shows that everyone was given the same log. Immutable.
  */
 public final class Witness {
 
@@ -21,30 +21,29 @@ public final class Witness {
   }
 
   /**
-   * Reads its key, {@code <name>+<hash, 8 hex digits>+<base64 of 0x04 and the raw key>}.
+   * Parses a witness key: {@code <name>+<hash, 8 hex digits>+<base64 of 0x04 and the raw key>}.
    *
-   * @throws IllegalArgumentException with one sentence, for anything else
+   * @throws IllegalArgumentException if the key is malformed
    */
   public static Witness parse(String key) {
     return new Witness(VerifierKey.ofWitness(key));
   }
 
-  /** Its name. */
   public String name() {
     return key.name();
   }
 
-  /** Of signature lines those that bear its name. */
+  /** Returns the signature lines that carry this witness's name. */
   public String linesOf(String lines) {
     return lines.lines().filter(line -> line.startsWith("\u2014 " + name() + " ")).map(line -> line + "\n")
         .collect(Collectors.joining());
   }
 
   /**
-   * Verifies that it signed a head of a log.
+   * Verifies that this witness signed a checkpoint.
    *
-   * @return when, by its own word
-   * @throws UnprovenException when it did not, with one sentence
+   * @return the signing time that the witness reported
+   * @throws UnprovenException if there is no valid signature
    */
   public Instant signed(String checkpoint) throws UnprovenException {
     TreeHead.Signed signed = TreeHead.signed(checkpoint, key);
@@ -67,6 +66,6 @@ public final class Witness {
         return time;
       }
     }
-    throw new UnprovenException("the checkpoint has a signature of the witness " + name() + " that is not good");
+    throw new UnprovenException("the checkpoint has an invalid signature from witness " + name());
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Verification of proofs, offline: from a bundle and the log's public key alone. Written from docs/verify.md and shares no
- * code with the server on purpose, so that a fault of the one who proves cannot hide in the one who verifies.
+ * Offline verification of proofs, using only a bundle and the log's public key. Written from docs/verify.md. It
+ * deliberately shares no code with the server, so that a bug in the prover cannot be hidden by the same bug in the
+ * verifier.
  */
 @NullMarked
 package io.spike.client.audit;

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notes who connects to a Unix socket and hands that to calls. gRPC shows no peer credentials, so this sits in the
- * listening channel, sees each accepted one before gRPC does, and remembers it by the identity of its remote address,
- * the one object that both sides see.
+ * Captures the peer credentials of Unix socket connections and passes them to calls. gRPC does not expose them, so this
+ * handler sits in the listening channel, sees each accepted connection first, and keys it by the identity of its remote
+ * address object, which both sides see.
  */
 @Sharable
 final class CallerAttestor extends ChannelInboundHandlerAdapter implements ServerInterceptor {
@@ -57,7 +57,7 @@ final class CallerAttestor extends ChannelInboundHandlerAdapter implements Serve
         accepted.closeFuture().addListener(_ -> callers.remove(address));
       }
     } catch (IOException e) {
-      LOG.warn("the peer of a connection cannot be told: {}", e.getMessage());
+      LOG.warn("cannot identify the peer of a connection: {}", e.getMessage());
     }
   }
 
@@ -70,7 +70,7 @@ final class CallerAttestor extends ChannelInboundHandlerAdapter implements Serve
     SocketAddress address = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
     CallingProcess caller = address == null ? null : callers.get(address);
     if (caller == null || !caller.lives()) {
-      return refuse(call, Status.UNAVAILABLE.withDescription("the calling process cannot be told"));
+      return refuse(call, Status.UNAVAILABLE.withDescription("cannot identify the calling process"));
     }
     return Contexts.interceptCall(Context.current().withValue(CALLER, caller), call, headers, next);
   }

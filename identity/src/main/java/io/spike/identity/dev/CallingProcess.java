@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * A process at the other end of a Unix socket, as the kernel names it.
+ * The process at the other end of a Unix socket, as reported by the kernel.
  *
- * @param uid its user when it connected
- * @param pid its process when it connected
- * @param started when that process began, in the kernel's ticks; tells it from a later one of the same number
+ * @param uid its user ID when it connected
+ * @param pid its process ID when it connected
+ * @param started its start time in kernel ticks, which guards against PID reuse
  */
 public record CallingProcess(int uid, long pid, long started) {
 
@@ -24,7 +24,7 @@ public record CallingProcess(int uid, long pid, long started) {
     return now.isPresent() && now.getAsLong() == started;
   }
 
-  /** When a process began, in the kernel's ticks; empty when there is none of that number. */
+  /** A process's start time in kernel ticks; empty if there is no such process. */
   static OptionalLong startOf(long pid) {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));

@@ -7,7 +7,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 
-/** The claims of a JWT as protobuf's picture of JSON. */
+/** Converts JWT claims to protobuf's JSON representation. */
 final class Claims {
 
   private Claims() {}

@@ -31,7 +31,7 @@ public final class DevAuthority {
   private final ScheduledThreadPoolExecutor clock;
   private volatile Signers signers;
 
-  /** All in the bundle, newest first. Only one signs: the first, or the second while the first is prepared. */
+  /** All authorities in the bundle, newest first. The first signs, or the second while the first is only prepared. */
   private record Signers(List<X509Authority> x509, List<JwtAuthority> jwt, boolean prepared) {
 
     private int signing() {
@@ -57,10 +57,12 @@ public final class DevAuthority {
    */
   public static DevAuthority create(String trustDomain, Duration svidLife) {
     if (!SpiffeId.isTrustDomain(trustDomain)) {
-      throw new IllegalArgumentException("trust domain '" + trustDomain + "' is not [a-z0-9._-], 1 to 255 characters");
+      throw new IllegalArgumentException(
+          "trust domain '" + trustDomain + "' must be 1 to 255 characters from [a-z0-9._-]");
     }
     if (svidLife.compareTo(SHORTEST_LIFE) < 0) {
-      throw new IllegalArgumentException("an SVID life of " + svidLife + " is below " + SHORTEST_LIFE);
+      throw new IllegalArgumentException(
+          "SVID lifetime " + svidLife + " is shorter than the minimum of " + SHORTEST_LIFE);
     }
     return new DevAuthority(trustDomain, svidLife);
   }
@@ -91,7 +93,7 @@ public final class DevAuthority {
     return now.jwt.get(now.signing()).sign(id, audience, svidLife);
   }
 
-  /** Who a JWT-SVID of this authority is about, if it is for this audience and has not expired. */
+  /** The subject of a JWT-SVID from this authority, if it is for this audience and has not expired. */
   SpiffeId jwtPeer(String svid, String audience) throws PeerRefusedException {
     for (JwtAuthority signer : signers.jwt) {
       Optional<SpiffeId> id = signer.subject(svid, audience);
@@ -99,7 +101,7 @@ public final class DevAuthority {
         return id.get();
       }
     }
-    throw new PeerRefusedException("the JWT-SVID is not to be believed");
+    throw new PeerRefusedException("the JWT-SVID is invalid");
   }
 
   private void requireOurs(SpiffeId id) {
@@ -108,12 +110,12 @@ public final class DevAuthority {
     }
   }
 
-  /** What X.509-SVIDs are verified by, newest authority first. */
+  /** The X.509 bundle, newest authority first. */
   public List<X509Certificate> x509Bundle() {
     return signers.x509.stream().map(X509Authority::certificate).toList();
   }
 
-  /** What JWT-SVIDs are verified by, a JWK set as JSON. */
+  /** The JWT bundle, as a JWK set in JSON. */
   public String jwtBundle() {
     return JwtAuthority.keySet(signers.jwt);
   }
@@ -123,7 +125,7 @@ public final class DevAuthority {
     return new DevSvidSource(this, id);
   }
 
-  /** Has all sources and servers of this authority issue anew, now. */
+  /** Makes all sources and servers of this authority issue new SVIDs now. */
   public void rotateSvids() {
     for (Runnable listener : listeners) {
       listener.run();
@@ -131,16 +133,16 @@ public final class DevAuthority {
   }
 
   /**
-   * Puts the next authority into the bundle, where it signs nothing yet: as SPIRE does, so that everybody knows it before the
-   * first certificate of it is seen.
+   * Adds the next authority to the bundle without signing with it, as SPIRE does, so that peers know it before they see
+   * its first certificate.
    */
   public void prepareAuthority() {
     next(true);
   }
 
   /**
-   * The prepared authority signs from now on, or else a new one, which others may see before they know it. The old ones stay in
-   * the bundle until {@link #retireOldAuthorities()}.
+   * Signs with the prepared authority from now on, or else with a new one that peers may not know yet. Old authorities
+   * stay in the bundle until {@link #retireOldAuthorities()}.
    */
   public void rotateAuthority() {
     next(false);
@@ -156,7 +158,7 @@ public final class DevAuthority {
     rotateSvids();
   }
 
-  /** Leaves only the newest authority in the bundle; what older ones signed is refused from then on. */
+  /** Removes all but the newest authority from the bundle; SVIDs signed by older ones are then rejected. */
   public void retireOldAuthorities() {
     synchronized (this) {
       signers = new Signers(List.of(signers.x509.getFirst()), List.of(signers.jwt.getFirst()), false);
@@ -176,13 +178,13 @@ public final class DevAuthority {
     listeners.remove(listener);
   }
 
-  /** Runs {@code renewal} once, at half of a life from now, up to a tenth earlier. */
+  /** Runs {@code renewal} once after half a lifetime, up to a tenth earlier. */
   ScheduledFuture<?> atHalfLife(Runnable renewal) {
     long half = svidLife.toMillis() / 2;
     return clock.schedule(renewal, half - ThreadLocalRandom.current().nextLong(half / 10 + 1), TimeUnit.MILLISECONDS);
   }
 
-  /** The thread of renewals. */
+  /** The renewal thread. */
   ScheduledThreadPoolExecutor clock() {
     return clock;
   }

@@ -25,17 +25,17 @@ public final class DevSocket implements AutoCloseable {
     this.service = service;
   }
 
-  /** What to put into {@code SPIFFE_ENDPOINT_SOCKET}. */
+  /** The value for {@code SPIFFE_ENDPOINT_SOCKET}. */
   public String endpoint() {
     return "unix://" + path;
   }
 
-  /** Keeps the open streams open and sends nothing on them, or ends that; for tests. */
+  /** Pauses or resumes sending on open streams; for tests. */
   public void stall(boolean on) {
     service.forEachStream(stream -> stream.stall(on));
   }
 
-  /** Ends all open streams as a stopping agent would; callers may come again at once. */
+  /** Ends all open streams as a stopping agent would; callers may reconnect immediately. */
   public void endStreams() {
     service.forEachStream(stream -> stream.end(Status.UNAVAILABLE.withDescription("the agent is stopping")));
   }
@@ -47,7 +47,7 @@ public final class DevSocket implements AutoCloseable {
     server.shutdownNow();
     try {
       if (!server.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("connections of {} did not end in {} s", path, CLOSE_SECONDS);
+        LOG.warn("connections to {} did not close within {} s", path, CLOSE_SECONDS);
       }
       Files.deleteIfExists(path);
     } catch (InterruptedException _) {

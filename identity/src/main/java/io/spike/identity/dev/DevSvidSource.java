@@ -57,7 +57,7 @@ public final class DevSvidSource implements SvidSource {
     listeners.remove(listener);
   }
 
-  /** How many are told of changes. */
+  /** The number of registered listeners. */
   public int listeners() {
     return listeners.size();
   }
@@ -75,7 +75,7 @@ public final class DevSvidSource implements SvidSource {
     tell(next);
   }
 
-  /** Replaces the bundles, say to take a trust domain away; the next rotation brings the authority's own back. */
+  /** Replaces the bundles, for example to remove a trust domain. The next rotation restores the authority's bundle. */
   public void replaceBundles(Map<String, List<X509Certificate>> bundles) {
     Identity next;
     synchronized (this) {

@@ -23,13 +23,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A SPIFFE Workload API server for development and tests, the real protocol over Unix sockets, in front of a
- * {@link DevAuthority}. Each socket has its own {@link Registrations}; callers are told apart by the kernel's word about
+ * A SPIFFE Workload API server for development and tests. It speaks the real protocol over Unix sockets, backed by a
+ * {@link DevAuthority}. Each socket has its own {@link Registrations}; callers are identified by their kernel-reported
  * user and process. Linux only. Thread-safe.
  */
 public final class DevWorkloadApi implements AutoCloseable {
 
-  /** What the kernel has room for in a socket's name, less the final zero. */
+  /** The kernel's limit on a socket path, excluding the terminating zero. */
   private static final int MAX_PATH_BYTES = 107;
   private static final int MAX_REQUEST_BYTES = 64 * 1024;
 
@@ -44,20 +44,20 @@ public final class DevWorkloadApi implements AutoCloseable {
   }
 
   /**
-   * A server without sockets yet.
+   * Creates a server with no sockets.
    *
-   * @param development must be true: this hands keys to whoever can open its sockets
-   * @throws IllegalStateException when it is not
+   * @param development must be true, because anyone who can open its sockets gets keys
+   * @throws IllegalStateException if it is false
    */
   public static DevWorkloadApi start(DevAuthority authority, boolean development) {
     if (!development) {
       throw new IllegalStateException(
-          "the development Workload API gives keys to any caller and starts in development only");
+          "the development Workload API issues keys to any caller and can start only in development mode");
     }
     return new DevWorkloadApi(authority);
   }
 
-  /** Whose SVIDs it hands out, and where to rotate them. */
+  /** The authority that issues its SVIDs. */
   public DevAuthority authority() {
     return authority;
   }
@@ -76,7 +76,7 @@ public final class DevWorkloadApi implements AutoCloseable {
     try {
       Server server = NettyServerBuilder.forAddress(new DomainSocketAddress(socket.toFile()))
           .channelFactory(() -> listening(attestor))
-          // gRPC's own default, which is for TCP and would be warned about on every connection.
+          // Unset gRPC's TCP default, which would cause a warning on every connection.
           .withChildOption(ChannelOption.SO_KEEPALIVE, null)
           .bossEventLoopGroup(loops)
           .workerEventLoopGroup(loops)
@@ -113,7 +113,7 @@ public final class DevWorkloadApi implements AutoCloseable {
     }
     if (Files.exists(socket)) {
       if (answers(socket)) {
-        throw new IOException("cannot listen on " + socket + ": another process does already");
+        throw new IOException("cannot listen on " + socket + ": another process is already listening");
       }
       Files.delete(socket);
     }

@@ -9,30 +9,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Loopback ports for servers that must know where each other will listen before they start, and that stop and start again
- * there. Until {@link #close} no outgoing connection is given such a port, nobody else holds it, and what dials it while
- * its server is down is refused. Its server can listen on it whenever it sets {@code SO_REUSEADDR}, as servers in Java, Go
- * and C do. Linux. For one thread.
+ * Reserves loopback ports for servers that must know each other's addresses before they start, and that restart on the
+ * same port. Until {@link #close}, no outgoing connection or other process gets a reserved port, and connections to it
+ * are refused while its server is down. The server can bind it with {@code SO_REUSEADDR}, as Java, Go and C servers do.
+ * Linux only. Not thread-safe.
  */
 public final class HeldPorts implements AutoCloseable {
 
   private final List<Socket> held = new ArrayList<>();
 
-  /** Nothing is held yet. */
   public HeldPorts() {}
 
-  /** Takes a port that nobody has. */
+  /** Reserves a free port. */
   public int next() throws IOException {
     Socket socket = new Socket();
     held.add(socket);
-    // Bound for itself alone, so that nobody shares it; shared after that, but only with who listens.
+    // Bind exclusively to get an unshared port; then allow reuse so that a listener can bind it.
     socket.setReuseAddress(false);
     socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     socket.setReuseAddress(true);
     return socket.getLocalPort();
   }
 
-  /** Takes {@code count} ports. */
+  /** Reserves {@code count} ports. */
   public List<Integer> next(int count) throws IOException {
     List<Integer> ports = new ArrayList<>();
     while (ports.size() < count) {
@@ -41,7 +40,7 @@ public final class HeldPorts implements AutoCloseable {
     return List.copyOf(ports);
   }
 
-  /** Lets all go; who listens there stays undisturbed. */
+  /** Releases all ports without affecting servers that listen on them. */
   @Override
   public void close() {
     for (Socket socket : held) {

@@ -65,11 +65,11 @@ record JwtAuthority(String keyId, KeyPair keys) {
       signature.update(signed.getBytes(StandardCharsets.US_ASCII));
       return signature.sign();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the development authority cannot sign", e);
+      throw new IllegalStateException("the development CA failed to sign", e);
     }
   }
 
-  /** Who a JWT-SVID is about; empty unless this signed it, for this audience, and it has not expired. */
+  /** A JWT-SVID's subject; empty unless this key signed it for this audience and it has not expired. */
   Optional<SpiffeId> subject(String svid, String audience) {
     int end = svid.lastIndexOf('.');
     int start = svid.indexOf('.');
@@ -117,7 +117,7 @@ record JwtAuthority(String keyId, KeyPair keys) {
     return Base64.getUrlDecoder().decode(text);
   }
 
-  /** The public halves of {@code authorities} as a JWK set. */
+  /** The public keys of {@code authorities} as a JWK set. */
   static String keySet(List<JwtAuthority> authorities) {
     StringWriter set = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), set)) {

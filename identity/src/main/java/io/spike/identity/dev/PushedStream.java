@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One open stream: the complete state at once, at half of every life, and whenever something changes. All of it happens
- * on the authority's one thread, since an observer bears no more.
+ * One open stream. Sends the complete state immediately, at every half-life and on every change. Runs entirely on the
+ * authority's thread, because an observer is not thread-safe.
  */
 final class PushedStream<T> {
 
@@ -25,7 +25,7 @@ final class PushedStream<T> {
   private boolean stalled;
   private boolean ended;
 
-  /** {@code state} throws {@link StatusRuntimeException} when the caller may not have any. */
+  /** {@code state} throws {@link StatusRuntimeException} if the caller has no identity. */
   PushedStream(DevAuthority authority, ServerCallStreamObserver<T> observer, Supplier<T> state) {
     this.authority = authority;
     this.observer = observer;
@@ -60,7 +60,7 @@ final class PushedStream<T> {
     try {
       authority.clock().execute(task);
     } catch (RejectedExecutionException e) {
-      throw new IllegalStateException("the development authority has ended", e);
+      throw new IllegalStateException("the development CA is closed", e);
     }
   }
 

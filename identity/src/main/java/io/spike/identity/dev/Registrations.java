@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Which identities the callers of one development socket get: those of their process, else those of their user, else
- * those of everyone. Changes take effect on open streams at once. Thread-safe.
+ * The identities that callers of one development socket get: those registered for their process, else their user, else
+ * everyone. Changes take effect on open streams immediately. Thread-safe.
  */
 public final class Registrations {
 
@@ -37,9 +37,9 @@ public final class Registrations {
   }
 
   /**
-   * A running process gets {@code ids}; a later process of the same number does not.
+   * Registers {@code ids} for a running process, but not for a later one with the same PID.
    *
-   * @throws IllegalArgumentException when there is no such process
+   * @throws IllegalArgumentException if there is no such process
    */
   public void registerPid(long pid, SpiffeId... ids) {
     OptionalLong started = CallingProcess.startOf(pid);
@@ -62,7 +62,7 @@ public final class Registrations {
     changed();
   }
 
-  /** Nobody gets anything, as if no entry had ever existed, until {@link #grant()}. */
+  /** Withdraws all identities, as if there were no registrations, until {@link #grant()}. */
   public void withdraw() {
     withdrawn = true;
     changed();

@@ -104,7 +104,7 @@ final class WorkloadService extends SpiffeWorkloadAPIImplBase {
           .setSpiffeId(id.toString())
           .setX509Svid(der(svid.chain()))
           .setX509SvidKey(ByteString.copyFrom(svid.key().getEncoded()))
-          // Asked for after the signature: whoever signed is in the bundle by then.
+          // Read the bundle after signing, so that it includes the signer.
           .setBundle(der(authority.x509Bundle())));
     }
     return response.build();
@@ -112,7 +112,7 @@ final class WorkloadService extends SpiffeWorkloadAPIImplBase {
 
   private List<SpiffeId> identitiesOf(CallingProcess caller) {
     if (!caller.lives()) {
-      throw Status.UNAVAILABLE.withDescription("the calling process has ended").asRuntimeException();
+      throw Status.UNAVAILABLE.withDescription("the calling process has exited").asRuntimeException();
     }
     List<SpiffeId> ids = registrations.of(caller);
     if (ids.isEmpty()) {
@@ -164,7 +164,7 @@ final class WorkloadService extends SpiffeWorkloadAPIImplBase {
     } catch (JwtSvidException | BundleNotFoundException | AuthorityNotFoundException e) {
       throw Status.INVALID_ARGUMENT.withDescription(e.getMessage()).withCause(e).asRuntimeException();
     } catch (JwtBundleException e) {
-      throw new IllegalStateException("our own JWK set cannot be read", e);
+      throw new IllegalStateException("cannot parse the development JWK set", e);
     }
   }
 
@@ -191,7 +191,7 @@ final class WorkloadService extends SpiffeWorkloadAPIImplBase {
         der.writeBytes(certificate.getEncoded());
       }
     } catch (CertificateEncodingException e) {
-      throw new IllegalStateException("our own certificate cannot be encoded", e);
+      throw new IllegalStateException("cannot encode a development certificate", e);
     }
     return ByteString.copyFrom(der.toByteArray());
   }

@@ -82,7 +82,7 @@ final class X509Authority {
       generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JDK has no EC P-256", e);
+      throw new IllegalStateException("EC P-256 is not available in this JDK", e);
     }
   }
 
@@ -90,7 +90,7 @@ final class X509Authority {
     return new GeneralNames(new GeneralName(GeneralName.uniformResourceIdentifier, uri));
   }
 
-  /** Clients that know nothing of SPIFFE look for the name of the host, which an entry of SPIRE can have as well. */
+  /** Clients unaware of SPIFFE check the host name, which a SPIRE entry can also include. */
   private static GeneralNames names(SpiffeId id) {
     GeneralName name = new GeneralName(GeneralName.uniformResourceIdentifier, id.toString());
     return id.path().startsWith("/spike/nexus")
@@ -98,7 +98,7 @@ final class X509Authority {
         : new GeneralNames(name);
   }
 
-  /** A certificate in the making. */
+  /** Builds a certificate. */
   private static final class Builder {
     private final KeyPair issuerKeys;
     private final JcaX509v3CertificateBuilder certificate;
@@ -108,7 +108,7 @@ final class X509Authority {
       this.issuerKeys = issuerKeys;
       this.certificate = new JcaX509v3CertificateBuilder(issuer, new BigInteger(SERIAL_BITS, RANDOM),
           Date.from(now.minus(BACK_DATED)),
-          // Certificates know whole seconds only, and are not to live shorter than promised.
+          // Round up: certificates have whole seconds and must not expire earlier than promised.
           Date.from(now.plus(life).plusMillis(999).truncatedTo(ChronoUnit.SECONDS)), subject, key);
       try {
         JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
@@ -117,7 +117,7 @@ final class X509Authority {
         certificate.addExtension(Extension.authorityKeyIdentifier, false,
             identifiers.createAuthorityKeyIdentifier(issuerKeys.getPublic()));
       } catch (GeneralSecurityException | CertIOException e) {
-        throw new IllegalStateException("key identifiers cannot be made", e);
+        throw new IllegalStateException("cannot create key identifiers", e);
       }
     }
 
@@ -136,7 +136,7 @@ final class X509Authority {
         return new JcaX509CertificateConverter().getCertificate(
             certificate.build(new JcaContentSignerBuilder("SHA256withECDSA").build(issuerKeys.getPrivate())));
       } catch (OperatorCreationException | CertificateException e) {
-        throw new IllegalStateException("the development authority cannot sign", e);
+        throw new IllegalStateException("the development CA failed to sign", e);
       }
     }
   }

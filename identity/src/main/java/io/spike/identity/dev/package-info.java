@@ -1,7 +1,7 @@
 /**
- * Identities for development and tests: a certificate authority in memory, and a Workload API server before it.
+ * Identities for development and tests: an in-memory certificate authority and a Workload API server backed by it.
  *
- * <p>Whoever can open its socket gets keys, so it starts only behind a development switch. Nothing here is stored.
+ * <p>Anyone who can open its socket gets keys, so it starts only with a development switch. Nothing here is stored.
  */
 @NullMarked
 package io.spike.identity.dev;

@@ -31,7 +31,7 @@ final class FrameChannel implements AutoCloseable {
   static final int CONTINUATION = 9;
 
   private static final int FRAME_HEADER_BYTES = 9;
-  /** What we take, which is also the least that a peer must take (RFC 9113 section 4.2). */
+  /** Our maximum frame size, which is also the minimum that a peer must accept (RFC 9113 section 4.2). */
   static final int MAX_FRAME_BYTES = 16_384;
   private static final int BUFFER_BYTES = MAX_FRAME_BYTES + FRAME_HEADER_BYTES;
 
@@ -63,9 +63,9 @@ final class FrameChannel implements AutoCloseable {
     Selector selector = null;
     try {
       channel.configureBlocking(false);
-      // A Unix socket connects at once, or its queue of callers is full: that is no state to wait in.
+      // A Unix socket connects immediately unless its backlog is full, which is not worth waiting for.
       if (!channel.connect(UnixDomainSocketAddress.of(socket))) {
-        throw new IOException("too many callers are waiting there");
+        throw new IOException("the socket's connection backlog is full");
       }
       selector = Selector.open();
       return new FrameChannel(channel, selector, channel.register(selector, 0));
@@ -86,7 +86,7 @@ final class FrameChannel implements AutoCloseable {
     int flags = in.get() & 0xff;
     int stream = in.getInt() & 0x7fff_ffff;
     if (length > MAX_FRAME_BYTES) {
-      throw new Http2Exception(Http2Exception.FRAME_SIZE_ERROR, "a frame has " + length + " bytes");
+      throw new Http2Exception(Http2Exception.FRAME_SIZE_ERROR, "frame too large: " + length + " bytes");
     }
     fill(length, deadline);
     byte[] payload = new byte[length];
@@ -135,7 +135,7 @@ final class FrameChannel implements AutoCloseable {
       key.interestOps(operation);
       long millis = (deadline - System.nanoTime()) / 1_000_000 + 1;
       if (millis <= 1) {
-        throw new SocketTimeoutException("there was no answer in time");
+        throw new SocketTimeoutException("timed out waiting for a response");
       }
       selector.select(millis);
       selector.selectedKeys().clear();
@@ -150,7 +150,7 @@ final class FrameChannel implements AutoCloseable {
     }
   }
 
-  /** Sends a last word if the socket takes it at once; says whether it did. */
+  /** Sends a final frame if that does not block; returns whether it was sent. */
   boolean offer(Frame frame) {
     try {
       write(frame, System.nanoTime());

@@ -12,7 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One gRPC call on a connection of its own: one message out, any number in. One thread at a time; any may close.
+ * One gRPC call on its own connection: one request message and any number of responses. Not thread-safe, except for
+ * closing.
  */
 public final class GrpcCall implements AutoCloseable {
 
@@ -51,10 +52,10 @@ public final class GrpcCall implements AutoCloseable {
    * Connects and sends the only request message.
    *
    * @param method {@code /Service/Method}
-   * @param metadata name, value, name, value: lower-case ASCII
+   * @param metadata alternating names and values in lower-case ASCII
    * @param message at most 16 000 bytes
-   * @param deadline of {@link System#nanoTime}
-   * @throws IOException with one sentence; the socket's path is the caller's to add
+   * @param deadline a {@link System#nanoTime} value
+   * @throws IOException without the socket's path, which the caller should add
    */
   public static GrpcCall open(Path socket, String method, List<String> metadata, byte[] message, long deadline)
       throws IOException {
@@ -95,12 +96,12 @@ public final class GrpcCall implements AutoCloseable {
   }
 
   /**
-   * The next message, or null when the call has ended well.
+   * The next message, or null if the call ended with OK.
    *
-   * @param deadline of {@link System#nanoTime}
-   * @throws GrpcStatusException when the call has ended with another status than OK
-   * @throws SocketTimeoutException at the deadline; the call may go on
-   * @throws IOException when the connection or the protocol broke
+   * @param deadline a {@link System#nanoTime} value
+   * @throws GrpcStatusException if the call ended with another status
+   * @throws SocketTimeoutException at the deadline; the call remains usable
+   * @throws IOException on a connection or protocol error
    */
   public byte @Nullable [] next(long deadline) throws IOException {
     try {
@@ -116,10 +117,10 @@ public final class GrpcCall implements AutoCloseable {
       }
     } catch (Http2Exception e) {
       if (!settingsSeen) {
-        throw new IOException("the other end does not speak HTTP/2", e);
+        throw new IOException("the server does not support HTTP/2", e);
       }
       if (!frames.offer(goAway(e.code()))) {
-        e.addSuppressed(new IOException("the server could not be told"));
+        e.addSuppressed(new IOException("cannot notify the server"));
       }
       throw e;
     }
@@ -133,7 +134,7 @@ public final class GrpcCall implements AutoCloseable {
       throw protocolError("the call ended without a gRPC status");
     }
     if (unreadLength > 0) {
-      throw protocolError("the call ended within a message");
+      throw protocolError("the call ended in the middle of a message");
     }
     return null;
   }
@@ -143,12 +144,12 @@ public final class GrpcCall implements AutoCloseable {
       return null;
     }
     if (unread[0] != 0) {
-      throw protocolError("a message is compressed though we did not offer to read that");
+      throw protocolError("received a compressed message, but compression was not negotiated");
     }
     int length = ByteBuffer.wrap(unread).getInt(1);
     if (length < 0 || length > MAX_MESSAGE_BYTES) {
       throw new Http2Exception(Http2Exception.ENHANCE_YOUR_CALM,
-          "a message has more than " + MAX_MESSAGE_BYTES + " bytes");
+          "a message exceeds " + MAX_MESSAGE_BYTES + " bytes");
     }
     int end = MESSAGE_PREFIX_BYTES + length;
     if (unreadLength < end) {
@@ -165,7 +166,7 @@ public final class GrpcCall implements AutoCloseable {
 
   private void handle(Frame frame, long deadline) throws IOException {
     if (!settingsSeen && frame.type() != FrameChannel.SETTINGS) {
-      throw protocolError("the other end does not speak HTTP/2");
+      throw protocolError("the server does not support HTTP/2");
     }
     switch (frame.type()) {
       case FrameChannel.DATA -> data(frame, deadline);
@@ -173,13 +174,13 @@ public final class GrpcCall implements AutoCloseable {
       case FrameChannel.RST_STREAM -> reset(frame);
       case FrameChannel.SETTINGS -> settings(frame, deadline);
       case FrameChannel.PING -> ping(frame, deadline);
-      case FrameChannel.GOAWAY -> throw new IOException("the server is going away" + reasonOf(frame));
+      case FrameChannel.GOAWAY -> throw new IOException("the server sent GOAWAY" + reasonOf(frame));
       case FrameChannel.WINDOW_UPDATE -> {
         // We have nothing more to send.
         requireSize(frame, 4);
       }
-      case FrameChannel.PUSH_PROMISE -> throw protocolError("the server pushes though we forbade it");
-      case FrameChannel.CONTINUATION -> throw protocolError("a CONTINUATION frame continues nothing");
+      case FrameChannel.PUSH_PROMISE -> throw protocolError("received PUSH_PROMISE, but server push is disabled");
+      case FrameChannel.CONTINUATION -> throw protocolError("unexpected CONTINUATION frame");
       default -> {
         // Unknown frames are to be ignored (RFC 9113 section 4.1), and so is PRIORITY.
       }
@@ -188,14 +189,14 @@ public final class GrpcCall implements AutoCloseable {
 
   private void settings(Frame frame, long deadline) throws IOException {
     if (frame.stream() != 0) {
-      throw protocolError("SETTINGS came on a stream");
+      throw protocolError("received SETTINGS on a non-zero stream");
     }
     boolean ack = frame.has(ACK);
     if (frame.payload().length % 6 != 0 || ack && frame.payload().length != 0) {
-      throw new Http2Exception(Http2Exception.FRAME_SIZE_ERROR, "SETTINGS have a wrong size");
+      throw new Http2Exception(Http2Exception.FRAME_SIZE_ERROR, "SETTINGS frame has an invalid size");
     }
     if (!settingsSeen && ack) {
-      throw protocolError("the server acknowledges before it speaks");
+      throw protocolError("received a SETTINGS acknowledgement before the server's SETTINGS");
     }
     settingsSeen = true;
     if (!ack) {
@@ -206,7 +207,7 @@ public final class GrpcCall implements AutoCloseable {
   private void ping(Frame frame, long deadline) throws IOException {
     requireSize(frame, 8);
     if (frame.stream() != 0) {
-      throw protocolError("PING came on a stream");
+      throw protocolError("received PING on a non-zero stream");
     }
     if (!frame.has(ACK)) {
       frames.write(new Frame(FrameChannel.PING, ACK, 0, frame.payload()), deadline);
@@ -230,7 +231,7 @@ public final class GrpcCall implements AutoCloseable {
   private void data(Frame frame, long deadline) throws IOException {
     requireOurStream(frame);
     if (!headersSeen) {
-      throw protocolError("data came before headers");
+      throw protocolError("received DATA before HEADERS");
     }
     byte[] payload = frame.payload();
     int start = frame.has(PADDED) ? 1 : 0;
@@ -239,7 +240,8 @@ public final class GrpcCall implements AutoCloseable {
     Arrays.fill(payload, (byte) 0);
     ended = frame.has(END_STREAM);
     if (payload.length > 0) {
-      // What has been read is given back at once, padding too, so the windows never shrink below their first size.
+      // Return the flow-control credit immediately, including padding, so the windows never shrink below their initial
+      // size.
       byte[] increment = ByteBuffer.allocate(4).putInt(payload.length).array();
       frames.write(new Frame(FrameChannel.WINDOW_UPDATE, 0, 0, increment), deadline);
       if (!ended) {
@@ -250,7 +252,7 @@ public final class GrpcCall implements AutoCloseable {
 
   private void append(byte[] payload, int start, int length) throws Http2Exception {
     if (unreadLength + length > MESSAGE_PREFIX_BYTES + MAX_MESSAGE_BYTES + FrameChannel.MAX_FRAME_BYTES) {
-      throw new Http2Exception(Http2Exception.ENHANCE_YOUR_CALM, "the server sends faster than it may");
+      throw new Http2Exception(Http2Exception.ENHANCE_YOUR_CALM, "the server exceeded the flow-control window");
     }
     if (unreadLength + length > unread.length) {
       byte[] larger = Arrays.copyOf(unread, Math.max(unread.length * 2, unreadLength + length));
@@ -266,7 +268,7 @@ public final class GrpcCall implements AutoCloseable {
     int start = (first.has(PADDED) ? 1 : 0) + (first.has(PRIORITY) ? 5 : 0);
     int end = first.payload().length - paddingOf(first);
     if (start > end) {
-      throw protocolError("HEADERS are shorter than their fields");
+      throw protocolError("truncated HEADERS frame");
     }
     ByteArrayOutputStream block = new ByteArrayOutputStream(256);
     block.write(first.payload(), start, end - start);
@@ -274,12 +276,12 @@ public final class GrpcCall implements AutoCloseable {
     while (!frame.has(END_HEADERS)) {
       frame = frames.read(deadline);
       if (frame.type() != FrameChannel.CONTINUATION || frame.stream() != STREAM) {
-        throw protocolError("a header block is interrupted");
+        throw protocolError("a header block was interrupted by another frame");
       }
       block.write(frame.payload(), 0, frame.payload().length);
       if (block.size() > MAX_HEADER_BLOCK_BYTES) {
         throw new Http2Exception(Http2Exception.ENHANCE_YOUR_CALM,
-            "headers have more than " + MAX_HEADER_BLOCK_BYTES + " bytes");
+            "headers exceed " + MAX_HEADER_BLOCK_BYTES + " bytes");
       }
     }
     understand(Hpack.decode(block.toByteArray()), first.has(END_STREAM));
@@ -289,19 +291,20 @@ public final class GrpcCall implements AutoCloseable {
     String httpStatus = valueOf(headers, ":status");
     if (!headersSeen) {
       if (httpStatus == null) {
-        throw protocolError("the answer has no HTTP status");
+        throw protocolError("the response has no HTTP status");
       }
       if (httpStatus.startsWith("1") && !last) {
         return;
       }
       String contentType = valueOf(headers, "content-type");
       if (!httpStatus.equals("200") || contentType == null || !contentType.startsWith("application/grpc")) {
-        throw new IOException("the answer is not gRPC but HTTP status " + printable(httpStatus) + " of type "
-            + (contentType == null ? "none" : printable(contentType)));
+        throw new IOException(
+            "expected a gRPC response, but got HTTP status " + printable(httpStatus) + " with content type "
+                + (contentType == null ? "none" : printable(contentType)));
       }
       headersSeen = true;
     } else if (!last) {
-      throw protocolError("trailers do not end the call");
+      throw protocolError("received trailers without END_STREAM");
     }
     if (last) {
       ended = true;
@@ -318,7 +321,7 @@ public final class GrpcCall implements AutoCloseable {
     try {
       return Integer.parseUnsignedInt(text);
     } catch (NumberFormatException _) {
-      throw protocolError("grpc-status is no number");
+      throw protocolError("grpc-status is not a number");
     }
   }
 
@@ -347,7 +350,7 @@ public final class GrpcCall implements AutoCloseable {
     return bytes.toString(StandardCharsets.UTF_8);
   }
 
-  /** Others wrote this, and it ends on a terminal. */
+  /** Sanitizes untrusted text that may be printed on a terminal. */
   private static String printable(String text) {
     StringBuilder safe = new StringBuilder();
     for (int i = 0; i < Math.min(text.length(), MAX_STATUS_MESSAGE_CHARS); i++) {
@@ -362,14 +365,14 @@ public final class GrpcCall implements AutoCloseable {
       return 0;
     }
     if (frame.payload().length == 0 || (frame.payload()[0] & 0xff) >= frame.payload().length) {
-      throw protocolError("a frame has more padding than bytes");
+      throw protocolError("a frame's padding exceeds its length");
     }
     return frame.payload()[0] & 0xff;
   }
 
   private static void requireOurStream(Frame frame) throws Http2Exception {
     if (frame.stream() != STREAM) {
-      throw protocolError("a frame came on stream " + frame.stream());
+      throw protocolError("received a frame on unexpected stream " + frame.stream());
     }
   }
 

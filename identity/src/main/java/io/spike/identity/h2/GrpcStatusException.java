@@ -5,9 +5,9 @@ import java.io.IOException;
 /** The call ended with a gRPC status other than OK. */
 public final class GrpcStatusException extends IOException {
 
-  /** The call itself is wrong; repeating it does not help. */
+  /** The call is invalid; retrying does not help. */
   public static final int INVALID_ARGUMENT = 3;
-  /** The caller is not entitled (yet). */
+  /** The caller is not authorized, possibly only for now. */
   public static final int PERMISSION_DENIED = 7;
 
   private static final long serialVersionUID = 1;

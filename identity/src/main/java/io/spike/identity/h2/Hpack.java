@@ -83,7 +83,7 @@ final class Hpack {
           literal(headers, 6);
         } else if ((first & SIZE_UPDATE) != 0) {
           if (!headers.isEmpty() || integer(5) != 0) {
-            throw malformed("a header block changes the table size we set");
+            throw malformed("a header block changes the negotiated table size");
           }
         } else {
           literal(headers, 4);
@@ -100,7 +100,7 @@ final class Hpack {
 
     private static String staticName(int index) throws Http2Exception {
       if (index <= 0 || index >= STATIC_NAMES.length) {
-        throw malformed("a header refers to entry " + index + ", which no table has");
+        throw malformed("a header refers to unknown table index " + index);
       }
       return STATIC_NAMES[index];
     }
@@ -128,7 +128,7 @@ final class Hpack {
         int octet = next();
         value += shift > 21 ? LARGEST_INTEGER : (octet & 0x7f) << shift;
         if (value >= LARGEST_INTEGER || value < 0) {
-          throw malformed("a header block holds a number out of range");
+          throw malformed("a header block contains an integer that is out of range");
         }
         if (octet < 0x80) {
           return value;
@@ -138,7 +138,7 @@ final class Hpack {
 
     private int next() throws Http2Exception {
       if (position >= block.length) {
-        throw malformed("a header block ends too early");
+        throw malformed("truncated header block");
       }
       return block[position++] & 0xff;
     }

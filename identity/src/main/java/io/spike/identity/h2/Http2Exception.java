@@ -20,7 +20,7 @@ final class Http2Exception extends IOException {
     this.code = code;
   }
 
-  /** What our GOAWAY says (RFC 9113 section 7). */
+  /** The error code for our GOAWAY (RFC 9113 section 7). */
   int code() {
     return code;
   }

@@ -1,8 +1,8 @@
 package io.spike.identity.h2;
 
 /**
- * HPACK's Huffman code (RFC 7541 appendix B), decoding only. The code is canonical: among codes of one length, symbols
- * ascend, and each length continues where the shorter one ended. So the lengths alone say everything.
+ * Decodes HPACK's Huffman code (RFC 7541 appendix B). The code is canonical: among codes of one length, symbols ascend,
+ * and each length continues where the shorter one ended. The code lengths therefore define the whole table.
  */
 final class Huffman {
 

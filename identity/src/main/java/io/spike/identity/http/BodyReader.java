@@ -6,15 +6,16 @@ import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.io.Content;
 
 /**
- * Collects a request body up to a limit without blocking, and wipes what it does not hand out: it may hold a secret. Jetty's own helper fails the request once it is over the limit,
- * at a time when its handler may have answered already; this one keeps nothing more and reads on.
+ * Collects a request body up to a limit without blocking, and wipes whatever it does not return, because it may hold a
+ * secret. Jetty's helper fails the request once it exceeds the limit, possibly after the handler has responded; this
+ * class stops buffering and keeps reading.
  *
- * <p>An answer to a request that is still being sent resets an HTTP/2 stream, and clients may see the reset before the
- * answer. So a body that is only somewhat too large is read to its end first.
+ * <p>Responding while a request is still being sent resets the HTTP/2 stream, and the client may see the reset first.
+ * So a body that is only somewhat too large is read to its end.
  */
 final class BodyReader implements Runnable {
 
-  /** How much beyond the limit is read and thrown away, so that the client hears why it is refused. */
+  /** How much beyond the limit is drained, so that the client can read the rejection. */
   static final int MAX_DISCARDED_BYTES = 4 << 20;
   private static final int FIRST_BYTES = 512;
 

@@ -2,7 +2,7 @@ package io.spike.identity.http;
 
 import java.io.IOException;
 
-/** A request body is larger than the server takes; the message states the limit. */
+/** A request body exceeds the server's limit, which the message states. */
 public final class BodyTooLargeException extends IOException {
 
   private static final long serialVersionUID = 1;
@@ -14,7 +14,7 @@ public final class BodyTooLargeException extends IOException {
     this.limitBytes = limitBytes;
   }
 
-  /** The largest body taken, in bytes. */
+  /** The limit in bytes. */
   public int limitBytes() {
     return limitBytes;
   }

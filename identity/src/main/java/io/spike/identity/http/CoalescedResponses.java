@@ -11,10 +11,10 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 /**
- * TLS connections on which the answers of many HTTP/2 requests leave together. Callers whose writes were in one Raft entry are
- * answered at the same moment, by a virtual thread each; Jetty would encrypt and send each answer alone. Here a write waits behind
- * the threads that are ready to run, and what they answer meanwhile goes with the next one. With 64 callers on one connection that takes
- * some two fifths of the processor time off each HTTP request, on both sides together.
+ * TLS connections that coalesce the responses to many HTTP/2 requests. Writes in one Raft entry complete together, each
+ * on its own virtual thread, and Jetty would encrypt and send each response separately. Here a write yields to runnable
+ * threads, and their responses go out with the next write. With 64 callers on one connection, this saves about two
+ * fifths of the CPU time per request, client and server combined.
  */
 final class CoalescedResponses extends SslConnectionFactory {
 

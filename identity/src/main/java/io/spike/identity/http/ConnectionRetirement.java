@@ -21,12 +21,12 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 /**
- * Ends connections before the certificates they began with expire, without losing a request. A connection may serve for
- * half of what remained of either side's certificate when it was opened, and never longer than the server's maximum.
+ * Closes connections before their certificates expire, without losing requests. A connection may serve for half of the
+ * lifetime that either side's certificate had left when it was opened, and never longer than the server's maximum.
  *
- * <p>HTTP/1.1 knows no safe moment but an answer: past its time, the next one says {@code Connection: close}, and
- * between requests the connection may lie idle just as long again. HTTP/2 has GOAWAY, which is safe at any moment, so a
- * timer sends it. What a client holds back beyond all that is refused by the check at the request.
+ * <p>HTTP/1.1 can only close safely with a response: once the time is up, the next response has {@code Connection:
+ * close}, and the connection may stay idle for as long again. HTTP/2 has GOAWAY, which is always safe, so a timer sends
+ * it. Anything that a client delays beyond that is rejected by the per-request check.
  */
 final class ConnectionRetirement extends Handler.Wrapper implements Connection.Listener {
 
@@ -52,7 +52,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     }
   }
 
-  // Not when the connection opens: the peer's certificate has not come yet when the protocol is chosen.
+  // Not done when the connection opens: the peer's certificate has not arrived when the protocol is chosen.
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     SSLSession session = MtlsRequest.sessionOf(request);
@@ -76,8 +76,8 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     return getServer().getScheduler().schedule(() -> goAway(connection), delay, TimeUnit.MILLISECONDS);
   }
 
-  // In two steps (RFC 9113 section 6.8). Jetty's own shutdown takes both at once as soon as no stream is open, and then a
-  // request on its way at that moment is neither answered nor told to go elsewhere.
+  // Two-step GOAWAY (RFC 9113 section 6.8). Jetty's shutdown does both steps at once when no stream is open, so a
+  // request in flight would get neither a response nor a signal to retry.
   private void goAway(HTTP2Connection connection) {
     connection.getSession().frames(null, List.of(GoAwayFrame.GRACEFUL), Callback.NOOP);
     goAways.put(connection, getServer().getScheduler().schedule(() -> {
@@ -91,7 +91,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     if (System.currentTimeMillis() - endPoint.getCreatedTimeStamp() > due) {
       response.getHeaders().put(HttpHeader.CONNECTION, "close");
     } else if (due < maxIdleMillis) {
-      // Short between requests, not within one: an answer may take its time.
+      // The short idle timeout applies only between requests; a response may take longer.
       endPoint.setIdleTimeout(maxIdleMillis);
       Request.addCompletionListener(request, _ -> endPoint.setIdleTimeout(Math.max(due, MIN_IDLE_MILLIS)));
     }
@@ -103,7 +103,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     return allowed - jitter(endPoint, allowed);
   }
 
-  // The same for all requests of a connection: connections opened together should not all end together.
+  // Jitter, constant per connection, so that connections opened together do not all close together.
   private static long jitter(EndPoint endPoint, long allowed) {
     return Math.floorMod(System.identityHashCode(endPoint) * 0x9E3779B97F4A7C15L, Math.max(1, allowed / JITTER_PARTS));
   }
@@ -116,7 +116,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     try {
       notAfter = Math.min(notAfter, endOf(session.getPeerCertificates()));
     } catch (SSLPeerUnverifiedException _) {
-      // A caller with a token or none of either: each request is checked by itself, and a handshake costs more than most.
+      // No client certificate: each request is authenticated separately, and a handshake costs more than most requests.
     }
     session.putValue(NOT_AFTER, notAfter);
     return notAfter;

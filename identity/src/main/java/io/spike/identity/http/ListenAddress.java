@@ -15,31 +15,31 @@ public final class ListenAddress {
   private ListenAddress() {}
 
   /**
-   * Parses, and looks the host up; port 0 asks for any free one.
+   * Parses the address and resolves its host; port 0 means any free port.
    *
-   * @param name the variable or flag, named in errors
-   * @param onlyPort the address that a bare port, or {@code :port}, means
-   * @throws IllegalArgumentException with one sentence where the text is not of that form
-   * @throws UncheckedIOException with one sentence where the host has no address, which may come: DNS can start after us
+   * @param name the variable or flag, for error messages
+   * @param onlyPort the address for a bare port or {@code :port}
+   * @throws IllegalArgumentException if the text is malformed
+   * @throws UncheckedIOException if the host does not resolve, which may be temporary because DNS can start later
    */
   public static InetSocketAddress parse(String name, String text, InetAddress onlyPort) {
     int colon = text.lastIndexOf(':');
     String host = colon < 0 ? "" : text.substring(0, colon);
     String port = text.substring(colon + 1);
     if (!port.matches("[0-9]{1,5}") || Integer.parseInt(port) > MAX_PORT) {
-      throw new IllegalArgumentException(name + " is '" + text + "', which is not :port or host:port");
+      throw new IllegalArgumentException(name + " is '" + text + "'; expected :port or host:port");
     }
     String bare = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     try {
       return new InetSocketAddress(bare.isEmpty() ? onlyPort : InetAddress.getByName(bare), Integer.parseInt(port));
     } catch (UnknownHostException e) {
-      throw new UncheckedIOException(name + " names the host '" + bare + "', which has no address", e);
+      throw new UncheckedIOException(name + " contains host '" + bare + "', which cannot be resolved", e);
     }
   }
 
   /**
-   * Throws what a server would that starts there, when somebody else listens there now: for a process that has more to do
-   * before it listens, and should not begin with it in vain.
+   * Throws the error that a server would get if the address is in use, so that a process can fail before a long
+   * startup.
    */
   public static void refuseTaken(InetSocketAddress bind) throws IOException {
     try (ServerSocket socket = new ServerSocket()) {

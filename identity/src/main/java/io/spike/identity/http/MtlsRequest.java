@@ -13,20 +13,20 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.VirtualThreads;
 import org.jspecify.annotations.Nullable;
 
-/** What a handler of {@link MtlsServer} asks about a request. */
+/** Request accessors for handlers of {@link MtlsServer}. */
 public final class MtlsRequest {
 
   private MtlsRequest() {}
 
   /**
-   * Who sent the request, verified now; call it for every request, it is cheap.
+   * Authenticates the sender. It is cheap; call it for every request.
    *
-   * @throws PeerRefusedException when the certificate of the connection is not, or no longer, to be believed
+   * @throws PeerRefusedException if the connection's certificate is not, or no longer, trusted
    */
   public static SpiffeId peer(Request request) throws PeerRefusedException {
     SSLSession session = sessionOf(request);
     if (session == null || !(attribute(request, MtlsServer.VERIFIER) instanceof PeerVerifier verifier)) {
-      throw new PeerRefusedException("the request did not come through mutual TLS");
+      throw new PeerRefusedException("the request did not use mutual TLS");
     }
     return verifier.verify(session);
   }
@@ -62,7 +62,7 @@ public final class MtlsRequest {
     }
   }
 
-  /** Where handlers do what blocks: virtual threads, a bounded number at a time, the rest waits in line. */
+  /** The executor for blocking handler work: a bounded number of virtual threads, with a queue. */
   public static Executor virtualThreads(Request request) {
     return VirtualThreads.getVirtualThreadsExecutor(request.getComponents().getExecutor());
   }

@@ -21,8 +21,8 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 /**
- * An HTTP/1.1 and HTTP/2 server behind TLS 1.3 with required client SVIDs. Its own SVID and the bundles rotate without
- * a restart. Handlers learn who called from {@link MtlsRequest#peer}. Thread-safe.
+ * An HTTP/1.1 and HTTP/2 server over TLS 1.3 that requires client SVIDs. Its own SVID and the bundles rotate without a
+ * restart. Handlers get the caller's identity from {@link MtlsRequest#peer}. Thread-safe.
  */
 public final class MtlsServer implements AutoCloseable {
 
@@ -33,8 +33,9 @@ public final class MtlsServer implements AutoCloseable {
   private static final int SELECTORS = 2;
   private static final int MAX_STREAMS = 1024;
   /**
-   * Frames of kinds that cost a server more than its client, each second, before the connection is ended. Requests that time out
-   * together are reset together: all of a connection may be, and those that took their place.
+   * How many frames that cost the server more than the client are allowed per second before the connection is closed.
+   * Requests that time out together are reset together, so this allows for all of a connection's streams and their
+   * replacements.
    */
   private static final int MAX_RESETS = 2 * MAX_STREAMS;
 
@@ -45,19 +46,19 @@ public final class MtlsServer implements AutoCloseable {
   }
 
   /**
-   * How to serve.
+   * Server settings.
    *
-   * @param name of the threads
-   * @param bind port 0 takes any free one
+   * @param name the thread name
+   * @param bind the listen address; port 0 means any free port
    * @param source our identity, not closed with the server
-   * @param handshakePeers who may connect at all; handlers authorize each request on top
-   * @param maxBodyBytes the largest body {@link MtlsRequest#body} hands out
-   * @param maxConnectionAge after which a connection is ended; certificates near their end make it shorter
-   * @param idleTimeout after which an idle connection is closed; longer than clients keep theirs
+   * @param handshakePeers the IDs that may connect; handlers must still authorize each request
+   * @param maxBodyBytes the largest body that {@link MtlsRequest#body} returns
+   * @param maxConnectionAge the age at which a connection is closed; less if a certificate is close to expiry
+   * @param idleTimeout the idle time after which a connection is closed; longer than that of clients
    * @param maxIoThreads platform threads that read, write and run non-blocking handlers
-   * @param maxBlockingTasks how many tasks {@link MtlsRequest#virtualThreads} runs at a time
-   * @param gracePeriod how long {@link #close} waits for requests under way
-   * @param strangers whether clients may connect without a certificate: handlers find out otherwise who calls
+   * @param maxBlockingTasks how many tasks {@link MtlsRequest#virtualThreads} runs concurrently
+   * @param gracePeriod how long {@link #close} waits for requests in flight
+   * @param strangers whether a client certificate is optional; handlers then authenticate by other means
    */
   public record Settings(String name, InetSocketAddress bind, SvidSource source, Predicate<SpiffeId> handshakePeers,
       int maxBodyBytes, Duration maxConnectionAge, Duration idleTimeout, int maxIoThreads, int maxBlockingTasks,
@@ -67,29 +68,29 @@ public final class MtlsServer implements AutoCloseable {
     private static final Duration DEFAULT_IDLE = Duration.ofSeconds(60);
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
     private static final int DEFAULT_IO_THREADS = 64;
-    /** Those that wait cost little: handlers limit what costs more, and know whom not to keep waiting. */
+    /** High, because waiting tasks are cheap; handlers limit and prioritize the expensive work. */
     private static final int DEFAULT_BLOCKING_TASKS = 4096;
 
-    /** The usual ages, threads and grace. */
+    /** Settings with default timeouts and thread limits. */
     public static Settings of(String name, InetSocketAddress bind, SvidSource source,
         Predicate<SpiffeId> handshakePeers, int maxBodyBytes) {
       return new Settings(name, bind, source, handshakePeers, maxBodyBytes, DEFAULT_AGE, DEFAULT_IDLE,
           DEFAULT_IO_THREADS, DEFAULT_BLOCKING_TASKS, DEFAULT_GRACE, false);
     }
 
-    /** The same with another connection age. */
+    /** Returns a copy with the given maximum connection age. */
     public Settings withMaxConnectionAge(Duration age) {
       return new Settings(name, bind, source, handshakePeers, maxBodyBytes, age, idleTimeout, maxIoThreads,
           maxBlockingTasks, gracePeriod, strangers);
     }
 
-    /** The same with another grace period. */
+    /** Returns a copy with the given grace period. */
     public Settings withGracePeriod(Duration grace) {
       return new Settings(name, bind, source, handshakePeers, maxBodyBytes, maxConnectionAge, idleTimeout,
           maxIoThreads, maxBlockingTasks, grace, strangers);
     }
 
-    /** The same that lets clients in without a certificate. */
+    /** Returns a copy that makes the client certificate optional. */
     public Settings withStrangers() {
       return new Settings(name, bind, source, handshakePeers, maxBodyBytes, maxConnectionAge, idleTimeout,
           maxIoThreads, maxBlockingTasks, gracePeriod, true);
@@ -99,8 +100,8 @@ public final class MtlsServer implements AutoCloseable {
   /**
    * Starts listening.
    *
-   * @param handler gets every request; declare it non-blocking where it is
-   * @throws IOException with one sentence naming host and port when they cannot be had
+   * @param handler receives every request; declare it non-blocking if it is
+   * @throws IOException naming the host and port if they cannot be bound
    */
   public static MtlsServer start(Settings settings, Handler handler) throws IOException {
     ConnectionRetirement retiring = new ConnectionRetirement(settings.maxConnectionAge, settings.idleTimeout);
@@ -134,12 +135,12 @@ public final class MtlsServer implements AutoCloseable {
     return new MtlsServer(RunningServer.start(server, connector, settings.bind));
   }
 
-  /** The port in use, also when 0 was asked for. */
+  /** The bound port, also when port 0 was requested. */
   public int port() {
     return running.port();
   }
 
-  /** Takes no new connections, finishes the requests under way within the grace period, then stops. */
+  /** Stops accepting connections, waits up to the grace period for requests in flight, then stops. */
   @Override
   public void close() {
     running.close();

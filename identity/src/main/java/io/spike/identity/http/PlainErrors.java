@@ -9,7 +9,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 
-/** Answers what never reached a handler, or escaped one, with its status in words: no page, no cause, no stack. */
+/** Responds to errors outside a handler, or thrown by one, with only the status text: no HTML, cause or stack trace. */
 final class PlainErrors extends ErrorHandler {
 
   @Override

@@ -9,7 +9,7 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 
 /**
- * HTTP/1.1 in the clear, for liveness, readiness and metrics; bind it to loopback unless an operator says otherwise.
+ * A plaintext HTTP/1.1 server for liveness, readiness and metrics. Bind it to loopback unless configured otherwise.
  * Thread-safe.
  */
 public final class PlainServer implements AutoCloseable {
@@ -26,9 +26,9 @@ public final class PlainServer implements AutoCloseable {
   }
 
   /**
-   * Starts listening; port 0 takes any free one.
+   * Starts listening; port 0 means any free port.
    *
-   * @throws IOException with one sentence naming host and port when they cannot be had
+   * @throws IOException naming the host and port if they cannot be bound
    */
   public static PlainServer start(String name, InetSocketAddress bind, Handler handler) throws IOException {
     Server server = RunningServer.newServer(name, MAX_IO_THREADS, MAX_BLOCKING_TASKS, GRACE, handler);
@@ -38,12 +38,12 @@ public final class PlainServer implements AutoCloseable {
     return new PlainServer(RunningServer.start(server, connector, bind));
   }
 
-  /** The port in use, also when 0 was asked for. */
+  /** The bound port, also when port 0 was requested. */
   public int port() {
     return running.port();
   }
 
-  /** Takes no new connections, finishes the requests under way within a second, then stops. */
+  /** Stops accepting connections, waits up to a second for requests in flight, then stops. */
   @Override
   public void close() {
     running.close();

@@ -16,7 +16,7 @@ import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What both servers have in common: threads, limits, one sentence for a port in use, a graceful end. */
+/** What both servers share: threads, limits, the error for a port in use, and graceful shutdown. */
 final class RunningServer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunningServer.class);
@@ -92,7 +92,7 @@ final class RunningServer implements AutoCloseable {
     return connector.getLocalPort();
   }
 
-  /** Takes no new connections, finishes the requests under way within the grace period, then stops. */
+  /** Stops accepting connections, waits up to the grace period for requests in flight, then stops. */
   @Override
   public void close() {
     stop(server);

@@ -1,4 +1,4 @@
-/** HTTP servers on Jetty: one behind mutual TLS with SVIDs, one in the clear for probes on loopback. */
+/** HTTP servers on Jetty: one with mutual TLS and SVIDs, and a plaintext one for probes on loopback. */
 @NullMarked
 package io.spike.identity.http;
 

@@ -82,7 +82,7 @@ class DevWorkloadApiTest {
   void itStartsInDevelopmentOnly() {
     assertThatThrownBy(() -> DevWorkloadApi.start(authority, false))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessage("the development Workload API gives keys to any caller and starts in development only");
+        .hasMessage("the development Workload API issues keys to any caller and can start only in development mode");
   }
 
   @Test
@@ -96,7 +96,7 @@ class DevWorkloadApiTest {
   void aSocketInUseIsRefusedAndALeftOverOneReplaced() throws Exception {
     DevSocket first = listen(PILOT);
     assertThatThrownBy(() -> listen(PILOT)).isInstanceOf(IOException.class)
-        .hasMessage("cannot listen on " + path + ": another process does already");
+        .hasMessage("cannot listen on " + path + ": another process is already listening");
     first.close();
     assertThat(path).doesNotExist();
     Files.createFile(path);
@@ -136,8 +136,8 @@ class DevWorkloadApiTest {
         JwtSourceOptions.builder().spiffeSocketPath(listen(NEXUS).endpoint()).initTimeout(TIMEOUT).build())) {
       JwtSvid token = source.fetchJwtSvid("vault", "other");
       assertThat(token.getSpiffeId()).hasToString(NEXUS.toString());
-      JwtSvid believed = JwtSvid.parseAndValidate(token.getToken(), source, Set.of("vault"));
-      assertThat(believed.getAudience()).containsExactlyInAnyOrder("vault", "other");
+      JwtSvid verified = JwtSvid.parseAndValidate(token.getToken(), source, Set.of("vault"));
+      assertThat(verified.getAudience()).containsExactlyInAnyOrder("vault", "other");
     }
   }
 

@@ -87,12 +87,12 @@ class GrpcCallTest {
     Duration enough = Duration.ofMinutes(1);
     try (FakeAgent agent = new FakeAgent(socket, words, 1)) {
       assertThatThrownBy(() -> WorkloadApi.fetch("unix://" + socket, enough, _ -> true))
-          .hasMessage("the Workload API at " + socket + " gives no identity: InvalidArgument: no such thing");
+          .hasMessage("the Workload API at " + socket + " returned no usable identity: InvalidArgument: no such thing");
       assertThat(agent.callers()).isEqualTo(1);
     }
     try (FakeAgent _ = new FakeAgent(socket, words, 1)) {
       assertThatThrownBy(() -> WorkloadSvidSource.open("unix://" + socket, enough, _ -> true))
-          .hasMessage("the Workload API at " + socket + " gives no identity: InvalidArgument: no such thing");
+          .hasMessage("the Workload API at " + socket + " returned no usable identity: InvalidArgument: no such thing");
     }
   }
 
@@ -155,50 +155,50 @@ class GrpcCallTest {
     byte[] ok = headers(":status", "200", "content-type", "application/grpc");
     return Stream.of(
         arguments("speaks HTTP/1", "HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII),
-            "the other end does not speak HTTP/2"),
+            "the server does not support HTTP/2"),
         arguments("begins with a PING", new Script().frame(FrameChannel.PING, 0, 0, new byte[8]).bytes(),
-            "the other end does not speak HTTP/2"),
+            "the server does not support HTTP/2"),
         arguments("acknowledges first", new Script().frame(FrameChannel.SETTINGS, 1, 0).bytes(),
-            "the other end does not speak HTTP/2"),
+            "the server does not support HTTP/2"),
         arguments("a frame too large", script().frame(FrameChannel.DATA, 0, 1, new byte[16_385]).bytes(),
-            "a frame has 16385 bytes"),
+            "frame too large: 16385 bytes"),
         arguments("odd settings", script().frame(FrameChannel.SETTINGS, 0, 0, new byte[5]).bytes(),
-            "SETTINGS have a wrong size"),
+            "SETTINGS frame has an invalid size"),
         arguments("settings on a stream", script().frame(FrameChannel.SETTINGS, 0, 1).bytes(),
-            "SETTINGS came on a stream"),
+            "received SETTINGS on a non-zero stream"),
         arguments("a short ping", script().frame(FrameChannel.PING, 0, 0, new byte[7]).bytes(),
             "a frame of type 6 has 7 bytes"),
         arguments("another stream", script().frame(FrameChannel.HEADERS, 4, 3, ok).bytes(),
-            "a frame came on stream 3"),
+            "received a frame on unexpected stream 3"),
         arguments("a push", script().frame(FrameChannel.PUSH_PROMISE, 4, 1, new byte[4]).bytes(),
-            "the server pushes though we forbade it"),
+            "received PUSH_PROMISE, but server push is disabled"),
         arguments("data before headers", script().frame(FrameChannel.DATA, 0, 1, message("x")).bytes(),
-            "data came before headers"),
+            "received DATA before HEADERS"),
         arguments("a stray continuation", script().frame(FrameChannel.CONTINUATION, 4, 1).bytes(),
-            "a CONTINUATION frame continues nothing"),
+            "unexpected CONTINUATION frame"),
         arguments("an interrupted block", script().frame(FrameChannel.HEADERS, 0, 1, ok).settings().bytes(),
-            "a header block is interrupted"),
+            "a header block was interrupted by another frame"),
         arguments("too much padding", script().answerHeaders().frame(FrameChannel.DATA, 0x8, 1, (byte) 9, (byte) 0)
-            .bytes(), "a frame has more padding than bytes"),
+            .bytes(), "a frame's padding exceeds its length"),
         arguments("no status", script().frame(FrameChannel.HEADERS, 4, 1, headers("a", "b")).bytes(),
-            "the answer has no HTTP status"),
+            "the response has no HTTP status"),
         arguments("not gRPC", script().frame(FrameChannel.HEADERS, 4, 1, headers(":status", "404", "content-type",
-            "text/html")).bytes(), "the answer is not gRPC but HTTP status 404 of type text/html"),
+            "text/html")).bytes(), "expected a gRPC response, but got HTTP status 404 with content type text/html"),
         arguments("an end without status", script().answerHeaders().frame(FrameChannel.DATA, 1, 1).bytes(),
             "the call ended without a gRPC status"),
         arguments("an end within a message", script().answerHeaders().frame(FrameChannel.DATA, 0, 1, (byte) 0,
-            (byte) 0).trailers("grpc-status", "0").bytes(), "the call ended within a message"),
+            (byte) 0).trailers("grpc-status", "0").bytes(), "the call ended in the middle of a message"),
         arguments("a compressed message", script().answerHeaders().frame(FrameChannel.DATA, 0, 1, (byte) 1, (byte) 0,
-            (byte) 0, (byte) 0, (byte) 0).bytes(), "a message is compressed though we did not offer to read that"),
+            (byte) 0, (byte) 0, (byte) 0).bytes(), "received a compressed message, but compression was not negotiated"),
         arguments("an enormous message", script().answerHeaders().frame(FrameChannel.DATA, 0, 1, (byte) 0, (byte) 1,
-            (byte) 0, (byte) 0, (byte) 0).bytes(), "a message has more than 4194304 bytes"),
+            (byte) 0, (byte) 0, (byte) 0).bytes(), "a message exceeds 4194304 bytes"),
         arguments("a reset", script().frame(FrameChannel.RST_STREAM, 0, 1, new byte[]{0, 0, 0, 7}).bytes(),
             "the server reset the call with HTTP/2 error 7"),
         arguments("a farewell", script().frame(FrameChannel.GOAWAY, 0, 0, new byte[8]).bytes(),
-            "the server is going away"),
+            "the server sent GOAWAY"),
         arguments("a status that is no number", script().answerHeaders().trailers("grpc-status", "x").bytes(),
-            "grpc-status is no number"),
-        arguments("endless headers", endlessHeaders(), "headers have more than 16384 bytes"));
+            "grpc-status is not a number"),
+        arguments("endless headers", endlessHeaders(), "headers exceed 16384 bytes"));
   }
 
   private static byte[] endlessHeaders() {

@@ -106,7 +106,7 @@ class MtlsServerTest {
     try (MtlsServer server = MtlsServer.start(TestNet.settings(pilot), new PeerEcho());
         HttpClient client = TestNet.client(pilot, HttpClient.Version.HTTP_1_1)) {
       assertThatThrownBy(() -> get(client, server.port())).isInstanceOf(SSLException.class)
-          .hasMessageContaining(TestNet.PILOT + " is not one of the peers expected here");
+          .hasMessageContaining(TestNet.PILOT + " is not an expected peer identity");
     }
   }
 
@@ -120,7 +120,7 @@ class MtlsServerTest {
       nexus.replaceBundles(Map.of("other.org", authority.x509Bundle()));
       HttpResponse<String> refused = get(client, server.port());
       assertThat(refused.statusCode()).isEqualTo(401);
-      assertThat(refused.body()).isEqualTo("there is no bundle for trust domain spike.ist");
+      assertThat(refused.body()).isEqualTo("there is no trust bundle for trust domain spike.ist");
     }
   }
 
@@ -139,11 +139,11 @@ class MtlsServerTest {
       }
       nexus.replaceBundles(Map.of("spike.ist", DevAuthority.create("spike.ist", SHORT).x509Bundle()));
       try (RawClient resumed = new RawClient(context, server.port())) {
-        assertThat(resumed.get()).contains("401", "does not verify");
+        assertThat(resumed.get()).contains("401", "failed verification");
       }
       nexus.replaceBundles(Map.of("other.org", authority.x509Bundle()));
       try (RawClient resumed = new RawClient(context, server.port())) {
-        assertThat(resumed.get()).contains("401", "there is no bundle for trust domain spike.ist");
+        assertThat(resumed.get()).contains("401", "there is no trust bundle for trust domain spike.ist");
       }
     }
   }
@@ -344,7 +344,7 @@ class MtlsServerTest {
           HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/")).build(),
           BodyHandlers.ofString());
       assertThat(response.statusCode()).isEqualTo(401);
-      assertThat(response.body()).isEqualTo("the request did not come through mutual TLS");
+      assertThat(response.body()).isEqualTo("the request did not use mutual TLS");
     }
   }
 

@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server as a process of its own: settings, logging, hardening, identity, exit codes and the end at SIGTERM. The mains say what is
- * theirs alone.
+ * The base of a server process: settings, logging, hardening, identity, exit codes and shutdown on SIGTERM. Subclasses
+ * supply the server-specific parts.
  *
- * @param <C> what the server is told
+ * @param <C> the server's settings
  */
 public abstract class ServerProcess<C> {
 
@@ -36,17 +36,17 @@ public abstract class ServerProcess<C> {
   private final Role role;
   private final String name;
 
-  /** One that has this role, whose name is the command's, too. */
+  /** A server with this role, whose name is also the command's. */
   protected ServerProcess(Role role) {
     this.role = role;
     this.name = role.name().toLowerCase(Locale.ROOT);
   }
 
   /**
-   * A server that serves.
+   * A running server.
    *
-   * @param stop ends it
-   * @param description who it is and where, for people
+   * @param stop stops it
+   * @param description its identity and address, for display
    */
   public record Running(Runnable stop, String description) {}
 
@@ -58,18 +58,18 @@ public abstract class ServerProcess<C> {
     return ServerSetting.commonAnd();
   }
 
-  /** Those of them that all servers have. */
+  /** The settings shared by all servers. */
   protected abstract ServerSettings common(C settings);
 
-  /** Logs what people should know of the settings, before anything can fail. */
+  /** Logs noteworthy settings before anything can fail. */
   protected abstract void describe(C settings, Logger log);
 
-  /** Starts the server; {@code identity} is closed by us. */
+  /** Starts the server; this class closes {@code identity}. */
   protected abstract Running start(C settings, SvidSource identity, Logger log) throws IOException;
 
   /**
-   * Serves until SIGTERM. Where it cannot start, one sentence on standard error and exit code 1 when an argument or a
-   * variable is at fault, else 2.
+   * Serves until SIGTERM. If startup fails, prints one sentence to standard error and exits with 1 for a bad argument
+   * or variable, otherwise 2.
    */
   protected final void run(String[] arguments) {
     if (ServerHelp.isRequested(List.of(arguments))) {
@@ -103,7 +103,7 @@ public abstract class ServerProcess<C> {
     }
   }
 
-  /** Before the first logger: Logback reads its configuration once. */
+  /** Must run before the first logger is created: Logback reads its configuration once. */
   private void startLogging(ServerSettings common) {
     StandardError.install();
     System.setProperty("SPIKE_SYSTEM_LOG_LEVEL", common.logLevel());
@@ -116,7 +116,7 @@ public abstract class ServerProcess<C> {
   private void serve(C settings, Logger log) throws IOException, InterruptedException {
     ServerSettings common = common(settings);
     ProcessHardening.forbidCoreFiles();
-    // Refuses now rather than at the first key where memory cannot be locked.
+    // If memory cannot be locked, fail now instead of at the first key.
     SecretBytes.copyOf(new byte[1]).close();
     describe(settings, log);
     WorkloadSvidSource identity = WorkloadSvidSource.open(common.endpointSocket(), common.identityTimeout(),

@@ -6,11 +6,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that a server can be told; the constants are what every server can.
+ * One server setting; the constants are those shared by all servers.
  *
- * @param variable of the environment, and the name in a file
- * @param flag with its two hyphens
- * @param fallback what counts where nothing is given; null where there is no such value
+ * @param variable the environment variable, also its name in a file
+ * @param flag including its two hyphens
+ * @param fallback the default value; null if there is none
  */
 public record ServerSetting(String variable, String flag, @Nullable String fallback) implements Option {
 
@@ -20,9 +20,9 @@ public record ServerSetting(String variable, String flag, @Nullable String fallb
   /** How long to wait for the first identity; SPIKE's name, its SDK's default. */
   static final ServerSetting IDENTITY_TIMEOUT = new ServerSetting("SPIKE_SPIFFE_SOURCE_TIMEOUT", "--identity-timeout",
       "30s");
-  /** Of our own loggers. */
+  /** The level of our own loggers. */
   static final ServerSetting LOG_LEVEL = new ServerSetting("SPIKE_SYSTEM_LOG_LEVEL", "--log-level", "INFO");
-  /** How its lines look. */
+  /** The log line format. */
   static final ServerSetting LOG_FORMAT = new ServerSetting("SPIKE_SYSTEM_LOG_FORMAT", "--log-format", "text");
   /** Set by {@code spike dev}. */
   static final ServerSetting DEVELOPMENT = new ServerSetting("SPIKE_DEVELOPMENT", "--development", "false");
@@ -34,12 +34,12 @@ public record ServerSetting(String variable, String flag, @Nullable String fallb
       trustRoot("SPIKE_TRUST_ROOT_KEEPER", "--trust-root-keeper"),
       trustRoot("SPIKE_TRUST_ROOT_BOOTSTRAP", "--trust-root-bootstrap"));
 
-  /** Where IDs of a role live; read by {@link io.spike.identity.Roles}. */
+  /** The trust root of a role's IDs; read by {@link io.spike.identity.Roles}. */
   public static ServerSetting trustRoot(String variable, String flag) {
     return new ServerSetting(variable, flag, "spike.ist");
   }
 
-  /** What every server can be told, and {@code own}. */
+  /** The shared settings plus {@code own}. */
   public static List<ServerSetting> commonAnd(ServerSetting... own) {
     return Stream.concat(COMMON.stream(), Stream.of(own)).toList();
   }

@@ -12,14 +12,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every server is told. Immutable.
+ * The settings shared by all servers. Immutable.
  *
- * @param endpointSocket of the Workload API, {@code unix:///path}
+ * @param endpointSocket the Workload API socket, {@code unix:///path}
  * @param identityTimeout how long to wait for the first identity
- * @param roles which SPIFFE IDs are built in
- * @param logLevel of our own loggers, upper case
+ * @param roles the built-in SPIFFE IDs
+ * @param logLevel the level of our own loggers, upper case
  * @param logFormat {@code text} or {@code json}
- * @param development whether {@code spike dev} has started us
+ * @param development whether {@code spike dev} started this process
  */
 public record ServerSettings(String endpointSocket, Duration identityTimeout, Roles roles, String logLevel,
     String logFormat, boolean development) {
@@ -39,12 +39,12 @@ public record ServerSettings(String endpointSocket, Duration identityTimeout, Ro
     }
   }
 
-  /** Where to serve mTLS; a bare port is on all addresses. */
+  /** Where to serve mTLS; a bare port binds all addresses. */
   public static InetSocketAddress address(Sources sources, Option option) throws ConfigException {
     return address(sources, option, ListenAddress.any());
   }
 
-  /** Where to answer in the clear; a bare port is on loopback. Null where nothing is given. */
+  /** Where to serve plain HTTP; a bare port binds loopback. Null if not set. */
   public static @Nullable InetSocketAddress plainAddress(Sources sources, Option option) throws ConfigException {
     return sources.get(option) == null ? null : address(sources, option, InetAddress.getLoopbackAddress());
   }

@@ -1,4 +1,4 @@
-/** How a server's process is told what to do, begins and ends: the same for a Keeper and a Nexus node. */
+/** Configuration, startup and shutdown of a server process, shared by Keeper and Nexus. */
 @NullMarked
 package io.spike.keeper.process;
 

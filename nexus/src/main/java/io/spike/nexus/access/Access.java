@@ -3,17 +3,15 @@ package io.spike.nexus.access;
 import io.spike.store.tenant.TenantPath;
 
 /**
- * Somebody wants something: what authorization judges and audit records.
+ * An access attempt: the unit of authorization and auditing.
  *
- * @param principal who
- * @param operation what
- * @param resource on what: a SPIKE path as sent and not yet validated, or the route where there is none
+ * @param resource a SPIKE path as sent and not yet validated, or the route if there is no path
  */
 public record Access(Principal principal, Operation operation, String resource) {
 
   /**
-   * Name of the tenant that it is about: that of the secret, or of the names that are listed, or else the caller's own. Empty for the
-   * system tenant; perhaps one that does not exist.
+   * The name of the tenant concerned: that of the secret or listed names, or else the caller's own. Empty for the
+   * system tenant. The tenant may not exist.
    */
   public String tenant() {
     if (operation.isOfOneSecret()) {
@@ -24,7 +22,7 @@ public record Access(Principal principal, Operation operation, String resource) 
         : principal.tenant();
   }
 
-  /** Without the resource, which must not reach the operational log. */
+  /** Omits the resource, which must not reach the operational log. */
   @Override
   public String toString() {
     return "Access[" + principal + ", " + operation.word() + "]";

@@ -2,19 +2,19 @@ package io.spike.nexus.access;
 
 import io.spike.store.tenant.Tenant;
 
-/** What authorization says. */
+/** The result of authorization. */
 public sealed interface AuthorizationDecision {
 
-  /** Yes, because of {@code rule}: a built-in role or the name of a policy. */
+  /** Allowed by {@code rule}: a built-in role or a policy name. */
   record Allowed(String rule) implements AuthorizationDecision {}
 
-  /** It would be allowed, but the tenant is in this state and does not serve. */
+  /** Would be allowed, but the tenant is not serving because it is in this state. */
   record Closed(Tenant.State state) implements AuthorizationDecision {}
 
   /**
-   * No, because of {@code rule}, one clause.
+   * Denied; {@code rule} gives the reason as a clause.
    *
-   * @param always whether no later view can say otherwise
+   * @param always whether the denial holds on every later view too
    */
   record Denied(String rule, boolean always) implements AuthorizationDecision {}
 }

@@ -13,12 +13,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one place that decides who may do what, for every route of every face; what an operation needs stands in
- * {@link Operation}. Immutable.
+ * Makes all authorization decisions, for every route of every API. {@link Operation} declares the required permissions.
+ * Immutable.
  *
- * <p>The scope that an ID is confined to comes first, which no policy widens, then built-in roles, then policies; what none
- * allows is denied. A decision uses the rights of the newest view or of newer ones, never older: who binds what follows to that
- * view learns when rights have moved on meanwhile.
+ * <p>The caller's scope is checked first and no policy widens it; then built-in roles, then policies. The default is
+ * deny. A decision uses the permissions of the given view or a newer one, never an older one, so a caller that binds
+ * its work to that view detects later permission changes.
  */
 public final class Authorizer {
 
@@ -31,68 +31,70 @@ public final class Authorizer {
   private final PolicyLookup policies;
   private final TenantLookup tenants;
 
-  /** What is in force. */
+  /** Looks up the active policies. */
   @FunctionalInterface
   public interface PolicyLookup {
     /**
-     * The policy that allows it; empty when none does.
+     * The policy that allows the access, if any.
      *
-     * @param caller SPIFFE ID
-     * @param path as sent, perhaps not valid
+     * @param caller the SPIFFE ID
+     * @param path as sent, possibly invalid
      */
     Optional<ActivePolicy> allowing(String caller, String path, Permission wanted);
   }
 
-  /** Which tenants there are. */
+  /** Looks up tenants. */
   @FunctionalInterface
   public interface TenantLookup {
-    /** The number of the tenant of this name; empty where none is known. */
+    /** The number of the named tenant; empty if unknown. */
     Optional<Integer> number(String name);
 
     /**
-     * Whether superusers neither get nor change the secret at {@code path} now, a path as sent: its tenant is closed to them, and
-     * none holds a grant.
+     * Whether superusers are currently barred from the secret at {@code path} (as sent): its tenant is closed to them
+     * and there is no break-glass grant.
      */
     default boolean isClosedToOperators(String path) {
       return false;
     }
   }
 
-  /** Judges by the built-in IDs below these trust roots, by policies, and by whether the tenant serves. */
+  /** Creates an authorizer that uses the built-in IDs under these trust roots, policies, and tenant state. */
   public Authorizer(Roles trustRoots, PolicyLookup policies, TenantLookup tenants) {
     this.trustRoots = trustRoots;
     this.policies = policies;
     this.tenants = tenants;
   }
 
-  /** Who a verified ID is. */
+  /** The principal for an authenticated ID. */
   public Principal principal(SpiffeId id) {
     return Principal.of(trustRoots, id);
   }
 
   /**
-   * Judges one access.
+   * Authorizes an access.
    *
-   * @param view taken before: rights are those in force there or later, and the caller binds what follows to it
+   * @param view taken beforehand; the decision uses its permissions or later ones, and the caller binds its work to it
    */
   public AuthorizationDecision authorize(Access access, LogState view) {
     AuthorizationDecision decision = authorize(access);
     if (!(decision instanceof AuthorizationDecision.Allowed) || !access.operation().needsTenantToServe()) {
       return decision;
     }
-    // Whoever has no right is not told of the tenant's state.
+    // Do not reveal the tenant's state to unauthorized callers.
     return tenant(access, view).map(Tenant::state).filter(state -> state != Tenant.State.ACTIVE)
         .<AuthorizationDecision>map(AuthorizationDecision.Closed::new).orElse(decision);
   }
 
-  /** The tenant whose secrets, policies or keys an access needs; empty where it needs none, or one that does not exist. */
+  /**
+   * The tenant whose secrets, policies or keys the access needs; empty if it needs none or the tenant does not exist.
+   */
   public Optional<Tenant> tenant(Access access, LogState view) {
     return access.operation().needsTenantToServe()
         ? tenants.number(access.tenant()).map(view.tenants()::get)
         : Optional.empty();
   }
 
-  /** Judges the access as if its tenant served. */
+  /** Authorizes the access, ignoring the tenant's state. */
   AuthorizationDecision authorize(Access access) {
     Principal principal = access.principal();
     Operation operation = access.operation();
@@ -120,8 +122,9 @@ public final class Authorizer {
   }
 
   /**
-   * The operation counts as well as the resource: a secret may lie at a path that stands for operations elsewhere. What stands
-   * for operations is the scope's own, unless it names another tenant. A list is asked for as an operation, or judged name by name.
+   * Considers the operation as well as the resource, because a secret's path may equal a path that stands for an
+   * operation. Such a path is within the scope unless it names another tenant. A list is authorized either as an
+   * operation or name by name.
    */
   private static boolean isInside(Scope scope, Operation operation, String resource) {
     boolean entitled = switch (operation.scoped()) {
@@ -142,12 +145,12 @@ public final class Authorizer {
         : new AuthorizationDecision.Denied("outside " + scope, true);
   }
 
-  /** Judges whether the same access, to a secret, is allowed by super rights, whatever lesser ones do. */
+  /** Checks whether the super permission allows this access to a secret, regardless of lesser permissions. */
   public AuthorizationDecision authorizeSuper(Access access) {
     return authorize(access.principal(), access.resource(), Permission.SUPER, policies);
   }
 
-  /** Judges by roles and by {@code inForce} what policies can allow on a secret, or on a path that stands for operations. */
+  /** Authorizes by roles and {@code inForce} a permission on a secret, or on a path that stands for an operation. */
   public AuthorizationDecision authorize(Principal principal, String path, Permission wanted, PolicyLookup inForce) {
     if (principal.has(Role.SUPERUSER)) {
       return operator(path);
@@ -165,7 +168,7 @@ public final class Authorizer {
     Optional<Scope> confined = principal.scope();
     if (confined.isPresent()) {
       Scope scope = confined.get();
-      // The cipher's keys are the whole tenant's.
+      // Cipher keys belong to the whole tenant.
       return cipher && !scope.auditor() && scope.isOfTenant() && !scope.isPart()
           ? byPolicies(principal, path, wanted, inForce)
           : decision(scope, !scope.auditor() && scope.covers(path));
@@ -173,7 +176,7 @@ public final class Authorizer {
     return byPolicies(principal, path, wanted, inForce);
   }
 
-  /** What a superuser may, at the path of a secret or of an operation. */
+  /** The decision for a superuser on the path of a secret or an operation. */
   private AuthorizationDecision operator(String path) {
     return tenants.isClosedToOperators(path)
         ? new AuthorizationDecision.Denied("the tenant is closed to operators, and there is no grant", false)

@@ -2,7 +2,7 @@ package io.spike.nexus.access;
 
 import io.spike.store.proposal.Caller;
 
-/** An access is not allowed. Expected: no stack trace. The message holds no path. */
+/** Thrown when an access is denied. Has no stack trace, and the message contains no path. */
 public final class DeniedException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -13,7 +13,7 @@ public final class DeniedException extends Exception {
   private final boolean invalidToken;
 
   DeniedException(Access access, Caller caller, boolean always, boolean invalidToken) {
-    super(access.operation().word() + " is not allowed to " + access.principal() + ": " + caller.policy(), null, false,
+    super(access.operation().word() + " denied for " + access.principal() + ": " + caller.policy(), null, false,
         false);
     this.access = access;
     this.caller = caller;
@@ -26,17 +26,17 @@ public final class DeniedException extends Exception {
     return invalidToken;
   }
 
-  /** Whether no later view of the log can allow it. */
+  /** Whether the denial holds on every later view of the log. */
   public boolean always() {
     return always;
   }
 
-  /** What was asked. */
+  /** The denied access. */
   public Access access() {
     return access;
   }
 
-  /** Who asked, with the reason of the denial. */
+  /** The caller, with the reason for the denial. */
   public Caller caller() {
     return caller;
   }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a caller may ask for, with all that authorization and the record know of it: the word that audit entries hold, what one
- * must have, what those may do with it who are confined to a {@link Scope}, and its traits.
+ * The operations that a caller can request. Each has its audit name, its required permissions, the roles that may use
+ * it within a {@link Scope}, and its traits.
  */
 public enum Operation {
   /** Write a new version of a secret. */
@@ -29,155 +29,161 @@ public enum Operation {
   SECRET_GET("secret get", policy(Permission.READ), PILOT, ONE_SECRET, AS_OF),
   /** Read the key names of a version, without their values. */
   SECRET_SUBKEYS("secret subkeys", policy(Permission.READ), PILOT, ONE_SECRET),
-  /** Hide versions. */
+  /** Soft-delete versions. */
   SECRET_DELETE("secret delete", policy(Permission.WRITE), PILOT, ONE_SECRET),
-  /** Bring hidden versions back. */
+  /** Restore deleted versions. */
   SECRET_UNDELETE("secret undelete", policy(Permission.WRITE), PILOT, ONE_SECRET),
-  /** Remove the values of versions for good. */
+  /** Permanently remove the values of versions. */
   SECRET_DESTROY("secret destroy", policy(Permission.WRITE), PILOT, ONE_SECRET),
-  /** Learn all paths. */
+  /** List all paths. */
   SECRET_LIST("secret list", policy(Permission.LIST), PILOT, PARTS, AS_OF),
-  /** Learn those paths that one may see: each is judged by itself. */
+  /** List the paths that the caller may see; each is authorized separately. */
   SECRET_NAMES("secret names", RequiredPermissions.NOTHING, AS_OTHERS, AS_OF),
-  /** Read times and numbers of versions. */
+  /** Read version numbers and timestamps. */
   SECRET_METADATA("secret metadata", policy(Permission.READ, Role.AUDITOR), PILOT_AND_AUDITOR, ONE_SECRET, AS_OF),
-  /** Say what holds for a secret besides its versions: labels, limits, how long versions last. */
+  /** Update a secret's metadata: custom metadata, limits and version expiry. */
   SECRET_TERMS("secret terms", policy(Permission.WRITE), PILOT, ONE_SECRET),
-  /** Say the same of all secrets of a tenant. */
+  /** Update the metadata defaults for all secrets of a tenant. */
   TENANT_TERMS("tenant terms", policy(Permission.WRITE), PILOT),
-  /** Take a version of a secret over from another deployment. */
+  /** Import a secret version from another deployment. */
   SECRET_IMPORT("secret import", role(Role.SUPERUSER), NOBODY, VALUES),
   /** Create a policy or replace its text. */
   POLICY_PUT("policy put", policy(Permission.WRITE), PILOT, PARTS),
   /** Read a policy. */
   POLICY_GET("policy get", policy(Permission.READ), PILOT, PARTS, AS_OF),
-  /** End a policy. */
+  /** Delete a policy. */
   POLICY_DELETE("policy delete", policy(Permission.WRITE), PILOT, PARTS),
-  /** Learn when a policy was written and deleted, and by whom. */
+  /** Read when a policy was written and deleted, and by whom. */
   POLICY_HISTORY("policy history", policy(Permission.READ), PILOT, PARTS),
-  /** Learn all policies. */
+  /** List all policies. */
   POLICY_LIST("policy list", policy(Permission.LIST), PILOT, PARTS, AS_OF),
-  /** Ask whether anybody may do anything, and why. */
+  /** Explain whether any identity may perform an action. */
   POLICY_EXPLAIN("policy explain", policy(Permission.READ, Role.AUDITOR), PILOT_AND_AUDITOR, PARTS, AS_OF),
-  /** Ask what about policies is probably not meant; answers tell of secrets' paths. */
+  /** Check policies for likely mistakes. Responses reveal secret paths. */
   POLICY_LINT("policy lint", role(Role.SUPERUSER), PILOT, PARTS),
-  /** Encrypt under the cipher key of one's tenant. */
+  /** Encrypt with the cipher key of the caller's tenant. */
   CIPHER_ENCRYPT("cipher encrypt", policy(Permission.EXECUTE), AS_OTHERS),
-  /** Decrypt what a cipher key of one's tenant encrypted. */
+  /** Decrypt with the cipher keys of the caller's tenant. */
   CIPHER_DECRYPT("cipher decrypt", policy(Permission.EXECUTE), AS_OTHERS),
-  /** Let the cipher of a tenant decrypt what another deployment encrypted. */
+  /** Import another deployment's key into a tenant's cipher, for decryption. */
   CIPHER_KEY_IMPORT("cipher key import", role(Role.SUPERUSER), NOBODY),
   /** Prove that the cluster holds a root key, and so initialize it. */
   BOOTSTRAP_VERIFY("bootstrap verify", role(Role.BOOTSTRAP), NOBODY),
-  /** Have all nodes wipe their keys. */
+  /** Make all nodes wipe their keys. */
   OPERATOR_SEAL("operator seal", role(Role.SUPERUSER), NOBODY),
-  /** Let nodes take the root key from the Keepers again. */
+  /** Let nodes fetch the root key from the Keepers again. */
   OPERATOR_UNSEAL("operator unseal", role(Role.SUPERUSER), NOBODY),
-  /** Have a key replaced by another. */
+  /** Rotate a key. */
   OPERATOR_ROTATE("operator rotate", role(Role.SUPERUSER), NOBODY),
   /** Get all recovery shards, and so the root key. */
   OPERATOR_RECOVER("operator recover", role(Role.RECOVER), NOBODY),
-  /** Give a recovery shard back: each is on record, since a restore may never come about. */
+  /** Submit a recovery shard. Each is audited, because the restore may never complete. */
   OPERATOR_RESTORE("operator restore", role(Role.RESTORE), NOBODY),
   /** Create a tenant. */
   TENANT_CREATE("tenant create", role(Role.SUPERUSER), NOBODY),
-  /** See what is known about a tenant. */
+  /** Read a tenant's details. */
   TENANT_GET("tenant get", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR),
-  /** See all tenants. */
+  /** List all tenants. */
   TENANT_LIST("tenant list", role(Role.SUPERUSER, Role.AUDITOR), NOBODY),
   /** Change limits and labels of a tenant. */
   TENANT_UPDATE("tenant update", role(Role.SUPERUSER), NOBODY),
-  /** Change limits of a part of a tenant, which are for whoever administers more than that. */
+  /** Change the limits of a scope; for administrators of a wider scope. */
   TENANT_PART_UPDATE("tenant part update", role(Role.SUPERUSER), PILOT, PARTS),
-  /** See the limits of parts of a tenant, and what these use. */
+  /** List the limits and usage of a tenant's scopes. */
   TENANT_PART_LIST("tenant part list", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, PARTS),
-  /** Have reads and writes of a tenant refused. */
+  /** Suspend a tenant, rejecting its reads and writes. */
   TENANT_SUSPEND("tenant suspend", role(Role.SUPERUSER), NOBODY),
-  /** Have them served again. */
+  /** Resume a suspended tenant. */
   TENANT_RESUME("tenant resume", role(Role.SUPERUSER), NOBODY),
   /** Close a tenant's values to superusers. */
   TENANT_CLOSE("tenant close", role(Role.SUPERUSER), PILOT),
-  /** Open them again, which its own pilot alone does. */
+  /** Reopen a tenant's values to superusers; only its own pilot can. */
   TENANT_OPEN("tenant open", role(Role.SUPERUSER), PILOT),
-  /** Give superusers the values of a closed tenant for a time, for a reason. */
+  /** Grant superusers temporary access to a closed tenant's values, with a reason. */
   TENANT_BREAK_GLASS("tenant break-glass", role(Role.SUPERUSER), NOBODY),
-  /** See who did that, when and why. */
+  /** List break-glass grants. */
   TENANT_GRANTS("tenant grants", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR),
-  /** Have secrets of a tenant go back to what they were. */
+  /** Restore a tenant's secrets to an earlier state. */
   TENANT_RESTORE("tenant restore", role(Role.SUPERUSER), PILOT, PARTS, VALUES),
-  /** Get a tenant with all its secrets, encrypted for another cluster. */
+  /** Export a tenant with all its secrets, encrypted for another cluster. */
   TENANT_EXPORT("tenant export", role(Role.SUPERUSER), PILOT, VALUES),
-  /** Take over a tenant of another cluster. */
+  /** Import a tenant from another cluster. */
   TENANT_IMPORT("tenant import", role(Role.SUPERUSER), NOBODY),
-  /** Have a node join those that vote, or leave them. */
+  /** Add or remove a voter. */
   MEMBERS_CHANGE("members change", role(Role.SUPERUSER), NOBODY),
-  /** Have another node lead. */
+  /** Transfer leadership to another node. */
   OPERATOR_TRANSFER("operator transfer", role(Role.SUPERUSER), NOBODY),
-  /** Get a backup of everything, which opens nothing by itself. */
+  /** Download a full backup, which cannot be decrypted without the root key. */
   BACKUP_SAVE("backup save", role(Role.SUPERUSER), NOBODY),
-  /** Fill an empty cluster from a backup. */
+  /** Restore a backup into an empty cluster. */
   BACKUP_RESTORE("backup restore", role(Role.RESTORE), NOBODY),
-  /** Have all nodes wipe the keys of a tenant; by its own pilot where its holders can open it again. */
+  /** Make all nodes wipe a tenant's keys. Its own pilot may do this if it has a tenant-held key. */
   TENANT_SEAL("tenant seal", role(Role.SUPERUSER), PILOT),
-  /** Have them opened again. */
+  /** Unseal a tenant. */
   TENANT_UNSEAL("tenant unseal", role(Role.SUPERUSER), NOBODY),
-  /** Have a tenant's keys lie under a key that its holders have in shards. */
+  /** Switch to a tenant-held key, whose shards the key holders keep. */
   TENANT_HOLD_KEY("tenant hold-key", role(Role.SUPERUSER), PILOT),
-  /** Have them lie under the root key alone again. */
+  /** Switch back from a tenant-held key to the root key. */
   TENANT_RETURN_KEY("tenant return-key", role(Role.SUPERUSER), PILOT),
-  /** Give a shard of that key back. */
+  /** Submit a shard of a tenant-held key. */
   TENANT_SHARD("tenant shard", role(Role.SUPERUSER), PILOT),
-  /** End a tenant for good. */
+  /** Permanently erase a tenant. */
   TENANT_ERASE("tenant erase", role(Role.SUPERUSER), NOBODY),
-  /** See nodes and Keepers. */
+  /** Read the status of nodes and Keepers. */
   CLUSTER_READ("cluster read", role(Role.SUPERUSER, Role.AUDITOR), NOBODY, UNRECORDED),
-  /** Get a signed head of the log, or a public key of the cluster: all say nothing of what is in the log. */
+  /** Get a signed tree head or one of the cluster's public keys; neither reveals the log's content. */
   CHECKPOINT_READ("checkpoint read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED),
-  /** Have an entry proven, its names opened, or that the log only grew. */
+  /** Get an inclusion proof, with names decrypted, or a consistency proof. */
   ENTRY_PROVE("entry prove", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, PARTS, UNRECORDED),
-  /** See entries of the log, their names opened. */
+  /** Read log entries, with names decrypted. */
   LOG_READ("log read", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, PARTS, UNRECORDED),
-  /** Ask who did what, who could, and what that means for secrets. */
+  /** Run an audit query. */
   AUDIT_QUERY("audit query", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, AS_OF),
-  /** Get a token for the identity that one has proven to have. */
+  /** Get a token for an authenticated identity. */
   LOGIN("login", RequiredPermissions.NOTHING, AS_OTHERS),
-  /** Have a token that one holds count longer, or no more. */
+  /** Renew or revoke a token that the caller holds. */
   TOKEN_CHANGE("token change", RequiredPermissions.NOTHING, AS_OTHERS),
-  /** Learn what a face offers, and what oneself may do. */
+  /** Read what an API offers, and the caller's own capabilities. */
   OFFER_READ("offer read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED),
-  /** Be told of what changes: each change is judged by itself. */
+  /** Watch for changes; each change is authorized separately. */
   WATCH("watch", RequiredPermissions.NOTHING, AS_OTHERS),
-  /** See one node's state. */
+  /** Read one node's state. */
   HEALTH_READ("health read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED);
 
-  /** Who of those that are confined to a scope may do it inside, whatever policies say. */
+  /** Which scoped roles may perform the operation within their scope, regardless of policies. */
   enum Scoped {
-    /** Neither. */
+    /** No scoped role. */
     NOBODY,
-    /** Its pilot. */
+    /** The scope's pilot. */
     PILOT,
-    /** Its pilot and its auditor. */
+    /** The scope's pilot and auditor. */
     PILOT_AND_AUDITOR,
-    /** Whoever could without a scope. */
+    /** Anyone who could perform it without a scope. */
     AS_OTHERS
   }
 
-  /** What else there is to know. */
+  /** Other properties of an operation. */
   enum Trait {
-    /** Its resource is the path of a secret, whatever that looks like; else it stands for the operation. */
+    /**
+     * The resource is a secret's path, whatever it looks like. Without this trait, the resource stands for the
+     * operation.
+     */
     ONE_SECRET,
     /**
-     * Also for those who are confined to a part of a tenant: its service keeps to {@link Scope#covers} and not to the tenant alone.
-     * Of one secret that follows.
+     * Available to callers scoped to less than a tenant, because its service enforces {@link Scope#covers}. Implied by
+     * {@code ONE_SECRET}.
      */
     PARTS,
-    /** It can be asked for as of an earlier moment. */
+    /** Can be requested as of an earlier time. */
     AS_OF,
-    /** It is for superusers, and gives or changes values: where its resource is in a tenant that is closed to them, with a grant alone. */
+    /**
+     * A superuser operation that reads or changes values. In a tenant closed to superusers, it needs a break-glass
+     * grant.
+     */
     VALUES,
     /**
-     * Answers say nothing of what the store holds, so the log tells of those alone that were
-     * {@linkplain io.spike.nexus.call.Call#opensNames() said to open names}.
+     * Responses reveal no stored data, so they get an access record only if they {@linkplain
+     * io.spike.nexus.call.Call#opensNames() decrypted names}.
      */
     UNRECORDED
   }
@@ -203,7 +209,10 @@ public enum Operation {
     this.ofValues = all.contains(VALUES);
   }
 
-  /** What a policy must permit for the operation of this word; empty where no policy can allow it, or none has the word. */
+  /**
+   * The permission that a policy must grant for the operation with this audit name; empty if no policy can allow it or
+   * the name is unknown.
+   */
   public static Optional<Permission> permission(String word) {
     return named(word).map(operation -> operation.needs.permission());
   }
@@ -221,17 +230,17 @@ public enum Operation {
     return scoped;
   }
 
-  /** Whether it is refused to whoever may do it while its tenant does not serve: administering and auditing go on. */
+  /** Whether it is rejected while the tenant is not serving. Administration and auditing are not. */
   boolean needsTenantToServe() {
     return needs.permission() != null;
   }
 
-  /** Whether it is of the everyday work that tenants take turns in. Operating and auditing wait for no tenant. */
+  /** Whether it is routine work that goes through the fair queue. Operator and audit requests bypass the queue. */
   public boolean takesTurns() {
     return needs.permission() != null || this == SECRET_NAMES;
   }
 
-  /** Whether an overloaded node may drop the response and have the client retry: it is everyday work that changes nothing. */
+  /** Whether an overloaded node may drop the response and let the client retry: it is routine, read-only work. */
   public boolean maySkipResponse() {
     return takesTurns() && needs.permission() != Permission.WRITE;
   }
@@ -245,22 +254,22 @@ public enum Operation {
     return ofValues;
   }
 
-  /** Whether who is confined to a part of a tenant may ask for it, as far as the scope's pilot or auditor may. */
+  /** Whether the pilot or auditor of a scope smaller than a tenant may request it. */
   boolean isOfParts() {
     return ofParts;
   }
 
-  /** Whether it can be asked for as of an earlier moment. */
+  /** Whether it can be requested as of an earlier time. */
   public boolean asOfAnyTime() {
     return asOf;
   }
 
-  /** Whether the log tells of each answer to who may ask for it. */
+  /** Whether every authorized request gets an access record. */
   public boolean recorded() {
     return recorded;
   }
 
-  /** For audit entries; never changes. */
+  /** The name in audit entries; must never change. */
   public String word() {
     return word;
   }

@@ -6,7 +6,7 @@ import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
 import java.util.Optional;
 
-/** The rights of one request, to be judged on every view that it is answered from or written on. Immutable. */
+/** The permissions of one request, checked on every view that it reads from or writes on. Immutable. */
 public final class Permissions {
 
   private final Authorizer authorizer;
@@ -14,11 +14,7 @@ public final class Permissions {
   private final String address;
   private final String presenter;
 
-  /**
-   * Of one access.
-   *
-   * @param address of the peer, for the record
-   */
+  /** @param address the peer's address, for the audit record */
   public Permissions(Authorizer authorizer, Access access, String address) {
     this(authorizer, access, address, "");
   }
@@ -30,37 +26,43 @@ public final class Permissions {
     this.address = address;
   }
 
-  /** The same, recorded with the identity of the client certificate that presented the caller's token; it grants nothing. */
+  /**
+   * Returns a copy that records the identity of the client certificate that presented the caller's token. This grants
+   * nothing.
+   */
   public Permissions presentedBy(String spiffeId) {
     return new Permissions(authorizer, access, address, spiffeId);
   }
 
-  /** What is asked. */
+  /** The requested access. */
   public Access access() {
     return access;
   }
 
-  /** The caller as the record will have it, when {@code view} allows the access. */
+  /** Authorizes the access on {@code view} and returns the caller for the audit record. */
   public Caller on(LogState view) throws DeniedException, TenantClosedException {
     return caller(authorizer.authorize(access, view));
   }
 
-  /** The caller as the record will have it, for an access that only the tenant's state prevents. */
+  /** The caller for the audit record, for an access that only the tenant's state prevents. */
   public Caller ignoringTenantState() throws DeniedException, TenantClosedException {
     return caller(authorizer.authorize(access));
   }
 
-  /** Throws where super rights do not allow the access as well. */
+  /** Throws unless the super permission also allows the access. */
   public void requireSuper() throws DeniedException, TenantClosedException {
     caller(authorizer.authorizeSuper(access));
   }
 
-  /** Whether {@code state} allows the caller {@code other} as well, on {@code resource}: for what an answer may tell besides. */
+  /**
+   * Whether {@code state} also allows the caller {@code other} on {@code resource}; decides what else a response may
+   * include.
+   */
   public boolean allow(Operation other, String resource, LogState state) {
     return allowing(other, resource, state).isPresent();
   }
 
-  /** The role or policy by which {@code state} allows the caller {@code other} as well; empty where none does. */
+  /** The role or policy by which {@code state} also allows the caller {@code other}, if any. */
   public Optional<String> allowing(Operation other, String resource, LogState state) {
     return authorizer.authorize(new Access(access.principal(), other, resource),
         state) instanceof AuthorizationDecision.Allowed(String rule)
@@ -68,13 +70,13 @@ public final class Permissions {
             : Optional.empty();
   }
 
-  /** The same, also where the tenant does not serve now: whether the caller may be told that. */
+  /** Like {@code allow}, but ignores the tenant's state; decides whether that state may be revealed to the caller. */
   public boolean wouldAllow(Operation other, String resource, LogState state) {
     return !(authorizer.authorize(new Access(access.principal(), other, resource),
         state) instanceof AuthorizationDecision.Denied);
   }
 
-  /** Throws where the caller is confined to a scope that a secret at {@code path} is not in. */
+  /** Throws if the secret at {@code path} is outside the caller's scope. */
   public void requireWithin(String path) throws DeniedException, TenantClosedException {
     Optional<Scope> outside = access.principal().scope().filter(scope -> !scope.covers(path));
     if (outside.isPresent()) {
@@ -82,14 +84,18 @@ public final class Permissions {
     }
   }
 
-  /** Throws {@link IllegalStateException} where another secret was judged than is asked for: a fault of a face. */
+  /**
+   * Throws {@link IllegalStateException} if a different secret was authorized than the one requested, which is a bug in
+   * an API.
+   */
   public void requireAuthorized(TenantPath secret) {
     if (!access.resource().equals(secret.full())) {
-      throw new IllegalStateException(access.operation().word() + " was judged by another path than it asks for");
+      throw new IllegalStateException(
+          access.operation().word() + " was authorized for a different path than the one requested");
     }
   }
 
-  /** Throws, because of {@code rule}: what is asked for is not the caller's after all. */
+  /** Denies the access because of {@code rule}, after the initial authorization passed. */
   public void deny(String rule) throws DeniedException, TenantClosedException {
     caller(new AuthorizationDecision.Denied(rule, true));
   }

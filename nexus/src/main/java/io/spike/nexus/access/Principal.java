@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who calls, as all of a request sees it: worked out once, from the SPIFFE ID and the trust roots alone. A caller has no other
- * say in it, so that no request can reach what is another tenant's. Immutable.
+ * The authenticated caller. Derived once per request from only the SPIFFE ID and the trust roots, so nothing in a
+ * request can select another tenant. Immutable.
  */
 public final class Principal {
 
@@ -28,14 +28,17 @@ public final class Principal {
     this.tenant = tenant;
   }
 
-  /** Who {@code id} is below these trust roots. */
+  /** Resolves {@code id} against these trust roots. */
   public static Principal of(Roles trustRoots, SpiffeId id) {
     @Nullable
     Scope scope = trustRoots.belowScopes(id).map(Scope::of).orElse(null);
     return new Principal(id, trustRoots.of(id), scope, scope == null ? named(id.path()) : scope.tenant());
   }
 
-  /** The tenant that a path names at its beginning: {@code /tenant/<t>/...}, or a pilot's of whatever trust root. */
+  /**
+   * The tenant named at the start of an ID's path: {@code /tenant/<t>/...}, or that of a scoped pilot under any trust
+   * root.
+   */
   private static String named(String path) {
     int start = path.startsWith(WORKLOADS) ? WORKLOADS.length() : path.startsWith(PILOTS) ? PILOTS.length() : 0;
     int end = path.indexOf('/', start);
@@ -47,25 +50,25 @@ public final class Principal {
     return roles.contains(role);
   }
 
-  /** What it is confined to: nothing else may be in its answers, and what it writes belongs there. Empty for most. */
+  /** The scope that limits everything the caller reads and writes. Empty for most callers. */
   public Optional<Scope> scope() {
     return Optional.ofNullable(scope);
   }
 
-  /** Whether policies alone say which secrets it may know of: no role and no scope lets it see any, or keeps it from all. */
+  /** Whether only policies determine which secrets it may see: no role or scope shows it any or hides them all. */
   public boolean isAuthorizedByPolicies() {
     return scope == null && !has(Role.SUPERUSER) && !has(Role.AUDITOR) && !has(Role.LITE);
   }
 
   /**
-   * Name of the tenant that it is of, whose cipher keys it uses: that of its scope, or which its ID names at the beginning of
-   * its path. Empty for the system tenant; perhaps one that does not exist.
+   * The name of the caller's tenant, whose cipher keys it uses: that of its scope, or the one at the start of its ID's
+   * path. Empty for the system tenant. The tenant may not exist.
    */
   public String tenant() {
     return tenant;
   }
 
-  /** The SPIFFE ID, as policies match it and the log has it. */
+  /** The SPIFFE ID, as policies match it and the log records it. */
   @Override
   public String toString() {
     return id;

@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one must have for an operation: one of some roles, or a policy that permits it. Nothing of both: anybody may.
+ * What an operation requires: one of several roles, or a policy permission. If it has neither, any caller is allowed.
  *
- * @param permission that a policy must give on the resource; null where no policy can. Superusers have all of them
- * @param roles that need no policy
+ * @param permission what a policy must grant on the resource; null if no policy can. Superusers have every permission
+ * @param roles roles that need no policy
  */
 record RequiredPermissions(@Nullable Permission permission, List<Role> roles) {
 

@@ -3,12 +3,12 @@ package io.spike.nexus.access;
 import io.spike.store.tenant.TenantPath;
 
 /**
- * What a scoped pilot administers, or a scoped auditor sees: all below one place in the name space of secrets, by whole segments. A
- * scope below a tenant is a part of that one and has nothing that the tenant's has not.
+ * What a scoped pilot administers or a scoped auditor sees: all secrets under one path prefix, matched by whole
+ * segments. A scope within a tenant never allows more than the tenant's scope.
  *
- * @param path such as {@code tenants/acme} or {@code tenants/acme/team-a}; empty where an ID names no tenant, or a role that does not
- *     exist, and then there is nothing in it
- * @param auditor whether it sees and does not administer
+ * @param path such as {@code tenants/acme} or {@code tenants/acme/team-a}; empty, covering nothing, if the ID names no
+ *     tenant or an unknown role
+ * @param auditor whether the scope is for auditing rather than administration
  */
 public record Scope(String path, boolean auditor) {
 
@@ -17,7 +17,7 @@ public record Scope(String path, boolean auditor) {
   private static final String AUDITOR = "role/auditor";
   private static final String ROLE = "/role/";
 
-  /** The scope that an ID names by {@code rest}, what it has below {@link io.spike.identity.Roles#SCOPES}. */
+  /** Parses {@code rest}, the part of an ID's path after {@link io.spike.identity.Roles#SCOPES}. */
   static Scope of(String rest) {
     int role = (rest + "/").indexOf(ROLE);
     if (rest.isEmpty()) {
@@ -31,7 +31,7 @@ public record Scope(String path, boolean auditor) {
         : NOTHING;
   }
 
-  /** Name of the tenant that it is, or lies in; perhaps of none that can exist, empty for a scope of nothing. */
+  /** The name of the scope's tenant, which may be invalid; empty for an empty scope. */
   public String tenant() {
     if (path.isEmpty()) {
       return "";
@@ -40,32 +40,32 @@ public record Scope(String path, boolean auditor) {
     return path.substring(TENANTS.length(), end < 0 ? path.length() : end);
   }
 
-  /** What the paths of its secrets begin with. */
+  /** The path prefix of its secrets. */
   public String root() {
     return path + "/";
   }
 
-  /** The same inside its tenant: empty for a whole tenant. */
+  /** The prefix relative to the tenant; empty for a whole tenant. */
   public String inner() {
     return isPart() ? root().substring(TENANTS.length() + tenant().length() + 1) : "";
   }
 
-  /** Whether it is less than a tenant. */
+  /** Whether it is smaller than a tenant. */
   public boolean isPart() {
     return path.length() > TENANTS.length() + tenant().length();
   }
 
-  /** Whether it is of a tenant that can exist, or of a part of one. */
+  /** Whether its tenant name is valid. */
   boolean isOfTenant() {
     return TenantPath.NAME.matcher(tenant()).matches();
   }
 
-  /** Whether a secret at {@code secret}, a path as sent, is its. */
+  /** Whether it contains {@code secret}, a path as sent. */
   public boolean covers(String secret) {
     return isOfTenant() && secret.startsWith(root()) && secret.length() > TENANTS.length() + tenant().length() + 1;
   }
 
-  /** As the audit trail has it. */
+  /** The form used in the audit trail. */
   @Override
   public String toString() {
     return path.isEmpty() ? "scope of nothing" : "scope " + path + (auditor ? "/" + AUDITOR : "");

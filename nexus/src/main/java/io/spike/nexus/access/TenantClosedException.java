@@ -2,7 +2,7 @@ package io.spike.nexus.access;
 
 import io.spike.store.tenant.Tenant;
 
-/** The access would be allowed, but the tenant does not serve. Expected: no stack trace. */
+/** Thrown when an access would be allowed but the tenant is not serving. Has no stack trace. */
 public final class TenantClosedException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -14,21 +14,21 @@ public final class TenantClosedException extends Exception {
     this.state = state;
   }
 
-  /** Throws unless a tenant of this state has its keys: for those that administer it while it is suspended. */
+  /** Throws unless a tenant in this state has its keys; for administering a suspended tenant. */
   public static void requireKeys(Tenant.State state) throws TenantClosedException {
     if (state == Tenant.State.SEALED || state == Tenant.State.ERASED) {
       throw new TenantClosedException(state);
     }
   }
 
-  /** Throws unless a tenant of this state serves. */
+  /** Throws unless a tenant in this state serves requests. */
   public static void requireServing(Tenant.State state) throws TenantClosedException {
     if (state != Tenant.State.ACTIVE) {
       throw new TenantClosedException(state);
     }
   }
 
-  /** Why it does not. */
+  /** The state that prevents the access. */
   public Tenant.State state() {
     return state;
   }

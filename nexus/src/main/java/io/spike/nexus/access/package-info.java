@@ -1,4 +1,4 @@
-/** Who may do what. */
+/** Authorization: principals, operations, scopes and decisions. */
 @NullMarked
 package io.spike.nexus.access;
 

@@ -1,4 +1,4 @@
-/** The forms in which the services are offered over HTTP, one package each: they read requests and render answers. */
+/** The HTTP APIs, one per package. They parse requests and render responses. */
 @NullMarked
 package io.spike.nexus.api;
 

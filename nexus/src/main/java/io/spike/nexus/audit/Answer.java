@@ -5,17 +5,18 @@ import io.spike.store.proposal.Caller;
 import java.time.Instant;
 
 /**
- * What a caller who had the right is about to be told.
+ * A response that is about to be sent to an authorized caller.
  *
- * @param rights what it asked for
- * @param caller as the record will have it, with the rule that allowed it
- * @param subject what it was about
- * @param request its id
- * @param time when it came
- * @param outcome stable code of what went wrong; empty when it was done
- * @param version of the secret whose values it holds, 0 for none
- * @param giver name of the tenant by whose policy it tells names; empty for the system tenant, and where it tells none
- * @param deadline when the caller will have gone
+ * @param permissions what was requested
+ * @param caller the caller as audited, with the rule that allowed it
+ * @param subject what the request was about
+ * @param request the request ID
+ * @param time when the request arrived
+ * @param outcome the stable error code; empty on success
+ * @param version the secret version whose values it contains; 0 for none
+ * @param giver the tenant whose policy allowed the names it lists; empty for the system tenant or if it lists none
+ * @param deadline the request's deadline
  */
-public record Answer(Permissions rights, Caller caller, String subject, String request, Instant time, String outcome,
+public record Answer(Permissions permissions, Caller caller, String subject, String request, Instant time,
+    String outcome,
     long version, String giver, Instant deadline) {}

@@ -7,13 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one place where decisions become records.
+ * Turns authorization decisions into audit records.
  *
- * <p>An allowed write needs no record of its own: its entry names the caller and the rule. A denial is an entry by
- * itself, committed before the caller is answered; see {@link Denials} for what holds a flood of them back, and for
- * those of a node without keys. An answer that changes nothing is kept on this node's disk before it goes out, and is in the
- * log a moment later, where its operation is {@linkplain io.spike.nexus.access.Operation#recorded() recorded}. The
- * operational log never gets a path.
+ * <p>An allowed write needs no separate record, because its entry names the caller and the rule. A denial is its own
+ * entry, committed before the response; see {@link Denials} for flood control and sealed nodes. A read of a {@linkplain
+ * io.spike.nexus.access.Operation#recorded() recorded} operation is journaled to this node's disk before the response
+ * is sent, and reaches the log shortly afterwards. Paths never appear in the operational log.
  */
 public final class Audit {
 
@@ -25,18 +24,20 @@ public final class Audit {
   /** Where denials are recorded. */
   @FunctionalInterface
   public interface Ledger {
-    /** Returns once the denial is on record or counted; throws when it cannot be. */
+    /** Returns once the denial is recorded or counted; throws if it cannot be. */
     void of(DeniedException denial, String request, Instant deadline) throws Exception;
   }
 
-  /** Where answers are recorded. */
+  /** Where access records are kept. */
   @FunctionalInterface
   public interface Responses {
-    /** Returns once it is on this node's disk, or there is no cluster yet that could keep it; throws when it cannot be. */
+    /**
+     * Returns once the record is on this node's disk, or at once if the cluster is not initialized; throws if it cannot
+     * be stored.
+     */
     void keep(Answer answer) throws Exception;
   }
 
-  /** Records denials and answers there. */
   public Audit(Ledger denials, Responses answers) {
     this.denials = denials;
     this.answers = answers;
@@ -48,17 +49,20 @@ public final class Audit {
   }
 
   /**
-   * An access was denied. Returns once that is on record or counted; throws when it cannot be, and then the caller must
-   * not be told that it was.
+   * Records a denial. Returns once it is recorded or counted. If this throws, the denial must not be reported to the
+   * caller.
    *
-   * @param request id of what was denied
+   * @param request the ID of the denied request
    */
   public void denied(DeniedException denial, String request, Instant deadline) throws Exception {
     LOG.debug("{}", denial.getMessage());
     denials.of(denial, request, deadline);
   }
 
-  /** Returns once the answer is sure to come into the log, if there is one; throws when it cannot, and then it must not be given. */
+  /**
+   * Returns once the access record is certain to reach the log, if there is one. If this throws, the response must not
+   * be sent.
+   */
   public void answered(Answer answer) throws Exception {
     answers.keep(answer);
   }

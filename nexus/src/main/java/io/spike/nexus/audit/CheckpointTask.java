@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * While this node leads and is unsealed: has the head of the log signed and recorded, at most once a second and only when
- * something new is in it. Runs from construction to {@link #close()}.
+ * On an unsealed leader, signs and records the log's tree head, at most once a second and only if the log has grown.
+ * Runs from construction to {@link #close()}.
  */
 public final class CheckpointTask implements AutoCloseable {
 
@@ -38,7 +38,7 @@ public final class CheckpointTask implements AutoCloseable {
   private final RunningTask running;
 
   /**
-   * Starts at once.
+   * Starts immediately.
    *
    * @param self this node's SPIFFE ID
    */
@@ -73,10 +73,10 @@ public final class CheckpointTask implements AutoCloseable {
     Instant deadline = Instant.now().plus(RECORD);
     switch (Outcome.decode(Await.on(raft.submit(store.control().checkpoint(self), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
-        LOG.debug("the log is signed, position {}.{}", accepted.clusterEpoch(), accepted.sequence());
+        LOG.debug("signed a checkpoint at position {}.{}", accepted.clusterEpoch(), accepted.sequence());
         Await.on(store.await(accepted.sequence()), deadline);
       }
-      case Outcome.Refused refused -> LOG.debug("a checkpoint was not taken: {}", refused.refusal());
+      case Outcome.Refused refused -> LOG.debug("checkpoint rejected: {}", refused.refusal());
     }
   }
 

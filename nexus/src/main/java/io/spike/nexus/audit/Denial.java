@@ -11,14 +11,13 @@ import java.util.regex.Pattern;
 /**
  * One denial, several identical ones, or an {@linkplain #overflow overflow record} that only counts.
  *
- * @param request an id of its own, so that it is recorded once however often that is tried; behind it, that of the
- *     request that was denied
- * @param caller who, with the reason
- * @param operation what was requested; {@link #OVERFLOW} where that is not recorded
- * @param resource what it was about, as sent
- * @param count how many
- * @param first when the first was, nanoseconds since 1970
- * @param last when the last was
+ * @param request a unique ID that makes recording idempotent, followed by the ID of the denied request
+ * @param caller the caller, with the reason
+ * @param operation what was requested; {@link #OVERFLOW} if that is not recorded
+ * @param resource the resource as sent
+ * @param count the number of denials
+ * @param first the time of the first, nanoseconds since 1970
+ * @param last the time of the last
  */
 record Denial(String request, Caller caller, String operation, String resource, int count, long first, long last) {
 
@@ -33,7 +32,7 @@ record Denial(String request, Caller caller, String operation, String resource, 
     return new Denial(newRequest() + " " + denied, caller, operation, resource, 1, at, at);
   }
 
-  /** Id of the request that was denied, of several the last one's; empty where it is not known. */
+  /** The ID of the denied request, or of the last of several; empty if unknown. */
   String denied() {
     return request.substring(Math.min(request.length(), 2 * REQUEST_BYTES + 1));
   }
@@ -69,7 +68,7 @@ record Denial(String request, Caller caller, String operation, String resource, 
     return new Denial(isOverflow() ? request : newRequest() + " ", actor, OVERFLOW, root, count, first, last);
   }
 
-  /** Both, which have the same {@link #key}, as one under a new ID. */
+  /** Merges two denials with the same {@link #key} under a new ID. */
   Denial and(Denial other) {
     Denial newest = other.last >= last ? other : this;
     return new Denial(newRequest() + " " + newest.denied(), caller, operation, resource,

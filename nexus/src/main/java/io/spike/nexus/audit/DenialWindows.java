@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts each caller's denials in the current second and aggregates those above the limit. Only identical denials are aggregated under
- * their names; past the limits below, denials go into overflow records, which name nothing that does not hold for all that they count.
- * Thread-safe, bounded.
+ * Counts each caller's denials in the current second and aggregates those above the limit. Only identical denials are
+ * aggregated with their details. Beyond the limits below, denials go into overflow records, which keep only the fields
+ * that all their denials share. Thread-safe, bounded.
  */
 final class DenialWindows {
 
-  /** How many of a caller's denials in a second are recorded one by one. */
+  /** How many denials per caller and second are recorded individually. */
   static final int SINGLE = 10;
-  /** How many callers are kept apart; {@link Overflows#ANY_CALLER} names the number. */
+  /** How many callers are tracked separately; {@link Overflows#ANY_CALLER} quotes this number. */
   static final int MAX_CALLERS = 1000;
   /** Distinct aggregates of one caller between two flushes. */
   static final int MAX_AGGREGATES = 20;
@@ -60,7 +60,7 @@ final class DenialWindows {
     this.others = new Caller(self, Overflows.ANY_CALLER, "");
   }
 
-  /** Whether this denial is to be recorded by itself; counted otherwise. */
+  /** Returns true if the denial must be recorded individually; otherwise aggregates it. */
   synchronized boolean admit(Denial denial) {
     Window window = window(denial);
     if (window != null) {
@@ -121,12 +121,12 @@ final class DenialWindows {
     folds.merge(denial.key(), denial, Denial::and);
   }
 
-  /** All folds so far, which go on. */
+  /** The aggregates so far, without resetting them. */
   synchronized List<Denial> folds() {
     return windows.values().stream().flatMap(Window::folds).toList();
   }
 
-  /** All folds so far, which start anew; forgets callers without any in the last second. */
+  /** Returns and resets the aggregates; forgets callers with no denial in the last second. */
   synchronized List<Denial> takeFolds(long now) {
     List<Denial> folds = folds();
     windows.values().removeIf(window -> window.folds().findAny().isEmpty() && now - window.begin >= SECOND);
@@ -139,7 +139,7 @@ final class DenialWindows {
     return folds;
   }
 
-  /** Has all folds written; one for which {@code written} says no, and those after it, are kept for the next time. */
+  /** Writes all aggregates. Once {@code written} returns false, that one and the rest are kept for the next flush. */
   void flush(long now, Predicate<Denial> written) {
     boolean goesOn = true;
     for (Denial fold : takeFolds(now)) {
@@ -150,7 +150,7 @@ final class DenialWindows {
     }
   }
 
-  /** Keeps what could not be written, a fold or a single one, for the next folds. */
+  /** Keeps an aggregate or single denial that could not be written, for the next flush. */
   synchronized void putBack(Denial unwritten) {
     fold(unwritten);
   }

@@ -24,11 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes denials into the log: each of the first ten of a caller in a second before that caller is answered, the others
- * aggregated by {@link DenialWindows} into a bounded number of entries per caller and second, so that no identity can fill the log. Thread-safe.
+ * Writes denials to the log. A caller's first ten in a second are each committed before the response. {@link
+ * DenialWindows} aggregates the rest into a bounded number of entries per caller and second, so that no identity can
+ * flood the log. Thread-safe.
  *
- * <p>While there is no key to encrypt them with, all are aggregated, within the same bounds, and written once there is.
- * Until then they are on this node's disk, a second after they were counted.
+ * <p>While there is no key to encrypt them, all denials are aggregated within the same bounds, saved to this node's
+ * disk within a second, and written to the log once there is a key.
  */
 public final class Denials implements Audit.Ledger, AutoCloseable {
 
@@ -49,11 +50,11 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * Starts to write the folded ones.
+   * Starts flushing aggregates.
    *
-   * @param node this node's name, which the entries carry
-   * @param self its SPIFFE ID: the actor of folds over more callers than are kept apart
-   * @param directory where they wait for keys
+   * @param node this node's name, recorded in the entries
+   * @param self its SPIFFE ID, the actor of aggregates for callers beyond the tracking limit
+   * @param directory where denials are kept while there is no key
    */
   public Denials(EventStore store, Writer writer, InstantSource clock, String node, String self, Path directory)
       throws IOException {
@@ -66,7 +67,7 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     this.folding = PeriodicTask.every("denials", FOLD_EVERY, this::fold).start();
   }
 
-  /** Returns once the denial is on record, or counted: see above. */
+  /** Returns once the denial is recorded or aggregated. */
   @Override
   public void of(DeniedException denial, String request, Instant deadline) throws Exception {
     long now = Clocks.nanos(clock);
@@ -92,12 +93,14 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     return refusal instanceof Refusal.ClusterSealed || refusal instanceof Refusal.NotReady;
   }
 
-  /** It may have to be held for long. */
+  /** Truncates the resource, which may stay in memory for a long time. */
   private static String cut(String resource) {
     return resource.length() > MAX_PATH ? resource.substring(0, MAX_PATH) : resource;
   }
 
-  /** Where the keys of the resource's tenant are not open, the system tenant's trail has it: it must not wait, nor those behind it. */
+  /**
+   * If the resource's tenant is sealed, records the denial in the system tenant so that it does not block later ones.
+   */
   private void commit(Denial denial, Instant deadline) throws Exception {
     Place place = place(denial);
     try {
@@ -121,7 +124,7 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
 
   private record Place(int tenant, String path) {}
 
-  /** The tenant whose trail it belongs in; the system tenant where the resource names none that exists. */
+  /** The tenant whose audit trail gets the denial; the system tenant if the resource names no existing tenant. */
   private Place place(Denial denial) {
     String root = denial.tenantRoot();
     // The lookup also fails fast on a node without keys; an uninitialized one would otherwise wait for a feature level.
@@ -147,7 +150,7 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     }
   }
 
-  /** What the disk has must be what is tried next: after a crash it is known by its ids. */
+  /** The file must match what is tried next, because after a crash denials are deduplicated by their IDs. */
   private void forgetRecorded() {
     if (kept.any()) {
       keep();
@@ -158,9 +161,9 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     try {
       kept.keep(windows.folds());
     } catch (SealedException e) {
-      LOG.debug("there is no cluster yet that could tell of denials", e);
+      LOG.debug("cannot save pending denials: the cluster is not initialized", e);
     } catch (IOException | RuntimeException e) {
-      LOG.error("denials are in memory alone: {}", e.getMessage());
+      LOG.error("cannot save pending denials to disk; they are only in memory: {}", e.getMessage());
     }
   }
 
@@ -168,9 +171,9 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     try {
       kept.bringLeft(denial -> written(denial, FOLD_DEADLINE));
     } catch (SealedException e) {
-      LOG.debug("denials of an earlier start wait for keys", e);
+      LOG.debug("denials from a previous run will be recorded after unsealing", e);
     } catch (IOException | RuntimeException e) {
-      LOG.error("denials of an earlier start are not on record: {}", e.getMessage());
+      LOG.error("cannot record denials from a previous run: {}", e.getMessage());
     }
   }
 
@@ -182,18 +185,18 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
       if (takesNoneYet(e.refusal())) {
         return false;
       }
-      // It will never be taken, and those behind it wait.
-      LOG.error("{} denials of {} will be missing in the log: {}", folded.count(), folded.caller().spiffeId(),
+      // It can never succeed, and would block later denials.
+      LOG.error("{} denials for {} will be missing from the audit log: {}", folded.count(), folded.caller().spiffeId(),
           e.getMessage());
       return true;
     } catch (Exception e) {
-      LOG.warn("{} denials of {} are not yet on record: {}", folded.count(), folded.caller().spiffeId(),
+      LOG.warn("{} denials for {} are not recorded yet: {}", folded.count(), folded.caller().spiffeId(),
           e.getMessage());
       return false;
     }
   }
 
-  /** Writes what is folded, if that can be done quickly, and leaves the rest to the next start. */
+  /** Writes pending aggregates if that is quick, and leaves the rest for the next start. */
   @Override
   public void close() {
     closed = true;

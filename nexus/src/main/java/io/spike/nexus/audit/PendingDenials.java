@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Denials that wait for this node's keys, on its disk, encrypted so that it can read them once it has those again: one file for
- * each start of the node, written anew with each change. One thread's.
+ * Denials kept on disk while this node is sealed, encrypted so that it can read them after unsealing. There is one file
+ * per node start, rewritten on each change. Not thread-safe.
  */
 final class PendingDenials {
 
@@ -35,7 +35,7 @@ final class PendingDenials {
   private final Deque<Path> left = new ArrayDeque<>();
   private List<Denial> kept = List.of();
 
-  /** In {@code directory}, which is made if need be. */
+  /** Uses {@code directory}, creating it if needed. */
   PendingDenials(Path directory, Accesses accesses) throws IOException {
     this.accesses = accesses;
     this.own = directory.resolve(UUID.randomUUID() + SUFFIX);
@@ -45,19 +45,19 @@ final class PendingDenials {
         if (file.toString().endsWith(SUFFIX)) {
           left.add(file);
         } else {
-          // Half written when its process ended; what it was to replace is there.
+          // A partial write from a crashed process; the file it was to replace still exists.
           Files.delete(file);
         }
       }
     }
   }
 
-  /** Whether any of this start are on disk. */
+  /** Whether any denials from this run are on disk. */
   boolean any() {
     return !kept.isEmpty();
   }
 
-  /** Has the disk hold these, and no others of this start. */
+  /** Replaces this run's denials on disk. */
   void keep(List<Denial> denials) throws IOException {
     if (denials.equals(kept)) {
       return;
@@ -71,7 +71,7 @@ final class PendingDenials {
   }
 
   /**
-   * Has those of earlier starts recorded; from the first one on for which {@code recorded} says no, they stay for the next
+   * Records the denials of earlier runs. Once {@code recorded} returns false, that one and the rest are kept for next
    * time. The store must be unsealed.
    */
   void bringLeft(Predicate<Denial> recorded) throws IOException {
@@ -101,7 +101,7 @@ final class PendingDenials {
     try {
       return decoded(accesses.decryptBySealTimeKey(Files.readAllBytes(file)));
     } catch (UnopenableException e) {
-      LOG.error("the denials in {} are missing in the log: {}", file, e.getMessage());
+      LOG.error("the denials in {} are missing from the audit log: {}", file, e.getMessage());
       return List.of();
     }
   }

@@ -1,4 +1,4 @@
-/** What becomes a record, and how a flood of denials is held back. */
+/** Audit records, and flood control for denials. */
 @NullMarked
 package io.spike.nexus.audit;
 

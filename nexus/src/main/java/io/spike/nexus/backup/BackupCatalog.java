@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The backups of one cluster at their target, named by time and position. One counts once an empty mark lies beside it, which
- * says that it is proven. Of those that are not, the last alone stays, for whoever wants to know what is wrong with it. Clocks may have been
- * wrong: positions say which one is newer.
+ * One cluster's backups at their target, named by time and position. A backup is valid once an empty marker file next
+ * to it shows that it was verified. Only the latest unverified backup is kept, for diagnosis. Backups are ordered by
+ * position, because clocks may have been wrong.
  *
- * @param prefix what all their names begin with
- * @param keep how many proven ones stay
+ * @param prefix the prefix of all their names
+ * @param keep how many verified backups to keep
  */
 record BackupCatalog(BackupTarget target, String prefix, int keep) {
 
@@ -31,15 +31,15 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
       .comparingLong((Named backup) -> backup.position.clusterEpoch())
       .thenComparingLong(backup -> backup.position.sequence());
 
-  /** Reads back what the target has. */
+  /** Verifies a backup read back from the target. */
   @FunctionalInterface
   interface Proof {
 
-    /** Closes {@code kept}; throws with one clause where it is no good backup. */
+    /** Closes {@code kept}; throws if it is not a valid backup. */
     void prove(InputStream kept) throws IOException;
   }
 
-  /** The proven backups that are not dated after {@code now}. */
+  /** The verified backups that are not dated after {@code now}. */
   ProvenBackups list(Instant now) throws IOException, InterruptedException {
     return new ProvenBackups(proven(target.list(prefix)).stream()
         .flatMap(name -> time(name).map(time -> new ProvenBackups.Entry(time, position(name))).stream())
@@ -47,10 +47,10 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
   }
 
   /**
-   * Brings one to the target and proves it there; only then older ones may go.
+   * Uploads a backup and verifies it at the target; only then are older ones deleted.
    *
    * @param mark an empty file
-   * @return its name
+   * @return the backup's name
    */
   String add(Instant time, LogPosition position, Path file, Path mark, Proof proof)
       throws IOException, InterruptedException {
@@ -60,14 +60,14 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
     List<String> unproven = all.stream()
         .filter(other -> !other.equals(name) && !proven.contains(other) && !proven.contains(withoutMark(other)))
         .toList();
-    // The new one may need their room. Where nothing is proven, the last whole try is all there is until the new one has come.
+    // Free space for the new backup. If none is verified, keep the last complete attempt until the new one is uploaded.
     Predicate<String> waits = other -> proven.isEmpty() && other.endsWith(SUFFIX);
     delete(unproven.stream().filter(waits.negate()).toList());
     target.put(name, file);
     delete(unproven.stream().filter(waits).toList());
     proof.prove(target.get(name));
     target.put(name + PROVEN, mark);
-    // Where nothing was written in between, another has the same position: the new one stays whatever that one's date is.
+    // Without writes in between, another backup has the same position. Keep the new one regardless of that one's date.
     List<String> others = proven(target.list(prefix)).stream().filter(other -> !other.equals(name)).toList();
     for (String old : others.stream().skip(keep - 1L).toList()) {
       delete(List.of(old, old + PROVEN));
@@ -82,7 +82,7 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
     }
   }
 
-  /** Newest first. A mark alone is no backup: another node may have removed what it belongs to. */
+  /** Newest first. Ignores a marker whose backup another node has deleted. */
   private List<String> proven(List<String> all) {
     return all.stream().filter(name -> all.contains(name + PROVEN)).map(name -> new Named(name, position(name)))
         .sorted(BY_POSITION.thenComparing(Named::name).reversed()).map(Named::name).toList();
@@ -94,7 +94,7 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
 
   private record Named(String name, LogPosition position) {}
 
-  /** Zero for a name that nobody of ours gave. */
+  /** Zero for a name that is not in our format. */
   private LogPosition position(String name) {
     try {
       return LogPosition.parse(name.substring(name.indexOf('-', prefix.length()) + 1).replace(SUFFIX, ""));

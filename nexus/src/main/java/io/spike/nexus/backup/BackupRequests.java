@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What operators ask for: a backup of now, and that an empty cluster takes one. Thread-safe. */
+/** Operator requests to take a backup, or to restore one into an empty cluster. Thread-safe. */
 public final class BackupRequests {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupRequests.class);
@@ -38,14 +38,13 @@ public final class BackupRequests {
   private final BackupSpool spool;
 
   /**
-   * A backup that is sent while it is read.
+   * A backup to stream to the client.
    *
-   * @param length bytes
-   * @param bytes closed by who reads them
+   * @param length the size in bytes
+   * @param bytes closed by the reader
    */
   public record Saved(long length, InputStream bytes) {}
 
-  /** Of this node. */
   public BackupRequests(EventStore store, RaftNode raft, Reader reader, BackupSpool spool) {
     this.store = store;
     this.raft = raft;
@@ -53,25 +52,27 @@ public final class BackupRequests {
     this.spool = spool;
   }
 
-  /** Everything that was acknowledged anywhere before this call; takes as long as writing it to disk. */
+  /** Backs up everything acknowledged before this call. Blocks until the backup is on disk. */
   public Result<Saved> save(Call call) throws Exception {
     reader.confirm(call.deadline());
     if (!store.backups().possible()) {
       throw Failure.notReady(Reason.UNINITIALIZED,
-          "the log is not at feature level " + FeatureLevel.EPOCHS + " yet, which needs all nodes to run this version");
+          "backups require feature level " + FeatureLevel.EPOCHS
+              + ", which the cluster has not reached; upgrade all nodes to this version");
     }
     try {
       return saved(call);
     } catch (IOException e) {
-      LOG.error("no backup could be made for {}: {}", call.principal(), e.toString());
-      throw Failure.notReady(Reason.OVERLOADED, "this node's disk does not take a backup");
+      LOG.error("cannot create a backup for {}: {}", call.principal(), e.toString());
+      throw Failure.notReady(Reason.OVERLOADED,
+          "cannot write the backup to this node's disk; check the disk, or use another node");
     }
   }
 
   private Result<Saved> saved(Call call) throws Failure, IOException, InterruptedException {
     BackupSpool.Spooled made = spool.make(1);
     LogPosition position = made.backup().position();
-    LOG.info("a backup of position {} is given to {}", position, call.principal());
+    LOG.info("sending a backup at position {} to {}", position, call.principal());
     try {
       return new Result<>(new Saved(Files.size(made.file()), made.last()), position);
     } catch (IOException e) {
@@ -81,33 +82,34 @@ public final class BackupRequests {
   }
 
   /**
-   * Has an empty cluster take one more part of a backup; with the last it goes on from there.
+   * Restores the next chunk of a backup into an empty cluster, which resumes from the backup after the last chunk.
    *
-   * @param proposal as {@link LogPart#encode} made it
-   * @throws Failure when it is none, or the cluster is not one that takes it
+   * @param proposal the output of {@link LogPart#encode}
+   * @throws Failure if the chunk is invalid or the cluster cannot accept it
    */
   public LogPosition fill(Call call, byte[] proposal) throws Exception {
     LogPart part = LogPart.decode(proposal)
-        .orElseThrow(() -> Failure.badRequest("the body is no part of a backup"));
+        .orElseThrow(() -> Failure.badRequest("the request body is not a backup chunk"));
     if (part.number() == 0) {
       requireAllKnow(call.deadline());
-      LOG.warn("{} begins to fill this empty cluster from a backup", call.principal());
+      LOG.warn("{} started restoring a backup into this empty cluster", call.principal());
     }
     switch (Outcome.decode(Await.on(raft.submit(proposal, call.deadline()), call.deadline()))) {
       case Outcome.Accepted accepted -> Await.on(store.await(accepted.sequence()), call.deadline());
       case Outcome.Refused(Refusal.NothingNew _, long _, long _) ->
-        throw Failure.of(ErrorCode.ENTITY_EXISTS, "part " + part.number() + " is not the one that comes next");
+        throw Failure.of(ErrorCode.ENTITY_EXISTS, "backup chunk " + part.number() + " is out of order");
       case Outcome.Refused _ -> throw Failure.of(ErrorCode.ENTITY_EXISTS, store.state().cluster() == null
-          ? "the cluster holds a part of another backup: go on with that one, or begin with empty data directories"
-          : "the cluster is not empty: a backup is restored into a new one, before any bootstrap");
+          ? "the cluster contains a partial restore of a different backup; resume that restore, or start "
+              + "again with empty data directories"
+          : "the cluster is not empty; restore the backup into a new cluster that has not been bootstrapped");
     }
     if (part.isLast()) {
-      LOG.warn("the cluster goes on from a backup, at position {}", store.state().position());
+      LOG.warn("restored the cluster from a backup at position {}", store.state().position());
     }
     return store.state().position();
   }
 
-  /** An older version would refuse what the others take, and from then on hold something else. */
+  /** A node on an older version would reject what the others accept, and diverge. */
   private void requireAllKnow(Instant deadline) throws Exception {
     List<PeerReport> reports = Await.on(raft.peers(ASK_PEERS), deadline);
     boolean all = reports.stream().map(PeerReport::id).collect(Collectors.toSet()).containsAll(raft.members())
@@ -115,7 +117,7 @@ public final class BackupRequests {
             peer -> peer.reachable() && NodeStatus.decode(peer.facts()).featureLevel() >= FeatureLevel.EPOCHS);
     if (!all) {
       throw Failure.notReady(Reason.UNINITIALIZED,
-          "all nodes must run, in a version that knows feature level " + FeatureLevel.EPOCHS);
+          "all nodes must be running a version that supports feature level " + FeatureLevel.EPOCHS);
     }
   }
 }

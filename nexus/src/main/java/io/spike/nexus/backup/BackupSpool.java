@@ -17,8 +17,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 
 /**
- * Where backups are while they are made: whole, before anybody gets the first byte, so that a slow reader never holds up the store.
- * Takes no room that the node needs. Thread-safe.
+ * Temporary storage for backups. Each is written in full before it is sent, so a slow reader never blocks the store.
+ * Leaves enough free disk space for the node. Thread-safe.
  */
 public final class BackupSpool {
 
@@ -35,15 +35,15 @@ public final class BackupSpool {
     this.leftFree = leftFree;
   }
 
-  /** Removes what a node that died has left, before anybody asks what is free on the disk. */
+  /** Deletes files left by a crash, before free disk space is measured. */
   public static void clear(Path directory) throws IOException {
     FileTrees.delete(directory);
   }
 
   /**
-   * In {@code directory}, which is made.
+   * Uses {@code directory}, creating it.
    *
-   * @param leftFree bytes of the disk that no backup takes
+   * @param leftFree bytes of disk space that backups must leave free
    */
   public static BackupSpool in(Path directory, EventStore store, long leftFree) throws IOException {
     Files.createDirectories(directory);
@@ -53,11 +53,11 @@ public final class BackupSpool {
   /**
    * A backup on disk.
    *
-   * @param file deleted by who asked for it
+   * @param file deleted by the caller
    */
   record Spooled(Path file, Backup backup) implements AutoCloseable {
 
-    /** All of it; the file is gone once this is closed. */
+    /** Opens the backup; closing the stream deletes the file. */
     InputStream last() throws IOException {
       return Files.newInputStream(file, StandardOpenOption.READ, StandardOpenOption.DELETE_ON_CLOSE);
     }
@@ -69,10 +69,10 @@ public final class BackupSpool {
   }
 
   /**
-   * Makes one of the log as it is now; blocks for as long as that takes.
+   * Backs up the current log, blocking until done.
    *
-   * @param times how often the caller will have the store's content here at once
-   * @throws Failure not ready, when that leaves too little room on the disk
+   * @param times how many copies of the store the caller will keep here at once
+   * @throws Failure not ready, if that would leave too little disk space
    */
   Spooled make(int times) throws Failure, IOException, InterruptedException {
     requireRoom(times * store.log().load().map(LogStore.Load::bytes).orElse(0L));
@@ -94,12 +94,12 @@ public final class BackupSpool {
     long free = Files.getFileStore(directory).getUsableSpace();
     if (free - bytes < leftFree) {
       throw Failure.notReady(Reason.OVERLOADED,
-          "a backup takes " + (bytes >> MIB) + " MiB of this node's disk, which has "
-              + (free >> MIB) + " MiB free and must keep " + (leftFree >> MIB) + " MiB");
+          "not enough disk space: the backup needs " + (bytes >> MIB) + " MiB, but this node has "
+              + (free >> MIB) + " MiB free and must reserve " + (leftFree >> MIB) + " MiB");
     }
   }
 
-  /** A copy of one that is kept elsewhere; {@code from} is closed. */
+  /** Copies a backup from elsewhere, and closes {@code from}. */
   Spooled take(InputStream from, Backup backup) throws IOException {
     Path file = directory.resolve(UUID.randomUUID() + ".backup");
     try (from) {
@@ -111,14 +111,14 @@ public final class BackupSpool {
     }
   }
 
-  /** A file without content, for marks. */
+  /** An empty file, for markers. */
   Path empty() throws IOException {
     Path file = directory.resolve("empty");
     Files.write(file, new byte[0]);
     return file;
   }
 
-  /** Restores a backup into a store that is thrown away; throws with one clause where it does not prove itself. */
+  /** Verifies a backup by restoring it into a temporary store; throws if that fails. */
   void rehearse(Spooled made) throws IOException {
     Path scratch = directory.resolve(UUID.randomUUID().toString());
     try (InputStream in = Files.newInputStream(made.file)) {

@@ -5,21 +5,21 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Where scheduled backups are kept, by their names. Any thread; each call may take as long as the files are large. */
+/** Storage for scheduled backups, by name. Thread-safe; calls may block in proportion to file size. */
 interface BackupTarget {
 
   /** All names that begin with {@code prefix}. */
   List<String> list(String prefix) throws IOException, InterruptedException;
 
-  /** Keeps a copy of the file: all of it, or nothing. */
+  /** Stores a copy of the file atomically. */
   void put(String name, Path file) throws IOException, InterruptedException;
 
-  /** What is kept, as it is there. */
+  /** Reads a stored file. */
   InputStream get(String name) throws IOException, InterruptedException;
 
-  /** Does nothing for a name that is not there. */
+  /** Does nothing if the name does not exist. */
   void delete(String name) throws IOException, InterruptedException;
 
-  /** Removes what the target still keeps of deleted names that begin with {@code prefix}, as far as it allows that yet. */
+  /** Removes what the target still retains of deleted names that begin with {@code prefix}, as far as it allows. */
   default void purge(String prefix) throws InterruptedException {}
 }

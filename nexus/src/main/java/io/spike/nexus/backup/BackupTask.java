@@ -25,9 +25,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has backups made by schedule: one node makes them, a follower where there is one. What it has brought to the target it reads back and
- * restores into a store that is thrown away; only then the backup counts, and a mark beside it says so to all nodes. A backup is
- * due after the interval, and as soon as a rotation of the root key completes. Tries that fail come more and more rarely. Nothing waits for the target. Runs from construction to {@link #close()}.
+ * Takes scheduled backups on one node, preferably a follower. Each backup is uploaded, read back and restored into a
+ * temporary store; only then does a marker declare it valid to all nodes. A backup is due after the interval, and as
+ * soon as a root key rotation completes. Failures are retried with backoff. Nothing else blocks on the target. Runs
+ * from construction to {@link #close()}.
  */
 public final class BackupTask implements AutoCloseable {
 
@@ -35,9 +36,9 @@ public final class BackupTask implements AutoCloseable {
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
   /** How soon a completed rotation, or another node's backup after it, is noticed. */
   private static final Duration POLL = Duration.ofSeconds(5);
-  /** After many failures: what was repaired is used again within this time. */
+  /** The maximum backoff, so that a repaired target is used again within this time. */
   private static final Duration LONGEST_REST = Duration.ofHours(1);
-  /** The backup, what came back from the target, and the store that is made of it. */
+  /** The backup, the copy read back from the target, and the store restored from it. */
   private static final int COPIES = 3;
   private static final Duration ASK_PEERS = Duration.ofSeconds(1);
 
@@ -53,7 +54,7 @@ public final class BackupTask implements AutoCloseable {
   private long nextListing = System.nanoTime();
   private volatile String trouble = "";
 
-  /** Starts at once, and does nothing where no target is configured. */
+  /** Starts immediately; does nothing if no target is configured. */
   public BackupTask(EventStore store, RaftNode raft, BackupSpool spool, NexusConfig.Backups settings) {
     this.store = store;
     this.raft = raft;
@@ -68,8 +69,8 @@ public final class BackupTask implements AutoCloseable {
         .start();
   }
 
-  private static Duration atMost(Duration most, Duration given) {
-    return given.compareTo(most) < 0 ? given : most;
+  private static Duration atMost(Duration max, Duration given) {
+    return given.compareTo(max) < 0 ? given : max;
   }
 
   private static Optional<BackupTarget> target(NexusConfig.Backups settings) {
@@ -82,12 +83,15 @@ public final class BackupTask implements AutoCloseable {
         : new BucketTarget(settings));
   }
 
-  /** When the newest proven backup was made that valid recovery shards open; empty for none, or where no target is configured. Never blocks. */
+  /**
+   * The time of the newest verified backup that valid recovery shards can decrypt; empty if there is none or no target
+   * is configured. Never blocks.
+   */
   public Optional<Instant> proven() {
     return backups.newestRestorable(store.state().cluster());
   }
 
-  /** How it stands with backups, one clause; empty where no target is configured. Never blocks. */
+  /** The backup status as a clause; empty if no target is configured. Never blocks. */
   public Optional<String> status() {
     String told = trouble;
     return target.map(_ -> backups.describe(store.state().cluster())
@@ -131,11 +135,11 @@ public final class BackupTask implements AutoCloseable {
           spool.rehearse(back);
         }
       });
-      LOG.info("backup {} is proven", name);
+      LOG.info("backup {} verified", name);
     }
   }
 
-  /** The follower that comes first by name among those that have their keys; the leader where there is none. */
+  /** Whether this node takes the backups: the first unsealed follower by name, or the leader if there is none. */
   private boolean isMine() throws Exception {
     List<PeerReport> able = Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS)).stream()
         .filter(peer -> peer.reachable() && NodeStatus.decode(peer.facts()).seal() == SealState.UNSEALED).toList();

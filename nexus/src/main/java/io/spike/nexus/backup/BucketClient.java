@@ -121,7 +121,8 @@ final class BucketClient {
       throw SdkClientException.create("the credentials file " + file + " is missing or unreadable", e);
     }
     if (lines.size() < 2) {
-      throw SdkClientException.create("file " + file + " does not hold an access key and a secret key, in a line each");
+      throw SdkClientException
+          .create("file " + file + " must contain an access key and a secret key, each on its own line");
     }
     // Earlier versions ignored further lines, so they may be comments.
     return lines.size() > 2 && lines.get(2).matches("[A-Za-z0-9+/=._-]+")

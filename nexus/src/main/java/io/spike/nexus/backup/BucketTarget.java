@@ -179,7 +179,8 @@ final class BucketTarget implements BackupTarget {
     }
     if (!failures.isEmpty()) {
       LOG.warn(
-          "deleted backups remain as old versions, which is retried after the next backup; {} failures, the first: {}",
+          "cannot remove old object versions of deleted backups; will retry after the next backup ({} "
+              + "failures, the first: {})",
           failures.size(), failures.getFirst());
     }
   }

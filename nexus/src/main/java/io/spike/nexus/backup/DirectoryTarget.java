@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A directory that exists, such as one that all nodes have mounted. What a node that died had half copied is listed too, under a
- * name of its own, so that it can be deleted.
+ * An existing directory, such as a mount shared by all nodes. Partial copies left by a crash are listed under their own
+ * names, so that they can be deleted.
  */
 record DirectoryTarget(Path directory) implements BackupTarget {
 
@@ -20,10 +20,10 @@ record DirectoryTarget(Path directory) implements BackupTarget {
   @Override
   public List<String> list(String prefix) throws IOException {
     if (!Files.isDirectory(directory)) {
-      throw new IOException("backup directory " + directory + " is not there");
+      throw new IOException("backup directory " + directory + " does not exist");
     }
     if (!Files.isWritable(directory)) {
-      throw new IOException("backup directory " + directory + " may not be written by this node");
+      throw new IOException("backup directory " + directory + " is not writable by this node");
     }
     try (Stream<Path> files = Files.list(directory)) {
       return files.map(file -> file.getFileName().toString()).filter(name -> name.startsWith(prefix)).toList();

@@ -10,7 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
-/** A range of a file, which stays with the caller. It can be read again for each attempt at a request. */
+/** A range of a file that the caller owns. It can be reread for each attempt at a request. */
 record FilePart(FileChannel file, long begin, long length) {
 
   /** The value of the {@code Content-MD5} header. */
@@ -20,7 +20,7 @@ record FilePart(FileChannel file, long begin, long length) {
       open().transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), md5));
       return Base64.getEncoder().encodeToString(md5.digest());
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this JDK has no MD5", e);
+      throw new IllegalStateException("MD5 is not available in this JDK", e);
     }
   }
 

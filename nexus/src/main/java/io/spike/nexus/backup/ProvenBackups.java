@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proven backups at the target, and which of them today's recovery shards open. A backup holds keys wrapped by the root key of
- * its time, so a rotation leaves older backups readable only with the old shards.
+ * The verified backups at the target, and which of them the current recovery shards can decrypt. A backup holds keys
+ * wrapped by the root key of its time, so after a rotation older backups need the old shards.
  *
  * @param entries newest first
  */
@@ -21,7 +21,10 @@ record ProvenBackups(List<Entry> entries) {
 
   record Entry(Instant time, LogPosition position) {}
 
-  /** The time of the newest backup that valid recovery shards open. The old shards stay valid until a rotation completes. */
+  /**
+   * The time of the newest backup that valid recovery shards can decrypt. The old shards stay valid until a rotation
+   * completes.
+   */
   Optional<Instant> newestRestorable(@Nullable Cluster cluster) {
     if (cluster == null) {
       return Optional.empty();
@@ -33,17 +36,18 @@ record ProvenBackups(List<Entry> entries) {
   /** The summary that {@code spike status} shows. */
   String describe(@Nullable Cluster cluster) {
     if (cluster == null || entries.isEmpty()) {
-      return "none is proven";
+      return "no verified backup";
     }
     long older = entries.stream().filter(backup -> backup.position.sequence() < cluster.root().since()).count();
     List<Entry> current = since(cluster, cluster.root());
     if (current.isEmpty()) {
       return older == 0
-          ? "none is proven since the restore"
-          : "WARNING: no backup opens with the new root key yet; keep the old recovery shards for the backup of "
+          ? "no verified backup since the restore"
+          : "WARNING: no backup can be restored with the new root key yet; keep the old recovery shards "
+              + "for the backup of "
               + entries.getFirst().time;
     }
-    String proven = "proven " + current.getFirst().time;
+    String proven = "verified " + current.getFirst().time;
     return older == 0
         ? proven
         : proven + "; " + older + (older == 1 ? " older backup needs" : " older backups need")

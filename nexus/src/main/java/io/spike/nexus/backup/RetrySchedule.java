@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Work that costs much, and so is tried again after twice the pause each time that it fails in a row. For one thread. */
+/** Exponential backoff for expensive work: the pause doubles after each consecutive failure. Not thread-safe. */
 final class RetrySchedule {
 
   private final Backoff backoff;
@@ -17,17 +17,15 @@ final class RetrySchedule {
   private @Nullable Exception failure;
 
   /**
-   * Has failed at nothing yet.
-   *
-   * @param longest no pause is longer
-   * @param nanos counts as {@link System#nanoTime} does
+   * @param longest the maximum pause
+   * @param nanos a clock like {@link System#nanoTime}
    */
   RetrySchedule(Duration first, Duration longest, LongSupplier nanos) {
     this.backoff = Backoff.of(first, longest);
     this.nanos = nanos;
   }
 
-  /** Does the work; during the pause after a failure it does nothing, and throws that again. */
+  /** Runs the work. During a backoff pause, rethrows the last failure instead. */
   void run(PeriodicTask.Work work) throws Exception {
     if (failure != null && nanos.getAsLong() - next < 0) {
       throw failure;

@@ -14,17 +14,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Makes a backup of a node that was left alone, from its files: without keys, and so without a signature. Stateless. */
+/** Makes a backup from the files of a surviving node. It has no keys, so the backup is unsigned. Stateless. */
 public final class SurvivorBackup {
 
   private SurvivorBackup() {}
 
   /**
-   * Writes it; {@code file} stays open. Nothing of the node is changed: its store is copied first, tables by links.
+   * Writes the backup without closing {@code file}. The node is not modified: its store is copied first, with tables
+   * hard-linked.
    *
    * @param data the node's data directory
-   * @return what its Raft log had
-   * @throws IOException with one sentence that names what is wrong
+   * @return what its Raft log contained
+   * @throws IOException naming what is wrong
    */
   public static SurvivingLog write(Path data, OutputStream file) throws IOException {
     Path scratch = data.resolve("survivor-" + UUID.randomUUID());
@@ -33,7 +34,7 @@ public final class SurvivorBackup {
       try (LogStore log = LogStore.open(scratch)) {
         long found = survivor.complete(log);
         if (log.state().cluster() == null) {
-          throw new IOException("the node of " + data + " holds no cluster");
+          throw new IOException("data directory " + data + " does not contain an initialized cluster");
         }
         OutputStream out = new BufferedOutputStream(file);
         try (LogCopy copy = log.copy().orElseThrow()) {

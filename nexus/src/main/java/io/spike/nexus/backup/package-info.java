@@ -1,4 +1,4 @@
-/** Backups: made on request and by schedule, proven, and taken back by an empty cluster. */
+/** On-demand and scheduled backups, their verification, and restore into an empty cluster. */
 @NullMarked
 package io.spike.nexus.backup;
 

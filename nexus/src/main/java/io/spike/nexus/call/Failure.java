@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller is told instead of a result, in no face's form: a code, the reason of a 503, one sentence. Services throw it as an
- * expected no. No stack trace.
+ * An expected, API-independent error thrown by services: a code, the reason for a 503, and a message. Has no stack
+ * trace.
  */
 public final class Failure extends Exception {
 
@@ -25,9 +25,9 @@ public final class Failure extends Exception {
   private final Optional<String> neighbour;
   private final List<String> violations;
 
-  private Failure(ErrorCode code, @Nullable Reason reason, @Nullable String sentence, OptionalLong currentVersion,
+  private Failure(ErrorCode code, @Nullable Reason reason, @Nullable String message, OptionalLong currentVersion,
       Optional<String> neighbour, List<String> violations) {
-    super(sentence, null, false, false);
+    super(message, null, false, false);
     this.code = code;
     this.reason = reason;
     this.currentVersion = currentVersion;
@@ -35,11 +35,11 @@ public final class Failure extends Exception {
     this.violations = violations;
   }
 
-  private Failure(ErrorCode code, @Nullable Reason reason, @Nullable String sentence) {
-    this(code, reason, sentence, OptionalLong.empty(), Optional.empty(), List.of());
+  private Failure(ErrorCode code, @Nullable Reason reason, @Nullable String message) {
+    this(code, reason, message, OptionalLong.empty(), Optional.empty(), List.of());
   }
 
-  /** The version that is there, 0 for none, is not the one that a write expected. */
+  /** A failed check-and-set; {@code currentVersion} is 0 if there is no version. */
   public static Failure conflict(long currentVersion) {
     return new Failure(ErrorCode.ENTITY_EXISTS, null, "the current version is " + currentVersion,
         OptionalLong.of(currentVersion), Optional.empty(), List.of());
@@ -51,14 +51,17 @@ public final class Failure extends Exception {
         List.of());
   }
 
-  /** With a code other than {@code state_not_ready}; the sentence is sent along and must be printable ASCII, without values. */
-  public static Failure of(ErrorCode code, String sentence) {
-    return new Failure(code, null, sentence);
+  /**
+   * A failure with any code except {@code state_not_ready}. The message is sent to the client; it must be printable
+   * ASCII and contain no values.
+   */
+  public static Failure of(ErrorCode code, String message) {
+    return new Failure(code, null, message);
   }
 
-  /** What was sent cannot be right, whoever sends it. */
-  public static Failure badRequest(String sentence) {
-    return of(ErrorCode.API_BAD_REQUEST, sentence);
+  /** The request is invalid, regardless of the caller. */
+  public static Failure badRequest(String message) {
+    return of(ErrorCode.API_BAD_REQUEST, message);
   }
 
   /** A bad request that breaks these validation rules. */
@@ -67,22 +70,21 @@ public final class Failure extends Exception {
         Optional.empty(), List.copyOf(violations));
   }
 
-  /** It is not there: a statement about data, never about this node. */
-  public static Failure notFound(String sentence) {
-    return of(ErrorCode.API_NOT_FOUND, sentence);
+  /** The data does not exist. Never use this for a problem with the node. */
+  public static Failure notFound(String message) {
+    return of(ErrorCode.API_NOT_FOUND, message);
   }
 
-  /** 503: this node, or the cluster, cannot say now. Never a statement about data. */
-  public static Failure notReady(Reason reason, @Nullable String sentence) {
-    return new Failure(ErrorCode.STATE_NOT_READY, reason, sentence);
+  /** 503: this node or the cluster cannot serve the request now. Never use this for missing data. */
+  public static Failure notReady(Reason reason, @Nullable String message) {
+    return new Failure(ErrorCode.STATE_NOT_READY, reason, message);
   }
 
-  /** Something broke that the caller is told nothing about. */
+  /** An internal error whose details are hidden from the caller. */
   public static Failure internal() {
     return new Failure(ErrorCode.API_INTERNAL_ERROR, null, null);
   }
 
-  /** What went wrong. */
   public ErrorCode code() {
     return code;
   }
@@ -92,17 +94,17 @@ public final class Failure extends Exception {
     return reason;
   }
 
-  /** For people, printable ASCII, no values, no paths; null where there is nothing to tell. */
-  public @Nullable String sentence() {
+  /** The human-readable message: printable ASCII without values or paths. Null if there is none. */
+  public @Nullable String message() {
     return getMessage();
   }
 
-  /** The version that is there instead of the one that a write expected, 0 for none; empty for every other failure. */
+  /** The actual version (0 for none) after a failed check-and-set; empty for any other failure. */
   public OptionalLong currentVersion() {
     return currentVersion;
   }
 
-  /** The path of a secret that differs from the one asked for by slashes alone, where that is not there. */
+  /** For a missing secret, an existing path that differs only in slashes. */
   public Optional<String> neighbour() {
     return neighbour;
   }

@@ -5,10 +5,10 @@ import io.spike.api.Consistency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a read wants to be answered.
+ * The consistency and point in time of a read.
  *
- * @param consistency how current the view that it is judged and answered on must be
- * @param asOf the moment whose state it asks for; null for that of the view
+ * @param consistency how current the view used to authorize and serve it must be
+ * @param asOf the point in time to read; null for the view's own state
  */
 public record ReadMode(Consistency consistency, @Nullable AsOf asOf) {
 

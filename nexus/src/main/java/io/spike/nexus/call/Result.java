@@ -4,9 +4,9 @@ import io.spike.store.log.LogPosition;
 import java.util.function.Function;
 
 /**
- * What a service gives back.
+ * A service's result.
  *
- * @param position of the log that the value reflects
+ * @param position the log position that the value reflects
  */
 public record Result<T>(T value, LogPosition position) {
 

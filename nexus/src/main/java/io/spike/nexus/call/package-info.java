@@ -1,4 +1,4 @@
-/** One request on its way through a service, whichever face it came by: who asks, how it wants to be answered, and how it fails. */
+/** The API-independent request context, results and failures of services. */
 @NullMarked
 package io.spike.nexus.call;
 

@@ -3,9 +3,9 @@ package io.spike.nexus.cipher;
 import java.io.InputStream;
 
 /**
- * Bytes that are not held whole.
+ * Streamed bytes.
  *
- * @param length how many
- * @param bytes closed by whoever takes them, which gives their place to another
+ * @param length the size in bytes
+ * @param bytes closed by the consumer, which frees their spool slot
  */
 public record Blob(long length, InputStream bytes) {}

@@ -11,8 +11,8 @@ import io.spike.store.tenant.TenantPath;
 import java.util.Optional;
 
 /**
- * The cipher keys of the tenant that a caller's ID names, for callers who may use them. Judged as reads are, on a view that
- * holds every revocation acknowledged before. Thread-safe.
+ * Gives authorized callers the cipher keys of the tenant in their ID. Authorized like a read, on a view that includes
+ * every acknowledged revocation. Thread-safe.
  */
 final class CallerKeys {
 
@@ -26,14 +26,14 @@ final class CallerKeys {
     this.tenants = tenants;
   }
 
-  /** What is done under the keys. */
+  /** Work that uses the keys. */
   @FunctionalInterface
   interface Work<T> {
-    /** May be done again, where rights change meanwhile. */
+    /** May be repeated if permissions change concurrently. */
     T under(CipherKeys keys) throws Exception;
   }
 
-  /** For encryption, which is a first write like any other: it creates the tenant where there is none and that is on. */
+  /** Runs an encryption. Like any first write, it creates a missing tenant if automatic creation is enabled. */
   <T> Result<T> encrypting(Call call, Work<T> work) throws Exception {
     String name = call.principal().tenant();
     if (TenantPath.NAME.matcher(name).matches()) {
@@ -43,8 +43,8 @@ final class CallerKeys {
   }
 
   /**
-   * For work that may find that nothing opens. That is said by the newest state alone, also to a caller who takes an
-   * older one: what was encrypted under a key that this node has not yet heard of is no wrong ciphertext.
+   * Runs a decryption. A failure is reported only from the latest state, even if the caller accepts stale reads,
+   * because the ciphertext may use a key that this node has not seen yet.
    */
   <T> Result<Optional<T>> decrypting(Call call, Work<Optional<T>> work) throws Exception {
     Result<Optional<T>> opened = open(call, work);
@@ -55,7 +55,7 @@ final class CallerKeys {
     return open(call, work);
   }
 
-  /** Nothing opens for a tenant that is not there. */
+  /** Nothing decrypts for a tenant that does not exist. */
   private <T> Result<Optional<T>> open(Call call, Work<Optional<T>> work) throws Exception {
     return reader.read(call, _ -> {
       Optional<Integer> tenant = store.tenant(call.principal().tenant());

@@ -12,7 +12,7 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.log.LogPosition;
 import io.spike.store.tenant.TenantMutation;
 
-/** Takes the key that a Go deployment encrypted with, so that a tenant's cipher opens what it left behind. Thread-safe. */
+/** Imports a Go deployment's key, so that a tenant's cipher can decrypt that deployment's ciphertexts. Thread-safe. */
 public final class CipherKeyImport {
 
   private static final int SYSTEM = 0;
@@ -22,7 +22,6 @@ public final class CipherKeyImport {
   private final Reader reader;
   private final Writer writer;
 
-  /** Writes through {@code writer}. */
   public CipherKeyImport(EventStore store, Tenants tenants, Reader reader, Writer writer) {
     this.store = store;
     this.tenants = tenants;
@@ -31,16 +30,16 @@ public final class CipherKeyImport {
   }
 
   /**
-   * Takes a key; whether it was not there before.
+   * Imports a key and returns whether it was new.
    *
-   * @param name of the tenant whose cipher is to decrypt with it, empty for the system tenant
-   * @param key {@link Crypto#KEY} bytes; stays with the caller
+   * @param name the tenant's name; empty for the system tenant
+   * @param key {@link Crypto#KEY} bytes, still owned by the caller
    */
   public Result<Boolean> take(Call call, String name, byte[] key) throws Exception {
     reader.confirm(call.deadline());
     try (SecretBytes candidate = SecretBytes.copyOf(key)) {
       if (store.isRootKey(candidate)) {
-        throw Failure.badRequest("key is this cluster's root key, which the cipher never uses");
+        throw Failure.badRequest("key is this cluster's root key and cannot be imported as a cipher key");
       }
     }
     int tenant = tenants.existingOrNew(call, name);

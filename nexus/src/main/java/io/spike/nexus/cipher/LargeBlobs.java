@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bodies of stream mode that are not held whole: their ciphertext waits in a {@link Spool}, since nothing may be answered
- * before all of it was read, and no plaintext before its tag was found right. Thread-safe.
+ * Handles stream-mode bodies too large to buffer. The ciphertext is kept in a {@link Spool}, because the response
+ * cannot start before the body is read, and no plaintext may be sent before the tag is verified. Thread-safe.
  */
 final class LargeBlobs {
 
@@ -38,7 +38,7 @@ final class LargeBlobs {
       try (OutputStream sink = spooled.sink()) {
         current.encrypt(plaintext, sink);
       }
-      // Minutes may have passed: who has lost the right meanwhile gets nothing.
+      // Minutes may have passed, so authorize the caller again.
       call.bodyHasArrived();
       return keys.encrypting(call, _ -> blob(spooled, spooled.all(), spooled.size()));
     }, _ -> true);
@@ -61,7 +61,7 @@ final class LargeBlobs {
     Result<T> into(Spooled spooled) throws Exception;
   }
 
-  /** What no blob of the result holds is given back here. */
+  /** Releases the spool file unless a blob in the result owns it. */
   private <T> Result<T> keeping(Spooling<T> spooling, Predicate<T> isHeld) throws Exception {
     Spooled spooled = open();
     boolean held = false;
@@ -89,10 +89,11 @@ final class LargeBlobs {
     }
   }
 
-  /** What this node's own disk refuses is no fault of the client. */
+  /** A local disk error is not the client's fault. */
   private static Failure noRoom(IOException e) {
-    LOG.error("a large blob could not be kept for its answer: {}", e.toString());
-    return Failure.notReady(Reason.OVERLOADED, "this node has no room for a large blob");
+    LOG.error("cannot buffer a large cipher payload for the response: {}", e.toString());
+    return Failure.notReady(Reason.OVERLOADED,
+        "this node has no space to buffer a large cipher payload; retry, or use another node");
   }
 
   private static Blob blob(Spooled spooled, InputStream bytes, long length) {

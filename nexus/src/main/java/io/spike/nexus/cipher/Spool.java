@@ -19,12 +19,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Where large ciphertexts wait until it is known what to answer: in files that have no name from the moment they are open,
- * so that nothing of them is left of a process that ended. Never a plaintext. Thread-safe.
+ * Temporary storage for large ciphertexts, never plaintext. Files are unlinked as soon as they are opened, so a crash
+ * leaves nothing. Thread-safe.
  */
 final class Spool {
 
-  /** Ciphertexts at a time. */
+  /** The maximum number of concurrent ciphertexts. */
   private static final int MAX = 4;
 
   private final Path directory;
@@ -34,7 +34,7 @@ final class Spool {
     this.directory = directory;
   }
 
-  /** In {@code directory}, which is made or emptied. */
+  /** Uses {@code directory}, creating or emptying it. */
   static Spool in(Path directory) throws IOException {
     Files.createDirectories(directory);
     try (DirectoryStream<Path> left = Files.newDirectoryStream(directory)) {
@@ -46,13 +46,14 @@ final class Spool {
   }
 
   /**
-   * Room for one ciphertext; the caller closes it.
+   * Opens storage for one ciphertext; the caller must close it.
    *
-   * @throws Failure not ready, when there are too many
+   * @throws Failure not ready, if too many are open
    */
   Spooled open() throws Failure, IOException {
     if (!free.tryAcquire()) {
-      throw Failure.notReady(Reason.OVERLOADED, "this node has too many large blobs under way");
+      throw Failure.notReady(Reason.OVERLOADED,
+          "this node is processing too many large cipher payloads; retry, or use another node");
     }
     boolean opened = false;
     try {
@@ -106,17 +107,16 @@ final class Spool {
       return new BufferedOutputStream(direct, BUFFER);
     }
 
-    /** Whether the file could not be written or read: no fault of the client. */
+    /** Whether reading or writing the file failed, which is not the client's fault. */
     boolean isBroken() {
       return broken;
     }
 
-    /** Bytes in it. */
     long size() throws IOException {
       return file.size();
     }
 
-    /** All of it, over and over; does not close the ciphertext. */
+    /** A new stream over the whole content; closing it does not close the ciphertext. */
     InputStream all() {
       return new InputStream() {
         private long at;
@@ -144,7 +144,7 @@ final class Spool {
     @Override
     public void close() throws IOException {
       if (closed.compareAndSet(false, true)) {
-        // Its room on the disk first, then its place.
+        // Free the disk space before releasing the slot.
         try {
           file.close();
         } finally {

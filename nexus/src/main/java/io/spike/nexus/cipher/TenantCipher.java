@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Encrypts and decrypts under the keys of the caller's tenant. What is encrypted is nonce, ciphertext and tag, one behind the other.
- * Thread-safe.
+ * Encrypts and decrypts with the keys of the caller's tenant. Encrypted data is the nonce, ciphertext and tag,
+ * concatenated. Thread-safe.
  */
 public final class TenantCipher {
 
@@ -21,10 +21,8 @@ public final class TenantCipher {
   private final int maxBytes;
 
   /**
-   * Of this store.
-   *
-   * @param maxBytes the largest plaintext that faces let through
-   * @param spool a directory for large ciphertexts, of this node alone
+   * @param maxBytes the largest plaintext that the APIs accept
+   * @param spool a directory for large ciphertexts, private to this node
    */
   public TenantCipher(EventStore store, Tenants tenants, Reader reader, int maxBytes, Path spool) throws IOException {
     this.keys = new CallerKeys(store, reader, tenants);
@@ -32,35 +30,35 @@ public final class TenantCipher {
     this.maxBytes = maxBytes;
   }
 
-  /** Bytes of the largest plaintext that is encrypted. */
+  /** The maximum plaintext size in bytes. */
   public int maxBytes() {
     return maxBytes;
   }
 
-  /** Encrypts; the plaintext stays with the caller. */
+  /** Encrypts; the caller still owns the plaintext. */
   public Result<byte[]> encrypt(Call call, byte[] plaintext) throws Exception {
     return keys.encrypting(call, found -> found.encrypt(plaintext));
   }
 
   /**
-   * Decrypts; the caller wipes the plaintext.
+   * Decrypts; the caller must wipe the plaintext.
    *
    * @param offset where the nonce begins
-   * @return empty where it opens under no key of the caller's tenant
+   * @return empty if no key of the caller's tenant decrypts it
    */
   public Result<Optional<byte[]>> decrypt(Call call, byte[] encrypted, int offset) throws Exception {
     return keys.decrypting(call, found -> found.decrypt(encrypted, offset));
   }
 
-  /** Encrypts what is too large to be held; the stream may take its time, but must end. */
+  /** Encrypts a stream too large to buffer. The stream may be slow but must end. */
   public Result<Blob> encrypt(Call call, InputStream plaintext) throws Exception {
     return large.encrypt(call, plaintext);
   }
 
   /**
-   * Decrypts what is too large to be held; the stream may take its time, but must end.
+   * Decrypts a stream too large to buffer. The stream may be slow but must end.
    *
-   * @return empty where it opens under no key of the caller's tenant
+   * @return empty if no key of the caller's tenant decrypts it
    */
   public Result<Optional<Blob>> decrypt(Call call, InputStream encrypted) throws Exception {
     return large.decrypt(call, encrypted);

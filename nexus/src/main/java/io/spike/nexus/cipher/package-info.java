@@ -1,4 +1,4 @@
-/** Encryption as a service, for any face, and the keys that it takes over from a Go deployment. */
+/** Encryption as a service, and the import of keys from a Go deployment. */
 @NullMarked
 package io.spike.nexus.cipher;
 

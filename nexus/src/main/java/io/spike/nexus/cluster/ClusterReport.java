@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All nodes and Keepers as this node sees them, asked now. Works without a leader and while sealed. */
+/** Queries all nodes and Keepers for their current status. Works without a leader and while sealed. */
 public final class ClusterReport {
 
   private static final Duration ASK = Duration.ofMillis(1500);
@@ -40,7 +40,7 @@ public final class ClusterReport {
   private final Supplier<Optional<String>> backup;
   private final LogStore log;
 
-  /** @param backup how it stands with backups, one clause; empty where none are made by themselves */
+  /** @param backup the backup status as a clause; empty if no backups are scheduled */
   public ClusterReport(NodeState node, RaftNode raft, List<URI> keepers, Function<String, Optional<String>> suspicion,
       Supplier<Optional<String>> backup, LogStore log) {
     this.backup = backup;
@@ -98,7 +98,7 @@ public final class ClusterReport {
   }
 
   private String unreachable(PeerReport peer) {
-    String said = peer.waiting().isEmpty() ? "no answer" : peer.waiting();
+    String said = peer.waiting().isEmpty() ? "no response" : peer.waiting();
     return suspicion.apply(peer.id()).map(found -> said + "; " + found).orElse(said);
   }
 
@@ -108,12 +108,12 @@ public final class ClusterReport {
     return all.isEmpty() ? null : all;
   }
 
-  /** When it was asked, which all were at once. */
+  /** The peer's clock at the time of the query; all peers are queried at once. */
   private static long clock(PeerReport peer) {
     return peer.clock() - peer.roundTrip() / 2;
   }
 
-  /** The leader looks after the Keepers; where it does not, any node that has just asked them will do. */
+  /** Prefers the leader's view of the Keepers, and falls back to any node that has queried them recently. */
   private List<ClusterKeeper> keepers(List<PeerReport> peers, Optional<PeerReport> leading) {
     List<KeeperState> states = leading.map(peer -> NodeStatus.decode(peer.facts()).keepers()).orElse(List.of());
     for (PeerReport peer : peers) {

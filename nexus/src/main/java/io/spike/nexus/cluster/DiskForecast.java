@@ -12,11 +12,11 @@ import java.util.Optional;
  */
 final class DiskForecast {
 
-  /** Below this part of the disk it is said. */
+  /** Warn when the free fraction of the disk is below this. */
   private static final double LITTLE = 0.15;
-  /** Below this part another node shall lead. */
+  /** Transfer leadership when the free fraction is below this. */
   private static final double TOO_LITTLE = 0.05;
-  /** Ends of what is looked back at: less says nothing of the pace, more is another time. */
+  /** Bounds of the sampling window: a shorter one gives no reliable rate, and a longer one is out of date. */
   private static final Duration MIN = Duration.ofMinutes(30);
   private static final Duration MAX = Duration.ofDays(2);
   private static final Duration SOON = Duration.ofDays(14);
@@ -36,7 +36,7 @@ final class DiskForecast {
     storeBytesPerDay = bytesPerDay;
   }
 
-  /** Takes note of what is free now. */
+  /** Records the current free space. */
   void note(long second, long free, long all) {
     size = Math.max(1, all);
     int count = samples.size();
@@ -73,14 +73,14 @@ final class DiskForecast {
         : Optional.of(Duration.ofSeconds((long) (last.free / bytesPerSecond)));
   }
 
-  /** What an operator must know, one clause; empty while there is room for long. */
+  /** A warning for the operator, as a clause; empty while there is ample space. */
   Optional<String> warning() {
     Optional<Duration> left = left();
     if (part() >= LITTLE && left.filter(time -> time.compareTo(SOON) < 0).isEmpty()) {
       return Optional.empty();
     }
     double free = samples.isEmpty() ? 0 : samples.getLast().free / GIB;
-    return Optional.of(String.format(Locale.ROOT, "its disk has %.1f GiB left, %d %%", free, (int) (100 * part()))
+    return Optional.of(String.format(Locale.ROOT, "its disk has %.1f GiB free (%d %%)", free, (int) (100 * part()))
         + left.map(time -> ", and " + forecast(time)).orElse(""));
   }
 

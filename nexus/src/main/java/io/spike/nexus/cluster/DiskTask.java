@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says before a disk is full that it will be, and lets no node lead whose disk nearly is, where another one has room. Runs from construction
- * to {@link #close()}.
+ * Warns before the disk fills up, and transfers leadership from a node with a nearly full disk to one with space. Runs
+ * from construction to {@link #close()}.
  */
 public final class DiskTask implements AutoCloseable {
 
@@ -41,7 +41,7 @@ public final class DiskTask implements AutoCloseable {
   private volatile long free = -1;
   private volatile long secondsUntilFull = -1;
 
-  /** Starts at once, and forecasts from free space alone. */
+  /** Starts immediately, and forecasts from free space only. */
   public DiskTask(RaftNode raft, TransferCandidates candidates, Path data) {
     this(raft, candidates, data, Optional::empty);
   }
@@ -59,12 +59,12 @@ public final class DiskTask implements AutoCloseable {
     this.running = PeriodicTask.every("disk", INTERVAL, this::look).start();
   }
 
-  /** What an operator must know of this node's disk, one clause; empty while there is room for long. Never blocks. */
+  /** A warning about this node's disk, as a clause; empty while there is ample space. Never blocks. */
   public Optional<String> warning() {
     return warning;
   }
 
-  /** Bytes that this node may still write; -1 before the first look. Never blocks. */
+  /** Usable disk space in bytes; -1 before the first check. Never blocks. */
   public long free() {
     return free;
   }
@@ -89,7 +89,7 @@ public final class DiskTask implements AutoCloseable {
     }
   }
 
-  /** To a node that has nothing to complain of. */
+  /** Transfers leadership to a node with no warnings. */
   private void transferLeadership() throws Exception {
     String self = raft.status().self();
     List<PeerReport> sound = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK)).stream()
@@ -99,7 +99,7 @@ public final class DiskTask implements AutoCloseable {
         }).toList();
     Optional<PeerReport> candidate = candidates.best(sound);
     if (candidate.isPresent()) {
-      LOG.warn("{} is nearly full, so {} shall lead", disk, candidate.get().id());
+      LOG.warn("{} is nearly full; transferring leadership to {}", disk, candidate.get().id());
       Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER), Instant.now().plus(TRANSFER).plus(ASK));
     }
   }

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * While this node leads and is unsealed: raises the log's feature level once every member says that its version knows the
- * next one. A member that cannot be asked holds it back. Runs from construction to {@link #close()}.
+ * On an unsealed leader, raises the log's feature level once every member reports support for the next one. An
+ * unreachable member blocks the upgrade. Runs from construction to {@link #close()}.
  */
 public final class FeatureLevelTask implements AutoCloseable {
 
@@ -34,7 +34,7 @@ public final class FeatureLevelTask implements AutoCloseable {
   private final RunningTask running;
 
   /**
-   * Starts at once.
+   * Starts immediately.
    *
    * @param self this node's SPIFFE ID
    */
@@ -64,9 +64,9 @@ public final class FeatureLevelTask implements AutoCloseable {
     switch (Outcome.decode(Await.on(raft.submit(store.control().featureLevel(self), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
         Await.on(store.await(accepted.sequence()), deadline);
-        LOG.info("the log has a new feature level, position {}.{}", accepted.clusterEpoch(), accepted.sequence());
+        LOG.info("raised the feature level at position {}.{}", accepted.clusterEpoch(), accepted.sequence());
       }
-      case Outcome.Refused refused -> LOG.debug("the feature level was raised by another: {}", refused.refusal());
+      case Outcome.Refused refused -> LOG.debug("the feature level was already raised: {}", refused.refusal());
     }
   }
 

@@ -7,7 +7,7 @@ import io.spike.api.SealState;
 import io.spike.store.log.LogState;
 import org.jspecify.annotations.Nullable;
 
-/** One node's state as load balancers and probes read it: the status says most of it. */
+/** A node's health for load balancers and probes, conveyed mainly by the HTTP status. */
 public final class Health {
 
   private Health() {}

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who votes, and who leads. A change is recorded in the log before it is made, so that none is without its record; what would endanger a
- * majority is refused before either. Thread-safe.
+ * Membership changes and leadership transfer. Each change is logged before it is made, so none goes unrecorded. A
+ * change that would endanger the quorum is rejected first. Thread-safe.
  */
 public final class Membership {
 
@@ -38,7 +38,6 @@ public final class Membership {
   private final Writer writer;
   private final NodeState node;
 
-  /** Of this node's group. */
   public Membership(EventStore store, RaftNode raft, TransferCandidates candidates, Reader reader, Writer writer,
       NodeState node) {
     this.store = store;
@@ -49,7 +48,7 @@ public final class Membership {
     this.node = node;
   }
 
-  /** Those that vote, and those that ask to, asked now. */
+  /** Queries the voters and the nodes waiting to join. */
   public List<MemberDetails> list() throws Exception {
     List<MemberDetails> all = new ArrayList<>();
     String leader = node.leaderName().orElse("");
@@ -71,23 +70,23 @@ public final class Membership {
   }
 
   /**
-   * Why a node has no vote yet, one clause.
+   * Why a node is not yet a voter, as a clause.
    *
-   * @param end Raft index up to which the members stand
+   * @param end the Raft index that the members have reached
    */
   static String waitsFor(Newcomer newcomer, long end) {
     PeerReport report = newcomer.report();
     if (!report.reachable()) {
-      return "it does not answer where it says that it is";
+      return "unreachable at its advertised address";
     }
-    // It was asked last, and may be further than the others were.
+    // It was queried last, so it may appear ahead of the others.
     return newcomer.admitted()
-        ? "it learns what the others hold, and has " + Math.clamp(report.applied(), 0, end) + " of " + end + " entries"
-        : "let it join with 'spike operator members add " + report.id() + "'";
+        ? "catching up: " + Math.clamp(report.applied(), 0, end) + " of " + end + " entries applied"
+        : "waiting for approval: run 'spike operator members add " + report.id() + "'";
   }
 
   private static String reason(PeerReport peer, NodeStatus facts) {
-    return peer.reachable() ? facts.reason() : peer.waiting().isEmpty() ? "no answer" : peer.waiting();
+    return peer.reachable() ? facts.reason() : peer.waiting().isEmpty() ? "no response" : peer.waiting();
   }
 
   private List<PeerReport> peers() throws Exception {
@@ -98,21 +97,24 @@ public final class Membership {
     return Await.on(raft.newcomers(ASK), Instant.now().plus(ASK).plus(ASK));
   }
 
-  /** Lets a node join that asks to: it gets a vote as soon as it has what the others hold. May be repeated until then. */
+  /**
+   * Adds a node that is waiting to join. It becomes a voter once it has caught up; until then the call may be repeated.
+   */
   public Result<List<MemberDetails>> add(Call call, String name) throws Exception {
     Optional<Newcomer> newcomer = newcomers().stream().filter(one -> one.member().id().equals(name)).findFirst();
     if (newcomer.isPresent() && newcomer.get().report().reachable()) {
       int known = NodeStatus.decode(newcomer.get().report().facts()).featureLevel();
       int level = store.state().initialized().featureLevel();
       if (known < level) {
-        throw refused("the version that node " + name + " runs knows feature level " + known + ", and the log is at "
-            + level);
+        throw refused(
+            "upgrade node " + name + " first: it supports feature level " + known + ", but the cluster is at level "
+                + level);
       }
     }
     return change(call, new MembershipRequest(MembershipRequest.Kind.ADD, name, false));
   }
 
-  /** Takes a node out of those that vote, whether it runs or not; it ends. */
+  /** Removes a voter, running or not; the removed node shuts down. */
   public Result<List<MemberDetails>> remove(Call call, String name) throws Exception {
     return change(call, new MembershipRequest(MembershipRequest.Kind.REMOVE, name, false));
   }
@@ -124,13 +126,14 @@ public final class Membership {
       throw notReady;
     }
     order(call, order.asTrial(true));
-    Caller caller = call.rights().on(store.state());
+    Caller caller = call.permissions().on(store.state());
     Outcome outcome = writer.control(
         () -> store.control().memberChanged(caller, order.kind() == MembershipRequest.Kind.ADD, order.node()),
         call.deadline());
     if (outcome instanceof Outcome.Refused) {
       throw Failure.notReady(Reason.LAGGING,
-          "the log cannot record it before every node runs a version that knows such a record");
+          "cannot record the membership change until every node runs a version that supports it; "
+              + "upgrade all nodes");
     }
     call.isDoneByEntry();
     order(call, order);
@@ -148,7 +151,7 @@ public final class Membership {
     return Failure.of(ErrorCode.ENTITY_EXISTS, why);
   }
 
-  /** Has another node lead; with an empty name the best of those that can serve. */
+  /** Transfers leadership to the named node, or to the best serving node if the name is empty. */
   public Result<List<MemberDetails>> transfer(Call call, String name) throws Exception {
     String candidate = name.isEmpty() ? candidate() : name;
     if (!node.leaderName().filter(candidate::equals).isPresent()) {
@@ -161,6 +164,6 @@ public final class Membership {
     String leader = node.leaderName().orElse("");
     return candidates.best(peers().stream().filter(peer -> peer.reachable() && !peer.id().equals(leader))
         .filter(candidates::mayLead).toList()).map(PeerReport::id)
-        .orElseThrow(() -> refused("no other node can lead"));
+        .orElseThrow(() -> refused("no other node is eligible to become leader"));
   }
 }

@@ -28,9 +28,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What this node knows about itself, from memory alone: nothing here blocks. Thread-safe.
+ * This node's status, read from memory without blocking. Thread-safe.
  *
- * <p>Made before its parts run; before they do it says that it knows nothing of them.
+ * <p>Created before the components it describes, and reports them as unknown until they start.
  */
 public final class NodeState {
 
@@ -48,18 +48,18 @@ public final class NodeState {
       Map::of);
 
   /**
-   * What starts after the store.
+   * The components that start after the store.
    *
-   * @param raft its status; empty before it runs
+   * @param raft the Raft status; empty before Raft runs
    * @param obstacle why the node is still sealed
-   * @param restoring how far a restore is that this node leads
+   * @param restoring the progress of a restore that this node leads
    * @param unerased why the node must not serve although it is unsealed
-   * @param dispute what an operator must know although the node serves: that nodes differ, which Keeper is wrong
-   * @param keepers what it knows of the Keepers
-   * @param unrecorded answers that are not in the log yet
-   * @param untold requests that the audit stream leaves out
-   * @param free bytes that the node may still write to its disk, -1 where it does not know
-   * @param clocks how far the voters' clocks are ahead of the middle one, by name; empty on all but the leader
+   * @param dispute warnings for a serving node, such as diverged nodes or a faulty Keeper
+   * @param keepers the known state of the Keepers
+   * @param unrecorded access records not yet in the log
+   * @param untold the number of requests that the audit stream has dropped
+   * @param free usable disk space in bytes; -1 if unknown
+   * @param clocks each voter's clock offset from the median, by name; empty except on the leader
    */
   public record Parts(Supplier<Optional<RaftStatus>> raft, Supplier<Optional<String>> obstacle,
       Supplier<Optional<String>> restoring, Supplier<Optional<String>> unerased, Supplier<Optional<String>> dispute,
@@ -67,10 +67,10 @@ public final class NodeState {
       LongSupplier untold, LongSupplier free, Supplier<Map<String, Duration>> clocks) {}
 
   /**
-   * Of the node {@code self}.
+   * Creates the state of node {@code self}.
    *
-   * @param members as the settings have them: where a node is until it tells that itself
-   * @param zone where it stands; empty for none
+   * @param members the configured members, whose addresses are used until each reports its own
+   * @param zone this node's zone; empty for none
    */
   public NodeState(ClusterMember self, List<ClusterMember> members, EventStore store, InstantSource clock,
       String version, String zone) {
@@ -82,7 +82,7 @@ public final class NodeState {
     this.zone = zone;
   }
 
-  /** Tells it about the parts that run now. */
+  /** Attaches the components once they are running. */
   public void attach(Parts running) {
     parts = running;
   }
@@ -92,18 +92,17 @@ public final class NodeState {
     secondsUntilFull = disk::secondsUntilFull;
   }
 
-  /** Asks {@code neighbours} from now on where clients reach nodes. */
+  /** Uses {@code neighbours} to look up the nodes' client addresses from now on. */
   public void locate(PeerStatusCache neighbours) {
     told = neighbours::address;
     members = neighbours::addresses;
   }
 
-  /** Where clients reach all members, joined by commas; empty while that is not known. */
+  /** The client addresses of all members, comma-separated; empty while unknown. */
   public String members() {
     return members.get();
   }
 
-  /** Its name. */
   public String name() {
     return self.name();
   }
@@ -118,9 +117,9 @@ public final class NodeState {
     return store.state();
   }
 
-  /** As {@link EventStore#leftOut}. */
-  public int leftOut() {
-    return store.leftOut();
+  /** As {@link EventStore#skipped}. */
+  public int skipped() {
+    return store.skipped();
   }
 
   /** The Raft status; empty before Raft runs. */
@@ -128,7 +127,7 @@ public final class NodeState {
     return parts.raft.get();
   }
 
-  /** How far the voters' clocks are ahead of the middle one, by name; empty on all but the leader. */
+  /** Each voter's clock offset from the median, by name; empty except on the leader. */
   public Map<String, Duration> clocks() {
     return parts.clocks.get();
   }
@@ -138,22 +137,22 @@ public final class NodeState {
     return raft().map(RaftStatus::leader);
   }
 
-  /** Where the leader is, if one is known. */
+  /** The leader's address, if known. */
   public Optional<URI> leader() {
     return leaderName().flatMap(this::address);
   }
 
-  /** Where clients reach the node of this name. */
+  /** The client address of the named node. */
   public Optional<URI> address(String name) {
     return told.apply(name).or(() -> Optional.ofNullable(settled.get(name)));
   }
 
-  /** In the words of the interface. */
+  /** The Raft role, as the API names it. */
   public NodeRole role() {
     return raft().map(status -> role(status.role())).orElse(NodeRole.UNKNOWN);
   }
 
-  /** In the words of the interface. */
+  /** The Raft role, as the API names it. */
   public static NodeRole role(Role role) {
     return switch (role) {
       case LEADER -> NodeRole.LEADER;
@@ -163,7 +162,6 @@ public final class NodeState {
     };
   }
 
-  /** Whether it can read. */
   public SealState seal() {
     Cluster cluster = store.state().cluster();
     if (cluster == null) {
@@ -186,20 +184,20 @@ public final class NodeState {
     };
   }
 
-  /** Why it does not serve, one clause; empty when it does. */
+  /** Why the node is not serving, as a clause; empty if it is. */
   public String reason() {
     return switch (seal()) {
       case UNSEALED -> leaderName().isEmpty() ? "no leader is known" : parts.unerased.get().orElse("");
-      case UNINITIALIZED -> "the cluster was never bootstrapped";
-      case INITIALIZING -> "not all Keepers hold their shard yet";
-      case SEALED_BY_OPERATOR -> "sealed by an operator, until 'spike operator unseal' or 'restore'"
+      case UNINITIALIZED -> "the cluster is not initialized; run 'spike bootstrap'";
+      case INITIALIZING -> "not all Keepers have received their shard yet";
+      case SEALED_BY_OPERATOR -> "sealed by an operator; run 'spike operator unseal' or 'spike operator restore'"
           + parts.restoring.get().map(how -> "; " + how).orElse("");
       case SEALED, UNKNOWN ->
-        parts.restoring.get().or(parts.obstacle).orElse("the root key is being collected from the Keepers");
+        parts.restoring.get().or(parts.obstacle).orElse("collecting root key shards from the Keepers");
     };
   }
 
-  /** As {@link #reason()}, and what an operator must know although it serves. */
+  /** Like {@link #reason()}, plus warnings that apply while serving. */
   private String noteworthy() {
     Optional<String> standingStill = role() == NodeRole.LEADER
         ? Clocks.standingStill(store.state().logTime(), Clocks.nanos(clock))
@@ -208,29 +206,29 @@ public final class NodeState {
         .flatMap(Optional::stream).collect(Collectors.joining("; "));
   }
 
-  /** What this node knows of the Keepers, index 1 first; empty before it has asked any. */
+  /** The known state of the Keepers, index 1 first; empty before the first query. */
   public List<KeeperReport> keepers() {
     return parts.keepers.get().orElse(List.of());
   }
 
-  /** Answers that are not in the log yet. */
+  /** Access records not yet in the log. */
   public Journal.Backlog unrecorded() {
     return parts.unrecorded.get();
   }
 
-  /** How many requests the audit stream leaves out, since this node began. */
+  /** How many requests the audit stream has dropped since this node started. */
   public long untold() {
     return parts.untold.getAsLong();
   }
 
-  /** What it tells its peers. */
+  /** The status that this node reports to its peers. */
   public NodeStatus facts() {
     List<KeeperState> keepers = keepers().stream().map(KeeperReport::state).toList();
     return new NodeStatus(seal(), self.address().toString(), version, noteworthy(), keepers, store.isUnsealed(),
         FeatureLevel.NEWEST, zone, parts.free.getAsLong(), secondsUntilFull.getAsLong());
   }
 
-  /** Whether reads and writes can be had from it now. */
+  /** Whether the node can serve reads and writes now. */
   public boolean serves() {
     return seal() == SealState.UNSEALED && leaderName().isPresent() && parts.unerased.get().isEmpty();
   }

@@ -12,23 +12,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a node tells its peers about itself. Immutable. New fields go to the end: a reader takes what it knows.
+ * The status that a node reports to its peers. Immutable. Append new fields at the end: readers ignore what they do not
+ * know.
  *
- * @param seal whether it can read
- * @param address where clients reach it
- * @param version of the software
- * @param reason why it is not serving, one sentence; empty when it is
- * @param keepers the states of the Keepers' shards as it knows them, index 1 first; empty where it does not look
+ * @param seal the seal state
+ * @param address the client address
+ * @param version the software version
+ * @param reason why it is not serving; empty if it is
+ * @param keepers the state of each Keeper's shard, index 1 first; empty if it does not check them
  * @param holdsKey whether it holds the root key, though it may not serve yet
- * @param featureLevel the highest that its version knows; 0 where it does not say so
- * @param zone where it stands; empty where it does not say so
- * @param free bytes that it may still write to its disk; -1 where it does not say so
+ * @param featureLevel the highest supported feature level; 0 if not reported
+ * @param zone its zone; empty if not reported
+ * @param free usable disk space in bytes; -1 if not reported
  * @param secondsUntilFull its forecast for that disk; -1 if it has none
  */
 public record NodeStatus(SealState seal, String address, String version, String reason, List<KeeperState> keepers,
     boolean holdsKey, int featureLevel, String zone, long free, long secondsUntilFull) {
 
-  /** Of a node that says nothing, or nothing that can be read. */
+  /** The status of a node whose report is missing or unreadable. */
   public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);
 
   /** Copies the list. */
@@ -45,7 +46,7 @@ public record NodeStatus(SealState seal, String address, String version, String 
   /**
    * How well it would lead, as {@link io.spike.raft.model.TransferCandidates} have it.
    *
-   * @param leading the zone whose nodes shall lead; empty for none
+   * @param leading the preferred leader zone; empty for none
    */
   public int fitness(String leading) {
     if (seal != SealState.UNSEALED) {
@@ -57,7 +58,7 @@ public record NodeStatus(SealState seal, String address, String version, String 
     return leading.isEmpty() || zone.equals(leading) ? 3 : 2;
   }
 
-  /** The bytes for peers. */
+  /** The wire form for peers. */
   public byte[] encode() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {

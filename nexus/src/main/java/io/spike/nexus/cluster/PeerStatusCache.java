@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * What the members last said of themselves, for answers that must not wait to ask them. Asks every two seconds, from construction to
- * {@link #close()}. Thread-safe.
+ * Caches each member's last reported status, for responses that cannot wait for a query. Polls every two seconds, from
+ * construction to {@link #close()}. Thread-safe.
  */
 public final class PeerStatusCache implements AutoCloseable {
 
@@ -26,12 +26,12 @@ public final class PeerStatusCache implements AutoCloseable {
 
   private final RaftNode raft;
   private final Map<String, NodeStatus> said = new ConcurrentHashMap<>();
-  /** Each answer names the leader's. */
+  /** Cached because every response includes the leader's address. */
   private final Map<String, URI> places = new ConcurrentHashMap<>();
   private final RunningTask running;
   private volatile String addresses = "";
 
-  /** Starts at once. */
+  /** Starts immediately. */
   public PeerStatusCache(RaftNode raft) {
     this.raft = raft;
     this.running = PeriodicTask.of("neighbours", INTERVAL, this::look).start();
@@ -52,17 +52,17 @@ public final class PeerStatusCache implements AutoCloseable {
     return INTERVAL;
   }
 
-  /** Where clients reach the node of this name; empty where it did not say so yet. */
+  /** The client address of the named node; empty if not yet reported. */
   public Optional<URI> address(String name) {
     return Optional.ofNullable(places.get(name));
   }
 
-  /** Where clients reach all members that said so, with their zones, as {@link io.spike.api.Headers#MEMBERS} has them. */
+  /** All reported client addresses and zones, in the format of {@link io.spike.api.Headers#MEMBERS}. */
   public String addresses() {
     return addresses;
   }
 
-  /** What the node of this name said last, however long ago; empty where it said nothing yet. */
+  /** The named node's last reported status, however old; empty if it has not reported yet. */
   public Optional<NodeStatus> facts(String name) {
     return Optional.ofNullable(said.get(name));
   }

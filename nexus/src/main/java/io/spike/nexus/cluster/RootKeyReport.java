@@ -5,7 +5,7 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.Rotation;
 import org.jspecify.annotations.Nullable;
 
-/** What the state of a cluster says of its root key, in words. Stateless. */
+/** Describes the state of the cluster's root key. Stateless. */
 public final class RootKeyReport {
 
   private RootKeyReport() {}
@@ -18,24 +18,23 @@ public final class RootKeyReport {
             Integer.toUnsignedLong(cluster.recoverable()), rotation(cluster));
   }
 
-  /** How far a rotation is and what it waits for, one clause; null when none is under way. */
+  /** A rotation's progress and what it is waiting for, as a clause; null if none is in progress. */
   public static @Nullable String rotation(Cluster cluster) {
     Rotation rotation = cluster.rotation();
     if (rotation == null) {
       return null;
     }
     String old = Integer.toUnsignedString(rotation.from().number());
-    String until = "; recovery shards of epoch " + old + " work until then";
+    String until = "; recovery shards of epoch " + old + " remain valid until then";
     if (!rotation.distributed()) {
-      return "the Keepers are given their new shards, then keys are wrapped anew and epoch " + old + " is closed"
+      return "distributing new shards to the Keepers, then rewrapping keys and closing epoch " + old
           + until;
     }
     if (rotation.remaining() > 0) {
-      return "the keys of " + rotation.remaining() + " entries are still to be wrapped anew, then epoch " + old
-          + " is closed" + until;
+      return "rewrapping the keys of " + rotation.remaining() + " remaining entries, then closing epoch " + old + until;
     }
     return rotation.dropsOldRecovery() || cluster.recoverable() == cluster.rootEpoch()
-        ? "epoch " + old + " is being closed" + until
-        : "waits for 'spike operator recover', then epoch " + old + " is closed" + until;
+        ? "closing epoch " + old + until
+        : "waiting for 'spike operator recover' before closing epoch " + old + until;
   }
 }

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How fast the store grows: the entries of the last seven days, each taken to be as large as all are on average. So it is known at once
- * after a start, and the same on every node but for how far its files are merged. Immutable.
+ * The store's growth rate, estimated from the number of entries in the last seven days and the average entry size. It
+ * is therefore known right after a start, and is the same on every node apart from compaction. Immutable.
  *
- * @param bytes of the store's files
- * @param daily bytes more a day; 0 while the log is too young to tell
+ * @param bytes the size of the store's files
+ * @param daily growth in bytes per day; 0 while the log is too new to estimate
  */
 record StoreGrowth(long bytes, long daily) {
 
@@ -22,7 +22,7 @@ record StoreGrowth(long bytes, long daily) {
   private static final double DAY = TimeUnit.DAYS.toNanos(1);
   private static final int STEP = 1024;
 
-  /** Of what a node holds now; empty while it has no store or nothing in it. Reads some entries. */
+  /** Estimates the current growth by reading a few entries; empty while the store is missing or empty. */
   static Optional<StoreGrowth> of(LogStore log, Instant now) {
     LogState state = log.state();
     if (state.sequence() == 0) {
@@ -33,7 +33,7 @@ record StoreGrowth(long bytes, long daily) {
     try {
       long before = log.sequenceAt(begin, state.sequence());
       long first = before == 0 ? log.requireEntry(1).header().logTime() : begin;
-      // A young store has all it holds in memory and in its write-ahead log.
+      // A new store keeps all its data in memory and in its write-ahead log.
       return log.load().filter(load -> load.bytes() > 0)
           .map(load -> of(load.bytes(), state.sequence(), state.sequence() - before, end - first));
     } catch (IllegalStateException _) {
@@ -43,18 +43,18 @@ record StoreGrowth(long bytes, long daily) {
   }
 
   /**
-   * Where {@code late} of all {@code entries} came within a time.
+   * The growth if {@code late} of the {@code entries} were written recently.
    *
-   * @param nanos how long that was
+   * @param nanos the length of that period
    */
   static StoreGrowth of(long bytes, long entries, long late, long nanos) {
     return new StoreGrowth(bytes,
         nanos < MIN.toNanos() ? 0 : (long) ((double) bytes / entries * late / (nanos / DAY)));
   }
 
-  /** One clause for people. */
+  /** A human-readable clause. */
   String describe() {
-    return daily == 0 ? inWords(bytes) : inWords(bytes) + ", " + inWords(daily) + " more a day";
+    return daily == 0 ? inWords(bytes) : inWords(bytes) + ", growing by " + inWords(daily) + " per day";
   }
 
   private static String inWords(long size) {

@@ -5,25 +5,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Whether the loss of one zone can be borne. Pure functions of where everybody stands; who has no zone stands alone. */
+/**
+ * Checks whether the cluster can survive the loss of one zone. A member without a zone counts as its own zone.
+ * Stateless.
+ */
 final class ZoneSpread {
 
   private ZoneSpread() {}
 
-  /** The zone without which nodes are no majority, in one clause; empty where there is none, or too few nodes to bear any loss. */
+  /**
+   * Describes the zone whose loss would break the quorum; empty if there is none, or too few nodes to survive any loss.
+   */
   static Optional<String> ofVoters(Collection<String> zones) {
     return zones.size() < 3
         ? Optional.empty()
         : largest(zones).filter(zone -> 2 * (zones.size() - zone.getValue()) <= zones.size())
             .map(zone -> "zone " + zone.getKey() + " has " + zone.getValue() + " of " + zones.size()
-                + " nodes: without it nothing can be written");
+                + " nodes: if it fails, the cluster loses quorum");
   }
 
-  /** The zone without which the Keepers' shards do not open the store; as above. */
+  /** Likewise, the zone whose loss would leave too few Keeper shards to unseal. */
   static Optional<String> ofKeepers(Collection<String> zones, int threshold) {
     return largest(zones).filter(zone -> zones.size() - zone.getValue() < threshold && zones.size() > threshold)
         .map(zone -> "zone " + zone.getKey() + " has " + zone.getValue() + " of " + zones.size()
-            + " Keepers: without it no node that starts gets the root key");
+            + " Keepers: if it fails, restarted nodes cannot unseal");
   }
 
   private static Optional<Map.Entry<String, Integer>> largest(Collection<String> zones) {

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * While this node leads: looks whether the loss of a zone can be borne, and hands leadership to a node of the zone that shall lead, once
- * one there serves and has caught up. Runs from construction to {@link #close()}.
+ * On the leader, checks whether the cluster can survive the loss of a zone, and transfers leadership to the preferred
+ * zone once a node there is serving and caught up. Runs from construction to {@link #close()}.
  */
 public final class ZoneTask implements AutoCloseable {
 
@@ -29,9 +29,9 @@ public final class ZoneTask implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration ASK = Duration.ofSeconds(1);
   private static final Duration TRANSFER = Duration.ofSeconds(3);
-  /** After a transfer that failed; members may be changing. */
+  /** The pause after a failed transfer; membership may be changing. */
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
-  /** Raft entries that an heir may lack: it gets them before it leads. */
+  /** How many Raft entries a transfer candidate may lag; it receives them before it leads. */
   private static final long CAUGHT_UP = 100;
 
   private final RaftNode raft;
@@ -42,9 +42,9 @@ public final class ZoneTask implements AutoCloseable {
   private volatile Optional<String> warning = Optional.empty();
 
   /**
-   * Starts at once.
+   * Starts immediately.
    *
-   * @param threshold how many Keepers' shards open the store
+   * @param threshold the number of Keeper shards needed to unseal
    */
   public ZoneTask(EventStore store, RaftNode raft, Zones zones, int threshold) {
     this.raft = raft;
@@ -54,7 +54,9 @@ public final class ZoneTask implements AutoCloseable {
     this.running = PeriodicTask.every("zones", INTERVAL, this::look).afterFailure(AFTER_FAILURE).start();
   }
 
-  /** What the loss of a zone would cost, one clause; empty where it can be borne, and on nodes that do not lead. Never blocks. */
+  /**
+   * The impact of losing a zone, as a clause; empty if the cluster would survive it, and on followers. Never blocks.
+   */
   public Optional<String> warning() {
     return leading.isMine() ? warning : Optional.empty();
   }
@@ -65,7 +67,7 @@ public final class ZoneTask implements AutoCloseable {
     }
     List<PeerReport> peers = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK));
     if (peers.stream().allMatch(PeerReport::reachable)) {
-      // What a zone that is away would say of itself is not known: what was found before holds on.
+      // An unreachable zone cannot report, so keep the previous finding.
       warning = Stream
           .of(ZoneSpread.ofVoters(peers.stream().map(peer -> NodeStatus.decode(peer.facts()).zone()).toList()),
               ZoneSpread.ofKeepers(zones.keepers(), threshold))
@@ -76,7 +78,7 @@ public final class ZoneTask implements AutoCloseable {
     if (!zones.leading().isEmpty() && !zones.leading().equals(zones.own())) {
       Optional<PeerReport> candidate = candidate(peers);
       if (candidate.isPresent()) {
-        LOG.info("{} shall lead, which is in zone {}", candidate.get().id(), zones.leading());
+        LOG.info("transferring leadership to {} in preferred zone {}", candidate.get().id(), zones.leading());
         Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER), Instant.now().plus(TRANSFER).plus(ASK));
       }
     }

@@ -1,4 +1,4 @@
-/** What nodes tell about themselves: facts for peers, health, the cluster report. */
+/** Node and cluster status: peer reports, health, membership and the cluster report. */
 @NullMarked
 package io.spike.nexus.cluster;
 

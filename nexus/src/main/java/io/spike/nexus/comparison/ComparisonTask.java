@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has nodes compare what they hold. As leader, sealed or not, it names the places in the log; on every node it asks the others
- * what they found there, and fences this node when a majority of all members found something else. Rows are read by a thread
- * of their own, slowly. From construction to {@link #close()}.
+ * Detects divergence between replicas. The leader, sealed or not, proposes comparison points in the log. Every node
+ * asks its peers for their findings at those points, and fences itself if a majority of all members disagrees with it.
+ * Rows are scrubbed at a limited rate on a separate thread. Runs from construction to {@link #close()}.
  */
 public final class ComparisonTask implements AutoCloseable {
 
@@ -38,9 +38,9 @@ public final class ComparisonTask implements AutoCloseable {
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
   private static final Duration ASK = Duration.ofSeconds(1);
   private static final Duration RECORD = Duration.ofSeconds(5);
-  /** Of reading at the full rate: so long are rows held, and what was removed since with them. */
+  /** The time to read one range at the full rate. Its rows, including any removed since, are retained for that long. */
   private static final int SECONDS_PER_RANGE = 8;
-  /** A range that takes longer is given up: a slow disk must not hold rows for ever. */
+  /** A range that takes longer is abandoned, so that a slow disk does not retain rows forever. */
   private static final int LONGEST_READ_SECONDS = 60;
 
   private final EventStore store;
@@ -53,18 +53,18 @@ public final class ComparisonTask implements AutoCloseable {
   private final RunningTask reading;
 
   /**
-   * How often and how fast.
+   * Comparison settings.
    *
-   * @param interval the least time between two places at which nodes compare
-   * @param scrubInterval the least time between the starts of two passes over all rows
-   * @param scrubBytesPerSecond how fast rows are read
+   * @param interval the minimum time between comparison points
+   * @param scrubInterval the minimum time between the starts of two full scrub passes
+   * @param scrubBytesPerSecond the rate at which rows are read
    */
   public record Settings(Duration interval, Duration scrubInterval, int scrubBytesPerSecond) {}
 
   /**
-   * Starts at once.
+   * Starts immediately.
    *
-   * @param comparisons which the store tells of the places it has come to
+   * @param comparisons notified by the store of each comparison point it reaches
    */
   public ComparisonTask(EventStore store, RaftNode raft, Comparisons comparisons, InstantSource clock,
       Settings settings) {
@@ -83,7 +83,7 @@ public final class ComparisonTask implements AutoCloseable {
 
   private Duration compare() throws Exception {
     ask();
-    Optional<String> fence = comparisons.authorize();
+    Optional<String> fence = comparisons.evaluate();
     if (fence.isPresent()) {
       raft.fence(fence.get());
       return PeriodicTask.FOR_EVER;
@@ -118,7 +118,7 @@ public final class ComparisonTask implements AutoCloseable {
     }
   }
 
-  /** Goes on where the log says that the pass is; a range that this node did not see itself is read again. */
+  /** Continues the pass from its position in the log; a range that this node did not see is read again. */
   private Optional<ScrubRange> rangeDue(StateRootHead head, long now) {
     int limit = (int) Math.min(ScrubRange.MAX_LIMIT, (long) settings.scrubBytesPerSecond * SECONDS_PER_RANGE);
     Optional<ScrubRange> newest = head.scrub();
@@ -142,9 +142,9 @@ public final class ComparisonTask implements AutoCloseable {
     switch (Outcome.decode(Await.on(raft.submit(store.control().stateRoot(range), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
         Await.on(store.await(accepted.sequence()), deadline);
-        LOG.debug("nodes compare, position {}.{}", accepted.clusterEpoch(), accepted.sequence());
+        LOG.debug("started a consistency check at position {}.{}", accepted.clusterEpoch(), accepted.sequence());
       }
-      case Outcome.Refused refused -> LOG.debug("nothing to compare: {}", refused.refusal());
+      case Outcome.Refused refused -> LOG.debug("consistency check skipped: {}", refused.refusal());
     }
   }
 
@@ -164,13 +164,13 @@ public final class ComparisonTask implements AutoCloseable {
     try {
       Scrub.hash(rows, range, new Pace(settings.scrubBytesPerSecond, LONGEST_READ_SECONDS)).ifPresentOrElse(
           digest -> comparisons.read(point, digest), () -> {
-            LOG.warn("{} were not read within {} s and are read again later", range, LONGEST_READ_SECONDS);
+            LOG.warn("scrub of {} timed out after {} s; will retry later", range, LONGEST_READ_SECONDS);
             comparisons.notRead(point);
           });
     } catch (UncheckedIOException e) {
       comparisons.unreadable(point, String.valueOf(e.getMessage()));
     } catch (IllegalStateException e) {
-      LOG.debug("the store was closed or replaced meanwhile", e);
+      LOG.debug("the store was closed or replaced during the scrub", e);
       comparisons.notRead(point);
     }
   }

@@ -18,15 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The newest places at which nodes compared, what this node and others found there, and what follows. In memory alone: a node
- * that restarts takes part from the next place on. Thread-safe; nothing here blocks.
+ * Tracks recent comparison points, each node's findings at them, and the verdicts. Kept only in memory: a restarted
+ * node joins at the next point. Thread-safe; nothing here blocks.
  */
 public final class Comparisons {
 
   private static final Logger LOG = LoggerFactory.getLogger(Comparisons.class);
   private static final int KEPT = 16;
   private static final int HEARD = 2 * KEPT;
-  /** Rounds after which votes that differ are no matter of who is late. */
+  /** The number of rounds after which differing votes cannot be explained by late ones. */
   private static final int PATIENT_ROUNDS = 3;
   private static final String MEMORY = "state";
 
@@ -44,18 +44,18 @@ public final class Comparisons {
   private Optional<Scrubbed> scrubbed = Optional.empty();
 
   /**
-   * What nodes differ in.
+   * A disagreement between nodes.
    *
-   * @param index of the last place at which they did
+   * @param index the last comparison point at which they disagreed
    */
-  private record Dispute(long index, String sentence) {}
+  private record Dispute(long index, String message) {}
 
   /**
-   * Of the node {@code self}.
+   * Creates the tracker for node {@code self}.
    *
-   * @param members names of those that have a vote now; only they count
-   * @param life another number for each start of the process
-   * @param applied the Raft index that the store stands at
+   * @param members the names of the current voters; only their votes count
+   * @param life a number unique to this start of the process
+   * @param applied the store's applied Raft index
    */
   public Comparisons(String self, Supplier<Set<String>> members, long life, LongSupplier applied) {
     this.self = self;
@@ -64,7 +64,7 @@ public final class Comparisons {
     this.applied = applied;
   }
 
-  /** Takes a place that the store has come to; for the thread that applies. */
+  /** Registers a comparison point that the store has reached. Called by the apply thread. */
   public synchronized void reached(ComparisonPoint point) {
     Point next = new Point(point);
     points.put(next.index(), next);
@@ -82,8 +82,8 @@ public final class Comparisons {
     }
   }
 
-  private static <T> void trim(TreeMap<Long, T> map, int most) {
-    while (map.size() > most) {
+  private static <T> void trim(TreeMap<Long, T> map, int max) {
+    while (map.size() > max) {
       map.pollFirstEntry();
     }
   }
@@ -119,7 +119,7 @@ public final class Comparisons {
 
   private void found(ComparisonPoint point, Vote vote, String fault) {
     if (!fault.isEmpty()) {
-      LOG.error("this node's own store is at fault: {}", fault);
+      LOG.error("this node's store is inconsistent: {}", fault);
     }
     Point at = points.get(point.state().raft().index());
     if (at != null) {
@@ -128,22 +128,22 @@ public final class Comparisons {
     scrubbed = point.scrub().map(range -> new Scrubbed(range, Optional.of(vote), Optional.empty()));
   }
 
-  /** How far this node is with the newest range of rows it was asked to read since it started. */
+  /** This node's progress on the latest range it was asked to scrub since it started. */
   synchronized Optional<Scrubbed> scrubbed() {
     return scrubbed;
   }
 
   // ---- the others
 
-  /** What to ask the others; empty when everything is known. */
+  /** The query to send to peers; empty if all findings are known. */
   synchronized Optional<Report> question() {
     List<Finding> open = points.values().stream().filter(point -> !point.isClosed()).map(Point::finding).toList();
     return open.isEmpty() ? Optional.empty() : Optional.of(new Report(self, life, applied.getAsLong(), open));
   }
 
-  /** Learns what the asker found, and tells what this node found at the same places. */
+  /** Records a peer's findings, and returns this node's findings at the same points. */
   public byte[] answer(byte[] question) {
-    // Before the findings: a place that is not among them although it is applied is one that this node knows nothing of.
+    // Read before the findings: an applied point missing from them is then one that this node knows nothing about.
     long standing = applied.getAsLong();
     Report asked = Report.decode(question);
     synchronized (this) {
@@ -154,7 +154,7 @@ public final class Comparisons {
     }
   }
 
-  /** Learns from an answer to {@link #question}. */
+  /** Records a response to {@link #question}. */
   synchronized void answered(Report question, byte[] answer) {
     Report report = Report.decode(answer);
     learn(report);
@@ -171,7 +171,7 @@ public final class Comparisons {
   private void learn(Report report) {
     Long before = lives.put(report.node(), report.life());
     if (before != null && before != report.life()) {
-      // It came back, perhaps replaced: what was wrong with it must show again.
+      // The node restarted and may have been replaced, so any fault must be detected again.
       suspicions.remove(report.node());
     }
     for (Finding finding : report.findings()) {
@@ -186,15 +186,15 @@ public final class Comparisons {
 
   // ---- what follows
 
-  /** Judges all that is open; why this node must fence itself, one clause, empty when it need not. */
-  synchronized Optional<String> authorize() {
+  /** Evaluates all open points. Returns why this node must fence itself, as a clause; empty if it need not. */
+  synchronized Optional<String> evaluate() {
     Set<String> voters = members.get();
     if (!voters.contains(self)) {
-      // It is on its way into the group, or out of it.
+      // This node is joining or leaving the group.
       return Optional.empty();
     }
     for (Point point : points.values()) {
-      Optional<String> fence = point.isClosed() ? Optional.empty() : authorize(point, voters);
+      Optional<String> fence = point.isClosed() ? Optional.empty() : evaluate(point, voters);
       if (fence.isPresent()) {
         return fence;
       }
@@ -202,7 +202,7 @@ public final class Comparisons {
     return Optional.empty();
   }
 
-  private Optional<String> authorize(Point point, Set<String> voters) {
+  private Optional<String> evaluate(Point point, Set<String> voters) {
     Map<String, Finding> others = new HashMap<>(heard.getOrDefault(point.index(), Map.of()));
     others.keySet().retainAll(voters);
     int size = voters.size();
@@ -225,9 +225,9 @@ public final class Comparisons {
 
   private Optional<String> settle(Point point, String what, Map<String, Vote> votes, int voters) {
     return switch (Verdict.of(voters, self, votes)) {
-      case Verdict.Minority(int size) -> Optional.of("its " + what + " as of position " + point.position()
-          + (votes.get(self) instanceof Vote.Broken ? " cannot be read" : differ(what)) + ", and " + size + " of "
-          + voters + " members agree without it" + (what.equals(MEMORY) ? "" : point.fault()));
+      case Verdict.Minority(int size) -> Optional.of("its " + what + " at position " + point.position()
+          + (votes.get(self) instanceof Vote.Broken ? " cannot be read" : differ(what)) + ", while " + size + " of "
+          + voters + " members agree with each other" + (what.equals(MEMORY) ? "" : point.fault()));
       case Verdict.Agreed(Set<String> odd) -> {
         agreed(point, what, votes, odd);
         yield Optional.empty();
@@ -243,23 +243,23 @@ public final class Comparisons {
   }
 
   private void agreed(Point point, String what, Map<String, Vote> votes, Set<String> odd) {
-    // Rows of before a whole pass were in it, whatever range they were in.
+    // A complete pass covers all earlier rows, whichever range they were in.
     long since = what.equals(MEMORY) ? 0 : passes.agreed(point.index(), what);
     disputes.entrySet().removeIf(dispute -> {
       String about = dispute.getKey();
       boolean over = about.equals(what) || !about.equals(MEMORY) && dispute.getValue().index < since;
       if (over) {
-        LOG.info("nodes agree on {} again, as of position {}", about, point.position());
+        LOG.info("nodes agree on {} again at position {}", about, point.position());
       }
       return over;
     });
     votes.forEach((node, vote) -> {
       if (odd.contains(node)) {
         String before = suspicions.computeIfAbsent(node, _ -> new LinkedHashMap<>()).putIfAbsent(what,
-            "its " + what + " as of position " + point.position() + differ(what)
-                + " from what the majority holds, so it fences itself");
+            "its " + what + " at position " + point.position() + differ(what)
+                + " from the majority, so it will fence itself");
         if (before == null) {
-          LOG.error("node {} differs in {} as of position {}, and a majority agrees without it", node, what,
+          LOG.error("node {} diverges from the majority in {} at position {}", node, what,
               point.position());
         }
       } else if (vote instanceof Vote.Holds && suspicions.containsKey(node)) {
@@ -274,23 +274,23 @@ public final class Comparisons {
 
   private void dispute(Point point, String what, List<Set<String>> sides) {
     List<String> named = sides.stream().map(side -> String.join(" and ", new TreeSet<>(side))).sorted().toList();
-    String sentence = "nodes differ in " + what + " as of position " + point.position() + " and none has a majority: "
-        + String.join(" against ", named);
+    String message = "nodes disagree on " + what + " at position " + point.position() + " and there is no majority: "
+        + String.join(" versus ", named);
     Dispute before = disputes.get(what);
-    disputes.put(what, new Dispute(point.index(), before == null ? sentence : before.sentence));
+    disputes.put(what, new Dispute(point.index(), before == null ? message : before.message));
     if (before == null) {
-      LOG.error("{}; no node fences itself, see docs/troubleshooting.md", sentence);
+      LOG.error("{}; no node will be fenced, see docs/troubleshooting.md", message);
     }
   }
 
-  /** That nodes differ and nobody knows which is right, one clause; empty when no such thing is known. */
+  /** Describes a disagreement that no majority resolves; empty if none is known. */
   public synchronized Optional<String> dispute() {
     return disputes.isEmpty()
         ? Optional.empty()
-        : Optional.of(disputes.values().stream().map(Dispute::sentence).collect(Collectors.joining("; ")));
+        : Optional.of(disputes.values().stream().map(Dispute::message).collect(Collectors.joining("; ")));
   }
 
-  /** What a majority found against a node, one clause; empty for nothing. */
+  /** Describes how a node differs from the majority; empty if it does not. */
   public synchronized Optional<String> suspicion(String node) {
     Map<String, String> against = suspicions.getOrDefault(node, Map.of());
     return against.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", against.values()));

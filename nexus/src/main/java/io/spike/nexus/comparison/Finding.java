@@ -3,10 +3,10 @@ package io.spike.nexus.comparison;
 import java.util.Optional;
 
 /**
- * What one node found at one place of the Raft log.
+ * One node's finding at one comparison point.
  *
- * @param index of the Raft entry after which it looked
- * @param state of what it keeps in memory
- * @param rows of what it has on disk; empty while it still reads, {@link Vote.Abstains} where nothing was asked for
+ * @param index the Raft index after which it was taken
+ * @param state the vote on in-memory state
+ * @param rows the vote on stored rows; empty while reading, {@link Vote.Abstains} if no range was requested
  */
 record Finding(long index, Vote state, Optional<Vote> rows) {}

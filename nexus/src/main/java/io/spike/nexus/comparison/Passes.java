@@ -4,19 +4,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Passes over all rows, and which of them nodes have agreed on from the first row to the last: where ranges begin is another matter in
- * each. Places are Raft indexes. Not thread-safe: its owner guards it.
+ * Tracks scrub passes, and in which of them the nodes agreed on every row. Range boundaries differ between passes.
+ * Positions are Raft indexes. Not thread-safe: its owner guards it.
  */
 final class Passes {
 
   private static final int KEPT = 2;
 
-  /** Where this node has read the last rows of a pass, 0 while it has not, by where the pass began. */
+  /** Maps the index at which a pass began to the index at which this node read its last rows; 0 until then. */
   private final TreeMap<Long, Long> ends = new TreeMap<>();
-  /** Rows on which nodes have not agreed, by the places at which they were to be read. */
+  /** Ranges not yet agreed on, by the index at which they were to be read. */
   private final TreeMap<Long, String> open = new TreeMap<>();
 
-  /** Nodes read rows here, which are the first ones of all or follow those of the place before. */
+  /** Registers the range read at this index, which either starts a pass or follows the previous range. */
   void reached(long index, String rows, boolean isFirst) {
     if (isFirst) {
       ends.put(index, 0L);
@@ -28,7 +28,7 @@ final class Passes {
     open.put(index, rows);
   }
 
-  /** Nothing follows the rows that were read here. */
+  /** Marks the range read at this index as the last of its pass. */
   void ended(long index) {
     Map.Entry<Long, Long> pass = ends.floorEntry(index);
     if (pass != null) {
@@ -36,11 +36,11 @@ final class Passes {
     }
   }
 
-  /** Nodes agree on what was read here; where the newest pass began in which they did on all, 0 for none. */
+  /** Records agreement on this range. Returns the start of the latest fully agreed pass; 0 for none. */
   long agreed(long index, String rows) {
     Long began = ends.floorKey(index);
     if (began != null) {
-      // The same rows may have been read before in this pass, by too few.
+      // Too few nodes may have read the same range earlier in this pass.
       open.subMap(began, true, index, true).values().removeIf(rows::equals);
     }
     return ends.descendingMap().entrySet().stream()

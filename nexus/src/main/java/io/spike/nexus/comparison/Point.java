@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One place at which nodes compare, as far as this node knows. Not thread-safe: its owner guards it. */
+/** This node's view of one comparison point. Not thread-safe: its owner guards it. */
 final class Point {
 
   private final LogState state;
@@ -21,7 +21,7 @@ final class Point {
   private int disputedRounds;
   private boolean closed;
 
-  /** Where nothing was held to be read, this node has no say about rows. */
+  /** If no rows were retained for reading, this node abstains on rows. */
   Point(ComparisonPoint reached) {
     state = reached.state();
     range = reached.scrub();
@@ -47,7 +47,7 @@ final class Point {
     return new Finding(index(), now, rows);
   }
 
-  /** What this node found in its rows; empty while it reads. */
+  /** The result of checking this node's rows; empty while the check is running. */
   Optional<Vote> rows() {
     return rows;
   }
@@ -57,7 +57,7 @@ final class Point {
     fault = what;
   }
 
-  /** Votes on what is in memory; {@code heard} are the findings of others by name. */
+  /** Votes on in-memory state; {@code heard} holds the other nodes' findings by name. */
   Map<String, Vote> memoryVotes(String self, Map<String, Finding> heard) {
     Map<String, Vote> votes = new HashMap<>();
     heard.forEach((node, finding) -> votes.put(node, finding.state()));
@@ -73,22 +73,22 @@ final class Point {
     return votes;
   }
 
-  /** What of this place rows are, in words that are the same for the next pass. */
+  /** Identifies this point's range of rows in a form that is stable across passes. */
   String rowsKey() {
-    return range.map(r -> "rows from " + Family.numbered(r.family()).label() + " '" + HexFormat.of().formatHex(r.from())
-        + "' on").orElse("");
+    return range.map(r -> "rows of " + Family.numbered(r.family()).label() + " from key '"
+        + HexFormat.of().formatHex(r.from()) + "'").orElse("");
   }
 
   String position() {
     return state.position().clusterEpoch() + "." + state.position().sequence();
   }
 
-  /** What this node noticed about its own rows, in brackets; empty for nothing. */
+  /** Any fault that this node found in its own rows, in brackets; empty for none. */
   String fault() {
     return fault.isEmpty() ? "" : " (" + fault + ")";
   }
 
-  /** Notes that a round ended in dispute; how many did. */
+  /** Counts a round that ended in dispute, and returns the total. */
   int disputed() {
     return ++disputedRounds;
   }

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one node tells another: its findings, as a question and as the answer to one.
+ * The findings that nodes exchange, used as both request and response.
  *
- * @param node who says it, by its name in the configuration
- * @param life another number for each start of the node's process
- * @param applied the Raft index that it has applied
- * @param findings its own, at the places that are of interest
+ * @param node the sender's configured name
+ * @param life a number unique to this start of the sender's process
+ * @param applied its applied Raft index
+ * @param findings its findings at the relevant points
  */
 record Report(String node, long life, long applied, List<Finding> findings) {
 
@@ -109,6 +109,6 @@ record Report(String node, long life, long applied, List<Finding> findings) {
   }
 
   private static IllegalArgumentException malformed() {
-    return new IllegalArgumentException("this is no report of another node's findings");
+    return new IllegalArgumentException("malformed consistency report from another node");
   }
 }

@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * How far this node is with the newest range of rows.
+ * This node's progress on the latest scrub range.
  *
- * @param range as the log named it
- * @param vote empty while it reads
- * @param next what follows; empty at the end, and where there is no hash
+ * @param range the range given in the log
+ * @param vote empty while reading
+ * @param next the following range; empty at the end or if there is no hash
  */
 record Scrubbed(ScrubRange range, Optional<Vote> vote, Optional<ScrubRange> next) {
 
@@ -18,7 +18,7 @@ record Scrubbed(ScrubRange range, Optional<Vote> vote, Optional<ScrubRange> next
     return range.family() == other.family() && Arrays.equals(range.from(), other.from());
   }
 
-  /** Which range is to follow, of {@code limit} bytes; empty when none is, now. */
+  /** The next range, of {@code limit} bytes; empty if there is none yet. */
   Optional<ScrubRange> following(int limit) {
     if (vote.isEmpty()) {
       return Optional.empty();
@@ -26,7 +26,7 @@ record Scrubbed(ScrubRange range, Optional<Vote> vote, Optional<ScrubRange> next
     return switch (vote.get()) {
       case Vote.Holds _ -> next.map(range -> new ScrubRange(range.family(), range.from(), limit));
       case Vote.Abstains _ -> Optional.of(new ScrubRange(range.family(), range.from(), limit));
-      // Where it would go on is not known; this node is about to be replaced, or an operator is.
+      // The next range is unknown; this node is about to be replaced, or needs an operator.
       case Vote.Broken _ -> Optional.empty();
     };
   }

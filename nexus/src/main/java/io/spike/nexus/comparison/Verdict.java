@@ -7,35 +7,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What follows from the votes on one thing. A pure function of them; only a majority of all members decides anything. */
+/** The outcome of the votes on one item, as a pure function of them. Only a majority of all members decides. */
 sealed interface Verdict {
 
   /**
-   * A majority of all members holds the same, and this node does not contradict it.
+   * A majority of all members agrees, and this node does not contradict it.
    *
-   * @param odd those that do
+   * @param odd the nodes that do
    */
   record Agreed(Set<String> odd) implements Verdict {}
 
-  /** A majority of {@code size} members holds the same, and this node something else, or what it cannot read. */
+  /** A majority of {@code size} members agrees, and this node's data differs or is unreadable. */
   record Minority(int size) implements Verdict {}
 
   /**
    * Votes differ, and none has a majority.
    *
-   * @param sides who holds the same, and, each alone, who cannot read what it holds
+   * @param sides groups of nodes that agree; each node with unreadable data is its own group
    */
   record Disputed(List<Set<String>> sides) implements Verdict {}
 
-  /** Too few votes so far, none of them against another. */
+  /** Too few votes so far, and none conflict. */
   record Open() implements Verdict {}
 
   /**
-   * Judges.
+   * Evaluates the votes.
    *
-   * @param members how many nodes the cluster has, whether they have voted or not
-   * @param self the node that wants to know
-   * @param votes by node; those that are missing may come
+   * @param members the cluster size, including nodes that have not voted
+   * @param self the evaluating node
+   * @param votes by node; missing ones may still arrive
    */
   static Verdict of(int members, String self, Map<String, Vote> votes) {
     Map<String, Set<String>> camps = new HashMap<>();

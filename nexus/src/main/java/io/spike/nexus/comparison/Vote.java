@@ -2,11 +2,11 @@ package io.spike.nexus.comparison;
 
 import java.util.HexFormat;
 
-/** What one node says of one thing that is compared. Immutable. */
+/** One node's vote on one compared item. Immutable. */
 sealed interface Vote {
 
   /**
-   * It holds something that hashes to this.
+   * The node's data has this hash.
    *
    * @param hash lower-case hex
    */
@@ -16,9 +16,9 @@ sealed interface Vote {
     }
   }
 
-  /** It cannot read what it holds, so it agrees with nobody. */
+  /** The node's data is unreadable, so it agrees with no other node. */
   record Broken() implements Vote {}
 
-  /** It does not say and never will: it was not there, or had no time. */
+  /** The node will never vote: it missed the point or ran out of time. */
   record Abstains() implements Vote {}
 }

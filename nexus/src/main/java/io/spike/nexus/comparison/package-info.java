@@ -1,5 +1,6 @@
 /**
- * Nodes compare what they hold at places that the log agrees on; one that a majority of all members contradicts fences itself.
+ * Divergence detection. Nodes compare their state at points agreed through the log; a node contradicted by a majority
+ * of all members fences itself.
  */
 @NullMarked
 package io.spike.nexus.comparison;

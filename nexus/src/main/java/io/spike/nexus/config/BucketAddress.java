@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where in an S3-compatible store backups are kept.
+ * The location of backups in an S3-compatible store.
  *
- * @param endpoint of the store, without the bucket; null for AWS's own in the region
+ * @param endpoint the store's URL, without the bucket; null for the regional AWS endpoint
  * @param virtualHost whether requests name the bucket in the host rather than the path
  * @param folder empty, or ending with a slash
  */
@@ -19,7 +19,7 @@ public record BucketAddress(@Nullable URI endpoint, boolean virtualHost, String 
   static final List<String> ADDRESSING = List.of("auto", "path", "virtual-host");
 
   private static final String BUCKET = "[a-z0-9][a-z0-9.-]+";
-  /** Plain HTTP only where nobody can listen in. */
+  /** Plain HTTP is allowed only where it cannot be intercepted. */
   private static final Pattern URL = Pattern
       .compile("(?:https://[^/@?#]+|http://127\\.0\\.0\\.1:[0-9]+|s3://" + BUCKET + ")(/[A-Za-z0-9._/-]*)?");
   /** The bucket if there is one, the endpoint, and its region if it has one. */
@@ -29,13 +29,13 @@ public record BucketAddress(@Nullable URI endpoint, boolean virtualHost, String 
   /**
    * Parses a target.
    *
-   * @param addressing one of {@link #ADDRESSING}; only AWS's host names tell by themselves that they contain the bucket
+   * @param addressing one of {@link #ADDRESSING}; a bucket in the host name is detected automatically only for AWS
    * @param region used unless the host name is AWS's and contains one
-   * @throws IllegalArgumentException when the target names no bucket
+   * @throws IllegalArgumentException if the target names no bucket
    */
   public static BucketAddress parse(String target, String addressing, String region) {
     if (!URL.matcher(target).matches()) {
-      throw new IllegalArgumentException("not the URL of a bucket");
+      throw new IllegalArgumentException("not a bucket URL");
     }
     URI uri = URI.create(target);
     String path = uri.getPath().replaceFirst("^/", "");
@@ -43,7 +43,7 @@ public record BucketAddress(@Nullable URI endpoint, boolean virtualHost, String 
       return new BucketAddress(null, !addressing.equals("path"), uri.getAuthority(), folder(path), region);
     }
     if (uri.getHost() == null) {
-      throw new IllegalArgumentException("no host");
+      throw new IllegalArgumentException("missing host");
     }
     Matcher aws = AWS.matcher(uri.getHost());
     boolean isAws = aws.matches();
@@ -54,7 +54,7 @@ public record BucketAddress(@Nullable URI endpoint, boolean virtualHost, String 
         : namesBucket ? new String[]{aws.group(1), aws.group(2)} : uri.getHost().split("\\.", 2);
     boolean hostLacksBucket = isAws ? !namesBucket : uri.getHost().matches("[^.]+|[0-9.]+");
     if (!bucketAndRest[0].matches(BUCKET) || (virtualHost && hostLacksBucket)) {
-      throw new IllegalArgumentException("no bucket");
+      throw new IllegalArgumentException("missing bucket");
     }
     String rest = bucketAndRest.length < 2 ? "" : bucketAndRest[1];
     URI endpoint = URI.create(uri.getScheme() + "://" + (virtualHost ? rest : uri.getHost())

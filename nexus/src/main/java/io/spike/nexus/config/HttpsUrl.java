@@ -2,7 +2,7 @@ package io.spike.nexus.config;
 
 import java.net.URI;
 
-/** The form in which addresses of servers are given: {@code https://host:port}, nothing behind it. */
+/** Parses server addresses of the form {@code https://host:port}, with no path. */
 final class HttpsUrl {
 
   private HttpsUrl() {}

@@ -24,33 +24,33 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All a node is told. Immutable.
+ * A node's configuration. Immutable.
  *
- * @param common as every server is
- * @param bind where to serve HTTP
+ * @param common the settings that all servers have
+ * @param bind the HTTP listen address
  * @param dataDirectory absolute; holds {@code store} and {@code raft}
- * @param keepers https URLs, shard index 1 first
- * @param keeperUpdateInterval how often the leader gives every Keeper its shard, whatever it holds
- * @param threshold k of the deal that initialization makes
- * @param maxShardIndex the largest index of a shard that a restore takes
- * @param backendStore SPIKE's word, in lower case; {@code lite} serves the cipher alone, any other everything
+ * @param keepers HTTPS URLs, shard index 1 first
+ * @param keeperUpdateInterval how often the leader sends every Keeper its shard unconditionally
+ * @param threshold the threshold k of the share set created at initialization
+ * @param maxShardIndex the largest shard index that a restore accepts
+ * @param backendStore SPIKE's setting, in lower case; {@code lite} serves only the cipher, any other value everything
  * @param maxSecretVersions how many versions a new secret keeps
- * @param maxCipherBytes the largest plaintext that the cipher takes
+ * @param maxCipherBytes the largest plaintext that the cipher accepts
  * @param node this node's name, one of {@code members}
- * @param members all nodes, this one included
+ * @param members all nodes, including this one
  * @param cluster the Raft group
- * @param healthBind the plain connector; null for none
- * @param logins how clients get in that show no certificate with each request
+ * @param healthBind the plain HTTP listen address; null for none
+ * @param logins token and JWT authentication
  * @param autoCreateTenants whether a tenant's first write creates the tenant
- * @param raftLog how much of the Raft log is kept
- * @param rootRotationInterval how old the root key may become before the leader rotates it; zero: never by itself
- * @param tenantRotationInterval the same of tenants' keys
- * @param erasureInterval the least time between two erasures of what was destroyed
- * @param pruningDelay how long after its start, or a leap of log time, a leader waits before it has old values pruned
- * @param comparison how often and how thoroughly nodes compare what they hold
- * @param backups where and how often they are made by themselves
- * @param zones where nodes and Keepers stand
- * @param auditResources whether lines of the audit stream name what requests are about
+ * @param raftLog Raft log retention
+ * @param rootRotationInterval the age at which the leader rotates the root key; zero disables automatic rotation
+ * @param tenantRotationInterval the same for tenant keys
+ * @param erasureInterval the minimum time between erasures of destroyed values
+ * @param pruningDelay how long a leader waits to prune old values after it starts or log time jumps
+ * @param comparison divergence detection
+ * @param backups scheduled backups
+ * @param zones the zones of nodes and Keepers
+ * @param auditResources whether audit stream lines include the resource
  */
 public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     Path dataDirectory, List<URI> keepers, Duration keeperUpdateInterval, int threshold, int maxShardIndex,
@@ -80,31 +80,30 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   private static final String HOME = "~/";
 
   /**
-   * How much of the Raft log a node keeps. Lower numbers make snapshots more frequent; the defaults are meant for
-   * production.
+   * Raft log retention. Lower numbers make snapshots more frequent; the defaults are meant for production.
    *
-   * @param snapshotEntries a snapshot is taken after so many entries at latest
-   * @param keptEntries how many stay behind a snapshot
-   * @param segmentBytes size of a file, the unit in which the log is purged
+   * @param snapshotEntries the maximum number of entries between snapshots
+   * @param keptEntries how many entries are retained after a snapshot
+   * @param segmentBytes the size of a segment file, the unit in which the log is purged
    */
   public record RaftLog(int snapshotEntries, int keptEntries, int segmentBytes) {}
 
   /**
-   * How often and how thoroughly nodes compare what they hold.
+   * Divergence detection settings.
    *
-   * @param interval the least time between two places in the log at which they do, from a second
-   * @param scrubInterval the least time between the starts of two passes over all stored rows
-   * @param scrubBytesPerSecond how fast rows are read
+   * @param interval the minimum time between comparison points, at least a second
+   * @param scrubInterval the minimum time between the starts of two full scrub passes
+   * @param scrubBytesPerSecond the rate at which rows are read
    */
   public record Comparison(Duration interval, Duration scrubInterval, int scrubBytesPerSecond) {}
 
   /**
-   * How clients get in that show no certificate with each request.
+   * Authentication for clients that do not present a certificate with each request.
    *
-   * @param vaultBind where Vault's clients are served without one; null where they are not
-   * @param tokenLife how long a token counts
-   * @param jwtAudience of JWT-SVIDs that one can log in with; empty: with none
-   * @param jwtTenant whose secrets alone such a login is for
+   * @param vaultBind the listen address for Vault clients without a certificate; null to disable
+   * @param tokenLife the token TTL
+   * @param jwtAudience the audience of JWT-SVIDs accepted for login; empty to disable
+   * @param jwtTenant the tenant to which JWT logins are confined
    */
   public record Logins(@Nullable InetSocketAddress vaultBind, Duration tokenLife, String jwtAudience,
       String jwtTenant) {}
@@ -114,10 +113,10 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     String tenant = Objects.requireNonNullElse(sources.get(Setting.JWT_TENANT), "");
     if (audience.isEmpty() != tenant.isEmpty()) {
       throw new ConfigException(Setting.JWT_AUDIENCE.variable() + " and " + Setting.JWT_TENANT.variable()
-          + " go together: logins by JWT are of one audience, for one tenant");
+          + " must be set together: JWT login accepts one audience for one tenant");
     }
     if (!tenant.isEmpty() && !TenantPath.NAME.matcher(tenant).matches()) {
-      throw new ConfigException(Setting.JWT_TENANT.variable() + " '" + tenant + "' cannot be a tenant's name");
+      throw new ConfigException(Setting.JWT_TENANT.variable() + " '" + tenant + "' is not a valid tenant name");
     }
     return new Logins(
         sources.get(Setting.VAULT_PORT) == null ? null : ServerSettings.address(sources, Setting.VAULT_PORT),
@@ -125,13 +124,14 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   }
 
   /**
-   * Backups that the cluster makes by itself.
+   * Scheduled backups.
    *
-   * @param target an absolute directory, or the https address of a bucket; empty: none are made
-   * @param interval how old the newest proven one may become
-   * @param keep how many proven ones are kept
-   * @param region of the bucket
-   * @param credentials file with the bucket's access key, secret key and perhaps a session token; empty for the AWS default chain
+   * @param target an absolute directory or a bucket's HTTPS address; empty to disable
+   * @param interval the maximum age of the newest verified backup
+   * @param keep how many verified backups are kept
+   * @param region the bucket's region
+   * @param credentials file with the bucket's access key, secret key and optional session token; empty for the AWS
+   *     default chain
    * @param ca file with the certificate authorities of the bucket's endpoint; empty for this machine's
    * @param addressing see {@link BucketAddress#parse}
    */
@@ -143,18 +143,18 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
       this(target, interval, keep, region, credentials, "", "auto");
     }
 
-    /** The target as a bucket; throws {@link IllegalArgumentException} where it is none. */
+    /** The target as a bucket; throws {@link IllegalArgumentException} if it is not one. */
     public BucketAddress bucket() {
       return BucketAddress.parse(target, addressing, region);
     }
   }
 
   /**
-   * Where nodes and Keepers stand. What is in one zone may be lost at once.
+   * The zones (failure domains) of nodes and Keepers.
    *
-   * @param own this node's; empty for none
-   * @param leading whose nodes shall lead where they can; empty for any
-   * @param keepers one for each Keeper, in the order of the shards; empty where that is not told
+   * @param own this node's zone; empty for none
+   * @param leading the preferred leader zone; empty for any
+   * @param keepers each Keeper's zone, in shard order; empty if not configured
    */
   public record Zones(String own, String leading, List<String> keepers) {
 
@@ -181,7 +181,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   private static String zone(ServerSetting setting, String name) throws ConfigException {
     String error = Validation.zone(name);
     if (error != null) {
-      throw new ConfigException(setting.variable() + " has '" + name + "', which " + error);
+      throw new ConfigException(setting.variable() + " contains '" + name + "', which " + error);
     }
     return name;
   }
@@ -202,7 +202,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
         backups.bucket();
       } catch (IllegalArgumentException _) {
         throw new ConfigException(Setting.BACKUP_TARGET.variable() + " is '" + target
-            + "', which is no absolute directory, no s3://bucket and no "
+            + "'; expected an absolute directory path, s3://bucket or "
             + (addressing.equals("virtual-host") ? "https://bucket.host" : "https://host/bucket"));
       }
     }
@@ -216,11 +216,11 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   }
 
   /**
-   * Reads flags over environment over file.
+   * Reads the configuration; flags override the environment, which overrides the file.
    *
-   * @param arguments of the command line
-   * @param environment as of {@link System#getenv()}
-   * @throws ConfigException with one sentence that names what is wrong
+   * @param arguments the command line
+   * @param environment as from {@link System#getenv()}
+   * @throws ConfigException naming what is wrong
    */
   public static NexusConfig read(List<String> arguments, Map<String, String> environment) throws ConfigException {
     Sources sources = Sources.of(Setting.KNOWN, arguments, environment);
@@ -263,17 +263,17 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return common.roles();
   }
 
-  /** How many shards the root key is dealt into: one for each Keeper. */
+  /** The number of root key shards: one per Keeper. */
   public int shares() {
     return keepers.size();
   }
 
-  /** Whether the cipher alone is served, without secrets and policies. */
+  /** Whether only the cipher is served, without secrets and policies. */
   public boolean lite() {
     return backendStore.equals("lite");
   }
 
-  /** Whether the backend asked for is one that this server does not have; SPIKE takes what it does not know for its default. */
+  /** Whether the configured backend is unsupported here. SPIKE treats an unknown backend as its default. */
   public boolean backendNotApplicable() {
     return !lite() && !backendStore.equals(Setting.BACKEND_STORE.fallback());
   }
@@ -301,10 +301,10 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
       }
     }
     if (new HashSet<>(keepers).size() != keepers.size()) {
-      throw new ConfigException(Setting.KEEPER_PEERS.variable() + " names a Keeper twice");
+      throw new ConfigException(Setting.KEEPER_PEERS.variable() + " lists the same Keeper twice");
     }
     if (keepers.size() != shares) {
-      throw new ConfigException(Setting.KEEPER_PEERS.variable() + " names " + keepers.size() + " Keepers, but "
+      throw new ConfigException(Setting.KEEPER_PEERS.variable() + " lists " + keepers.size() + " Keepers, but "
           + Setting.SHARES.variable() + " is " + shares);
     }
     return keepers;
@@ -323,7 +323,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     for (ClusterMember member : members) {
       if (!seen.add(member.name()) || !seen.add(member.address()) || !seen.add("raft " + member.raft().raftAddress())) {
         throw new ConfigException(
-            Setting.MEMBERS.variable() + " has a name or address of node '" + member.name() + "' twice");
+            Setting.MEMBERS.variable() + " lists the ID or address of node '" + member.name() + "' twice");
       }
     }
     return members;
@@ -346,7 +346,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
 
   private static String node(String name, List<ClusterMember> members) throws ConfigException {
     if (members.stream().noneMatch(member -> member.name().equals(name))) {
-      throw new ConfigException(Setting.NODE.variable() + " is '" + name + "', which is not in "
+      throw new ConfigException(Setting.NODE.variable() + " is '" + name + "', which is not listed in "
           + Setting.MEMBERS.variable());
     }
     return name;
@@ -367,7 +367,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   private static Duration atLeastASecond(Sources sources, ServerSetting setting, Duration most) throws ConfigException {
     Duration value = sources.duration(setting, most);
     if (value.compareTo(Duration.ofSeconds(1)) < 0) {
-      throw new ConfigException(sources.nameOf(setting) + " is less than a second");
+      throw new ConfigException(sources.nameOf(setting) + " must be at least 1s");
     }
     return value;
   }

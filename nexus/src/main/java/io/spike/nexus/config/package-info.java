@@ -1,4 +1,4 @@
-/** How a node is configured: flags over environment over file. */
+/** Node configuration: flags override the environment, which overrides the file. */
 @NullMarked
 package io.spike.nexus.config;
 

@@ -22,14 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rids this node's files of the values that entries of the log removed: rewrites the store's files, renews the snapshots,
- * waits until the Raft log that brought them is purged, and then says so in the log. Sealed nodes do it too. As leader it
- * also fills the Raft log so that it can be purged everywhere.
+ * Erases removed values from this node's files: rewrites the store's files, renews the snapshots, waits until the Raft
+ * log that contained the values is purged, and then records the erasure in the log. Also runs on sealed nodes. The
+ * leader additionally pads the Raft log so that every node can purge it.
  *
- * <p>Files that came from another node may hold what this one has erased: then it takes back what it said, and erases again.
+ * <p>Files installed from another node may contain values that this node had erased. It then retracts its record and
+ * erases again.
  *
- * <p>A job covers everything removed until it starts, and jobs start at most once an interval. Runs from construction
- * to {@link #close()}.
+ * <p>A job covers everything removed before it starts, and at most one starts per interval. Runs from construction to
+ * {@link #close()}.
  */
 public final class ErasureTask implements AutoCloseable {
 
@@ -46,55 +47,55 @@ public final class ErasureTask implements AutoCloseable {
   private final RaftNode raft;
   private final String self;
   private final Duration interval;
-  private final LogPaddingSchedule fillings;
+  private final LogPaddingSchedule padding;
   private final RunningTask running;
   private @Nullable Job job;
-  /** Before that no job starts, as {@link System#nanoTime} counts; the clock of the machine may be set back. */
+  /** The earliest start of the next job, in {@link System#nanoTime} because the wall clock may be set back. */
   private long nextStart = System.nanoTime();
-  /** The same of asking the other nodes. */
+  /** Likewise for the next query to other nodes. */
   private long nextAsking = nextStart;
-  /** As {@link RaftNode#inherited} said when it was last looked at. */
+  /** The last seen value of {@link RaftNode#inherited}. */
   private long inherited;
-  /** What this node had erased before: what it has kept of its own files is as clean as they were. */
+  /** What this node had erased earlier; the files it kept are still clean up to this point. */
   private long erasedBefore;
-  /** Until this node knows all that was acknowledged before it started, it does not know what it missed. */
+  /** True until this node has caught up on everything acknowledged before it started. */
   private volatile boolean unaware = true;
   private volatile boolean behind;
 
   /**
-   * What is erased.
+   * An erasure job.
    *
-   * @param target what entries up to this sequence removed
-   * @param index of the last Raft entry that brought them, or above
-   * @param setAside what was kept of files that were damaged or given up, too
+   * @param target erases what entries up to this sequence number removed
+   * @param index at least the index of the last Raft entry that contained them
+   * @param quarantined whether to erase quarantined files too
    */
-  private record Job(long target, long index, boolean setAside) {}
+  private record Job(long target, long index, boolean quarantined) {}
 
   /**
-   * Starts at once.
+   * Starts immediately.
    *
    * @param self this node's name
-   * @param interval the least time between the starts of two jobs
+   * @param interval the minimum time between the starts of two jobs
    */
   public ErasureTask(EventStore store, RaftNode raft, String self, Duration interval) {
     this.store = store;
     this.raft = raft;
     this.self = self;
     this.interval = interval;
-    this.fillings = new LogPaddingSchedule(self);
+    this.padding = new LogPaddingSchedule(self);
     this.running = PeriodicTask.of("erasure", LOOK, this::look).afterFailure(AFTER_FAILURE).asHeavy().start();
   }
 
   /**
-   * Why this node must not serve yet, one clause: another node has erased what was destroyed while this one was away, and it
-   * has not, or it cannot tell yet. Never blocks.
+   * Why this node must not serve yet, as a clause: it has not erased values that were destroyed while it was offline
+   * and that another node has erased, or it cannot tell yet. Never blocks.
    */
   public Optional<String> obstacle() {
     if (unaware) {
-      return Optional.of("it is not yet known whether values were destroyed while this node was away");
+      return Optional.of("still checking whether values were destroyed while this node was offline");
     }
     return behind || raft.files().inherited() != 0
-        ? Optional.of("values that were destroyed may still be in its files")
+        ? Optional.of("destroyed values may still be in this node's files")
         : Optional.empty();
   }
 
@@ -111,7 +112,7 @@ public final class ErasureTask implements AutoCloseable {
       return;
     }
     if (raft.files().inherited() != inherited) {
-      // What was done so far was done to other files.
+      // The files were replaced, so earlier progress no longer applies.
       inherited = raft.files().inherited();
       job = null;
       unaware = true;
@@ -126,24 +127,24 @@ public final class ErasureTask implements AutoCloseable {
     if (status.ready()) {
       fill(erased);
     } else {
-      fillings.clear();
+      padding.clear();
     }
     if (job != null) {
       finish(job);
     }
   }
 
-  /** Looks once, at a state that holds every destroy acknowledged before; false when there is none yet. */
+  /** Checks once, on a state that includes every acknowledged destroy; returns false if there is no such state yet. */
   private boolean learn() throws IOException, InterruptedException {
     try {
       Await.on(raft.confirmRead(Instant.now().plus(CONFIRM)), Instant.now().plus(CONFIRM).plus(CONFIRM));
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      LOG.debug("this node is not current yet: {}", e.getMessage());
+      LOG.debug("this node has not caught up yet: {}", e.getMessage());
       return false;
     }
-    // In this order: a snapshot that took the store's place since then is in the state.
+    // The order matters: a snapshot installed after this check is reflected in the state.
     boolean installing = raft.status().installing();
     Cluster cluster = store.state().cluster();
     if (installing || cluster == null) {
@@ -155,7 +156,7 @@ public final class ErasureTask implements AutoCloseable {
     }
     erasedBefore = erased.getOrDefault(self, 0L);
     if (inherited != 0 && erasedBefore > 0) {
-      LOG.warn("files of this node came from another one, which may not have erased what was destroyed: erased again");
+      LOG.warn("repeating erasure: this node's files came from another node and may still contain destroyed values");
       if (!record(0)) {
         return false;
       }
@@ -183,14 +184,14 @@ public final class ErasureTask implements AutoCloseable {
   private void start() throws IOException {
     long target = store.state().initialized().removed();
     long index = store.log().removedBy();
-    LOG.info("erasing what entries up to {} removed", target);
+    LOG.info("erasing data removed by entries up to {}", target);
     store.log().dropRemoved();
     job = new Job(target, index, inherited == 0 || erasedBefore < target);
     nextStart = System.nanoTime() + interval.toNanos();
     nextAsking = System.nanoTime();
   }
 
-  /** Fills for this node's own job, and for nodes that are late with one that this node has done. */
+  /** Pads the Raft log for this node's job, and for nodes that lag on one that this node has finished. */
   private void fill(Map<String, Long> erased) throws UnavailableException, InterruptedException {
     long target = job != null ? job.target : erased.getOrDefault(self, 0L);
     if (raft.members().stream().noneMatch(member -> erased.getOrDefault(member, 0L) < target)
@@ -200,13 +201,13 @@ public final class ErasureTask implements AutoCloseable {
     nextAsking = System.nanoTime() + BETWEEN_ASKING.toNanos();
     Set<String> late = reachable().stream().filter(member -> erased.getOrDefault(member, 0L) < target)
         .collect(Collectors.toSet());
-    if (fillings.isDue(target, late, System.nanoTime())) {
-      raft.fillLog();
-      fillings.filled(late, System.nanoTime());
+    if (padding.isDue(target, late, System.nanoTime())) {
+      raft.padLog();
+      padding.filled(late, System.nanoTime());
     }
   }
 
-  /** This node, and those that answer. */
+  /** This node and the peers that respond. */
   private Set<String> reachable() throws InterruptedException {
     try {
       return Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS)).stream()
@@ -214,7 +215,7 @@ public final class ErasureTask implements AutoCloseable {
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      LOG.debug("the other nodes were not asked", e);
+      LOG.debug("cannot query the other nodes", e);
       return Set.of(self);
     }
   }
@@ -225,11 +226,11 @@ public final class ErasureTask implements AutoCloseable {
       raft.advance();
       return;
     }
-    if (now.setAside) {
-      raft.files().deleteSetAside();
+    if (now.quarantined) {
+      raft.files().deleteQuarantined();
     }
     if (record(now.target)) {
-      LOG.info("what entries up to {} removed is in no file of this node", now.target);
+      LOG.info("erased data removed by entries up to {} from this node's files", now.target);
       forgetInherited();
       job = null;
       behind = false;
@@ -242,12 +243,12 @@ public final class ErasureTask implements AutoCloseable {
       Outcome outcome = Outcome
           .decode(Await.on(raft.submit(store.control().erasure(self, target), deadline), deadline));
       LOG.debug("erasure up to entry {}: {}", target,
-          outcome instanceof Outcome.Accepted ? "recorded" : "on record already");
+          outcome instanceof Outcome.Accepted ? "recorded" : "already recorded");
       return true;
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      LOG.warn("the erasure is not on record yet: {}", e.getMessage());
+      LOG.warn("cannot record the erasure yet: {}", e.getMessage());
       return false;
     }
   }

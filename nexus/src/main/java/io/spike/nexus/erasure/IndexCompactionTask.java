@@ -5,7 +5,9 @@ import io.spike.nexus.task.RunningTask;
 import io.spike.store.index.AuditIndex;
 import java.time.Duration;
 
-/** Gets expired and erased audit records out of the files of this node's index. Runs from construction to {@link #close()}. */
+/**
+ * Removes expired and erased audit records from this node's index files. Runs from construction to {@link #close()}.
+ */
 public final class IndexCompactionTask implements AutoCloseable {
 
   private static final Duration SHORTEST = Duration.ofSeconds(1);

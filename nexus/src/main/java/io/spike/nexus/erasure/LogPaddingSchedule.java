@@ -8,40 +8,40 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * When the leader fills the Raft log, so that nodes can purge from theirs what was removed. A node that a filling may have
- * helped is waited for, longer each time; one that could not be reached then is not. Not thread-safe.
+ * Decides when the leader pads the Raft log so that nodes can purge removed values. Backs off for a node that earlier
+ * padding may have helped, but not for one that was unreachable then. Not thread-safe.
  */
 final class LogPaddingSchedule {
 
-  /** What fills the log for others reaches a node that comes back as it catches up, so it mostly needs no more. */
+  /** A returning node receives earlier padding as it catches up, so it rarely needs more. */
   static final Duration SETTLING = Duration.ofSeconds(5);
-  /** A node that has not recorded its erasure by then may have missed what filled the log: it began later. */
+  /** A node that has not recorded its erasure by then may have started too late to use the padding. */
   static final Duration FIRST_PAUSE = Duration.ofSeconds(20);
   static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
   private static final Backoff BACKOFF = Backoff.of(FIRST_PAUSE, LONGEST_PAUSE);
 
-  /** @param at as {@link System#nanoTime} counts, as every {@code now} here */
+  /** @param at a {@link System#nanoTime} value, like every {@code now} in this class */
   private record Next(long at, long retries) {}
 
   private final String self;
   private final Map<String, Next> next = new HashMap<>();
   private long target;
 
-  /** Of the leader of this name, which waits for nobody when it is late itself. */
+  /** Creates the schedule for the named leader, which never waits if it is lagging itself. */
   LogPaddingSchedule(String self) {
     this.self = self;
   }
 
-  /** Forgets who was helped: another node leads. */
+  /** Resets the backoff after a leader change. */
   void clear() {
     next.clear();
   }
 
   /**
-   * Whether to fill now.
+   * Whether to pad now.
    *
-   * @param upTo what is to be erased; nobody was helped with another one
-   * @param late who has not erased it and can be reached
+   * @param upTo the erasure target; a new target resets the backoff
+   * @param late the reachable nodes that have not erased it
    */
   boolean isDue(long upTo, Set<String> late, long now) {
     if (upTo != target) {
@@ -54,7 +54,7 @@ final class LogPaddingSchedule {
     return late.stream().anyMatch(node -> now - Objects.requireNonNull(next.get(node)).at >= 0);
   }
 
-  /** The log was filled while these nodes, of which {@link #isDue} heard, were late and could be reached. */
+  /** Records that the log was padded for these nodes, previously passed to {@link #isDue}. */
   void filled(Set<String> late, long now) {
     for (String node : late) {
       next.computeIfPresent(node,

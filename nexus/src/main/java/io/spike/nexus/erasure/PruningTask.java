@@ -19,15 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * While this node leads and is unsealed: has values pruned that no reader was given for the history time. Runs from
+ * On an unsealed leader, prunes values that have been unreadable for the history retention period. Runs from
  * construction to {@link #close()}.
  *
- * <p>Once a day of log time, since every removal makes all nodes rewrite their files, and in small steps over the log's old
- * entries, going on where it ended the day before. A node that leads for the first time since its start begins with the
- * first entry.
+ * <p>Runs once per day of log time, because every removal makes all nodes rewrite their files. It scans old entries in
+ * small steps and resumes where the previous day ended. A node that leads for the first time since it started begins at
+ * the first entry.
  *
- * <p>What is pruned does not come back. So nothing is for a while after the start of the process, and after log time leapt: an
- * old backup may have been put back to save what was hidden, or a clock may be wrong.
+ * <p>Pruning is irreversible, so it pauses after the process starts and after log time jumps: an old backup may have
+ * been restored to recover deleted data, or a clock may be wrong.
  */
 public final class PruningTask implements AutoCloseable {
 
@@ -37,9 +37,9 @@ public final class PruningTask implements AutoCloseable {
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
   private static final Duration WRITE = Duration.ofSeconds(10);
   private static final Duration EVERY = Duration.ofDays(1);
-  /** Of the log, that one step goes over. */
+  /** Log entries scanned per step. */
   private static final int ENTRIES = 1000;
-  /** Of one proposal, so that it holds nobody up: apply looks at each value. */
+  /** Secrets per proposal; kept small because applying it examines each value. */
   private static final int SECRETS = 10;
 
   private final EventStore store;
@@ -48,17 +48,17 @@ public final class PruningTask implements AutoCloseable {
   private final QuietTime quiet;
   private final Caller self;
   private final RunningTask running;
-  /** Up to here all is pruned, or was not due. */
+  /** Everything up to here is pruned or was not due. */
   private long done;
-  /** Where this day's walk ends. */
+  /** Where today's scan ends. */
   private long end;
-  /** Log time of the next one. */
+  /** The log time of the next scan. */
   private long next;
 
   /**
-   * Starts at once.
+   * Starts immediately.
    *
-   * @param delay how long it waits after its start, and after log time went on by more than that at once
+   * @param delay how long to wait after starting, and after log time jumps by more than this
    * @param self this node's SPIFFE ID
    */
   public PruningTask(EventStore store, RaftNode raft, Writer writer, Duration delay, String self) {
@@ -70,10 +70,10 @@ public final class PruningTask implements AutoCloseable {
     this.running = PeriodicTask.of("pruning", LOOK, this::look).afterFailure(AFTER_FAILURE).start();
   }
 
-  /** One step, if there is one. */
+  /** Runs the next step, if any. */
   private Duration look() throws Exception {
     LogState view = store.state();
-    // It has to see log time whoever leads.
+    // Followers must track log time too.
     boolean isQuiet = quiet.holds(view.logTime(), System.nanoTime());
     if (isQuiet || !turn.isMine()) {
       return LOOK;
@@ -96,7 +96,7 @@ public final class PruningTask implements AutoCloseable {
     return BETWEEN_STEPS;
   }
 
-  /** All of them or none: where one was changed meanwhile it is refused, and the step is taken anew. */
+  /** Atomic: if one secret has changed concurrently, the proposal is rejected and the step is repeated. */
   private void prune(int tenant, List<Mutation> mutations) throws Exception {
     writer.write(UUID.randomUUID().toString(), mutations, Instant.now().plus(WRITE),
         _ -> new Writer.Authorized(tenant, self));

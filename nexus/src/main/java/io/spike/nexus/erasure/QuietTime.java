@@ -3,8 +3,8 @@ package io.spike.nexus.erasure;
 import java.time.Duration;
 
 /**
- * How long nothing is pruned after the start of the process, and after log time leapt. It has to see log time all along, whoever
- * leads: a node may take over right after a leap. Not thread-safe.
+ * The pause in pruning after the process starts or log time jumps. Must track log time on followers too, because a node
+ * may become leader right after a jump. Not thread-safe.
  */
 final class QuietTime {
 
@@ -12,13 +12,13 @@ final class QuietTime {
   private long until;
   private long seen;
 
-  /** Begins with quiet of this length; {@code now} as {@link System#nanoTime} counts. */
+  /** Starts with a pause of this length; {@code now} is a {@link System#nanoTime} value. */
   QuietTime(Duration length, long now) {
     this.length = length.toNanos();
     this.until = now + this.length;
   }
 
-  /** Whether to leave everything alone now; {@code logTime} is 0 while there is no log. */
+  /** Whether the pause is in effect; {@code logTime} is 0 while there is no log. */
   boolean holds(long logTime, long now) {
     if (seen != 0 && logTime - seen > length) {
       until = now + length;

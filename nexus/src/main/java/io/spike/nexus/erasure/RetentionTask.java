@@ -25,11 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * While this node leads and is unsealed: has records of answers and denials removed that are older than their tenant keeps them. Runs from
+ * On an unsealed leader, removes access records and denials older than their tenant's retention period. Runs from
  * construction to {@link #close()}.
  *
- * <p>It does so as {@link PruningTask} does with old values: once a day of log time, in small steps, and not for a while after the start of
- * the process or a leap of log time. What is set for a tenant counts at once, for old records too.
+ * <p>Like {@link PruningTask}, it runs once per day of log time, in small steps, and pauses after the process starts or
+ * log time jumps. A retention change applies immediately, including to old records.
  */
 public final class RetentionTask implements AutoCloseable {
 
@@ -39,7 +39,7 @@ public final class RetentionTask implements AutoCloseable {
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
   private static final Duration WRITE = Duration.ofSeconds(10);
   private static final Duration EVERY = Duration.ofDays(1);
-  /** Of the log, that one step goes over. */
+  /** Log entries scanned per step. */
   private static final int ENTRIES = 1000;
 
   private final EventStore store;
@@ -48,19 +48,19 @@ public final class RetentionTask implements AutoCloseable {
   private final QuietTime quiet;
   private final Caller self;
   private final RunningTask running;
-  /** What was set when the walks below began. */
-  private Map<Place, Integer> terms = Map.of();
-  /** For each number of days, the entry up to which nothing is left that is older. */
+  /** The retention settings when the current scans began. */
+  private Map<Place, Integer> metadata = Map.of();
+  /** For each retention period in days, the entry up to which all expired records are removed. */
   private final Map<Integer, Long> done = new HashMap<>();
-  /** Where today's walks end, by their days; those that have ended are missing. */
+  /** Where today's unfinished scans end, by retention period in days. */
   private final TreeMap<Integer, Long> ends = new TreeMap<>();
-  /** Log time of the next ones. */
+  /** The log time of the next scans. */
   private long next;
 
   /**
-   * Starts at once.
+   * Starts immediately.
    *
-   * @param delay how long it waits after its start, and after log time went on by more than that at once
+   * @param delay how long to wait after starting, and after log time jumps by more than this
    * @param self this node's SPIFFE ID
    */
   public RetentionTask(EventStore store, RaftNode raft, Writer writer, Duration delay, String self) {
@@ -72,10 +72,10 @@ public final class RetentionTask implements AutoCloseable {
     this.running = PeriodicTask.of("retention", LOOK, this::look).afterFailure(AFTER_FAILURE).start();
   }
 
-  /** One step, if there is one. */
+  /** Runs the next step, if any. */
   private Duration look() throws Exception {
     LogState view = store.state();
-    // It has to see log time whoever leads.
+    // Followers must track log time too.
     boolean isQuiet = quiet.holds(view.logTime(), System.nanoTime());
     if (isQuiet || !turn.isMine()) {
       return LOOK;
@@ -89,7 +89,7 @@ public final class RetentionTask implements AutoCloseable {
     long end = walk.getValue();
     long from = done.getOrDefault(days, 0L);
     long upTo = Math.min(end, from + ENTRIES);
-    for (Map.Entry<Place, List<Long>> found : store.expired().find(terms, days, from, upTo).entrySet()) {
+    for (Map.Entry<Place, List<Long>> found : store.expired().find(metadata, days, from, upTo).entrySet()) {
       for (int at = 0; at < found.getValue().size(); at += RetentionHead.MAX_REMOVED) {
         remove(found.getKey(),
             found.getValue().subList(at, Math.min(found.getValue().size(), at + RetentionHead.MAX_REMOVED)));
@@ -104,15 +104,15 @@ public final class RetentionTask implements AutoCloseable {
 
   private void begin(LogState view) {
     ExpiredRecords expired = store.expired();
-    Map<Place, Integer> now = expired.terms();
-    if (!now.equals(terms)) {
-      terms = now;
+    Map<Place, Integer> now = expired.metadata();
+    if (!now.equals(metadata)) {
+      metadata = now;
       done.clear();
       next = 0;
     }
     if (view.logTime() >= next) {
       ends.clear();
-      for (int days : new TreeSet<>(terms.values())) {
+      for (int days : new TreeSet<>(metadata.values())) {
         long end = expired.end(view, days);
         if (end > done.getOrDefault(days, 0L)) {
           ends.put(days, end);
@@ -125,9 +125,11 @@ public final class RetentionTask implements AutoCloseable {
   private void remove(Place place, List<Long> entries) throws Exception {
     Outcome outcome = writer.control(() -> store.expired().propose(place, entries, self), Instant.now().plus(WRITE));
     if (outcome instanceof Outcome.Refused refused && !(refused.refusal() instanceof Refusal.NothingNew)) {
-      throw new IOException("old records of tenant " + place.tenant() + " stay: " + refused.refusal());
+      throw new IOException(
+          "cannot remove expired audit records of tenant " + place.tenant() + ": " + refused.refusal());
     }
-    LOG.info("removed old {} of tenant {} from {} entries", place.which(), place.tenant(), entries.size());
+    LOG.info("removed expired audit records ({}) of tenant {} from {} entries", place.which(), place.tenant(),
+        entries.size());
   }
 
   @Override

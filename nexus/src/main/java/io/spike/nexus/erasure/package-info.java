@@ -1,4 +1,4 @@
-/** What was destroyed leaves this node's files. */
+/** Erases destroyed and expired data from this node's files. */
 @NullMarked
 package io.spike.nexus.erasure;
 

@@ -9,12 +9,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How much a node takes on at a time, so that callers, known or not, cannot exhaust its memory: requests in all, and
- * large bodies and responses among them. Small bodies are not counted, so that slow large ones cannot keep them out. Thread-safe.
+ * Admission control, so that callers, authenticated or not, cannot exhaust memory. Limits the number of requests and
+ * the total size of large bodies and responses. Small bodies are not counted, so slow large ones cannot block them.
+ * Thread-safe.
  */
 final class Admission {
 
-  /** Requests under way, those that wait for a thread included. */
+  /** The maximum requests in flight, including those waiting for a thread. */
   static final int MAX_REQUESTS = 4096;
   private static final int MAX_SMALL_BODY = 64 * 1024;
   private static final int MAX_LARGE_BODIES = 64 * 1024 * 1024;
@@ -23,7 +24,7 @@ final class Admission {
   private final Semaphore requests = new Semaphore(MAX_REQUESTS);
   /** Bodies and responses up to this size are not counted, bytes. */
   private final long smallBody;
-  /** Large bodies under way; an announced length counts, an unknown one as the largest. */
+  /** The byte budget for large bodies. A body of unknown length counts as the maximum size. */
   private final Semaphore bytes;
   private final long maxResponseBytes;
   private final AtomicLong responseBytes = new AtomicLong();
@@ -34,7 +35,7 @@ final class Admission {
     maxResponseBytes = 2 * memory.heapShare(MAX_LARGE_RESPONSES / 2);
   }
 
-  /** What was admitted; close it when the request has been answered, again where it failed behind that. */
+  /** An admitted request. Close it after the response, and again if the request fails later. */
   final class Ticket implements AutoCloseable {
     private final int counted;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -70,24 +71,24 @@ final class Admission {
   }
 
   /**
-   * Admits a request, or refuses at once.
+   * Admits a request or rejects it immediately.
    *
-   * @param length of the body, negative when not known
+   * @param length the body's length; negative if unknown
    */
   Ticket admit(long length) throws Failure {
     if (!requests.tryAcquire()) {
-      throw overloaded("this node has too many requests under way");
+      throw overloaded("this node has too many requests in progress; retry, or use another node");
     }
     long announced = length < 0 ? Limits.MAX_BODY_BYTES : Math.min(length, Limits.MAX_BODY_BYTES);
     int counted = announced <= smallBody ? 0 : (int) announced;
     if (!bytes.tryAcquire(counted)) {
       requests.release();
-      throw overloaded("this node has too many large bodies under way");
+      throw overloaded("this node is receiving too many large requests; retry, or use another node");
     }
     return new Ticket(counted);
   }
 
-  private static Failure overloaded(String sentence) {
-    return Failure.notReady(Reason.OVERLOADED, sentence);
+  private static Failure overloaded(String message) {
+    return Failure.notReady(Reason.OVERLOADED, message);
   }
 }

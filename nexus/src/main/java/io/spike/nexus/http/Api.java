@@ -8,27 +8,27 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * One form in which the services are offered over HTTP: which requests are its own, what they ask for, and how answers and
- * failures look. It reads and renders. Who may do what, what is recorded and what a failure means happens once for all faces, in
- * the {@link Pipeline}. Thread-safe; nothing blocks but {@link #caller} and what a {@link Route} does.
+ * One HTTP API over the services: it selects routes, parses requests, and renders responses and failures.
+ * Authorization, auditing and error mapping are shared by all APIs in the {@link Pipeline}. Thread-safe; only {@link
+ * #caller} and a {@link Route} may block.
  */
 public interface Api {
 
-  /** Whether requests for this path, as sent, are its own. Faces are asked in turn; the last must say yes to all. */
+  /** Whether this API handles the path, as sent. APIs are asked in order; the last must accept every path. */
   boolean takes(String path);
 
   /**
-   * What a request asks for. What comes first in this face's order is its own matter, but a route that needs a ready node is not
-   * run on another one, whatever this says.
+   * Finds the route for a request. Each API chooses its own order of checks, but a route that needs a ready node never
+   * runs on one that is not.
    *
-   * @param notReady why this node cannot serve data now, for faces that say so before they look for a route
-   * @throws Failure where nothing is there; rendered by {@link #failed}
+   * @param notReady why this node cannot serve data now, for APIs that report that before routing
+   * @throws Failure if no route matches; rendered by {@link #failed}
    */
   Match<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure;
 
   /**
-   * Who calls: the verified peer of the connection, unless this face has another way to find out, such as a token. Any exception
-   * ends the request; a {@link RejectedCredentialException} is recorded as a denial.
+   * Authenticates the caller: by default the connection's verified peer, but an API may use a token. Any exception ends
+   * the request; a {@link RejectedCredentialException} is recorded as a denial.
    */
   default SpiffeId caller(HttpRequest request) throws Exception {
     return request.peer();
@@ -44,24 +44,24 @@ public interface Api {
     return RequestId.random();
   }
 
-  /** How a read wants to be answered, by our own headers unless this face has others. Asked once the caller is known to have the right. */
+  /** The read mode, by default from the native headers. Called after the caller is authorized. */
   default ReadMode mode(Operation operation, HttpRequest request) throws Failure {
     return ReadHeaders.mode(operation, request);
   }
 
   /**
-   * Status, type and body of a failure where no route has a say; the rest is filled in. What {@link #find} or {@link #caller} threw
-   * comes back as it is, so that a face may keep a failure of its own for a status that none of our codes has.
+   * Renders the status, content type and body of a failure outside a route; the rest is filled in. Failures from {@link
+   * #find} or {@link #caller} are passed unchanged, so an API can define its own for a status that no native code has.
    */
   HttpResponse failed(Failure failure);
 
-  /** What the audit stream names as asked for: not longer than needed to recognize it, whatever was sent. */
+  /** The request target for the audit stream, truncated to a recognizable length. */
   String target(HttpRequest request);
 
   /**
-   * Adds headers; those that keep an answer out of caches are there.
+   * Adds headers; those that prevent caching are already set.
    *
-   * @param add a name, and a value of which anything but printable ASCII becomes a question mark
+   * @param add takes a name and a value, in which anything but printable ASCII becomes a question mark
    */
   void headers(HttpResponse response, Origin origin, BiConsumer<String, String> add);
 }

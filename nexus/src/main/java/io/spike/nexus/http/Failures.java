@@ -24,14 +24,14 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one mapping from what went wrong to what the caller is told. */
+/** Maps exceptions to the failures that callers see. */
 final class Failures {
 
   private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 
   private Failures() {}
 
-  /** Logs what nobody expected, with its cause, and tells the caller nothing about it. */
+  /** Logs unexpected exceptions with their cause, and hides the details from the caller. */
   static Failure of(Throwable failure) {
     return switch (failure) {
       case ExecutionException e when e.getCause() != null -> of(e.getCause());
@@ -45,29 +45,30 @@ final class Failures {
       case UncheckedIOException e -> outOfReach(e);
       case PeerRefusedException e -> refusedPeer(e);
       case DeniedException e when e.isInvalidToken() -> Failure.INVALID_TOKEN;
-      case DeniedException _ -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "this identity may not do that");
+      case DeniedException _ -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
       case TenantClosedException e -> closed(e.state());
       case RefusedException e -> of(e.refusal(), e.part());
       case PositionException e -> of(e);
       case SealedException _ -> Failure.notReady(Reason.SEALED, "this node is sealed");
       case UnavailableException e -> of(e);
-      case TimeoutException _ -> Failure.notReady(Reason.TIMEOUT, "the deadline passed");
+      case TimeoutException _ -> Failure.notReady(Reason.TIMEOUT, "the request timed out");
       default -> unexpected(failure);
     };
   }
 
-  private static String sentence(Refusal.LimitReached e, String part) {
+  private static String message(Refusal.LimitReached e, String part) {
     String what = switch (TenantSetting.of(e.limit())) {
       case MAX_SECRETS -> "secrets";
-      case MAX_VERSIONS -> "versions of secrets";
-      case MAX_BYTES -> "bytes of values";
+      case MAX_VERSIONS -> "secret versions";
+      case MAX_BYTES -> "bytes of secret data";
       case MAX_POLICIES -> "policies";
       default -> "";
     };
-    String whose = part.isEmpty() ? "this tenant's" : "part " + part + "'s";
+    String whose = part.isEmpty() ? "the tenant" : "scope " + part;
     return what.isEmpty()
-        ? whose + " limit of bytes in a value is " + e.most() + ", and this one has " + e.use()
-        : whose + " limit of " + what + " is " + e.most() + ", and it has " + e.use();
+        ? whose + " limits a value to " + e.max() + " bytes, but the size of this value is " + e.use()
+        : whose + " has reached its limit on " + what + ": the limit is " + e.max() + " and current usage is "
+            + e.use();
   }
 
   private static Failure closed(Tenant.State state) {
@@ -75,7 +76,7 @@ final class Failures {
       case SUSPENDED -> Failure.of(ErrorCode.TENANT_SUSPENDED, "the tenant is suspended");
       case SEALED -> Failure.of(ErrorCode.TENANT_SEALED, "the tenant is sealed");
       case ERASED -> Failure.of(ErrorCode.TENANT_ERASED, "the tenant was erased");
-      case ACTIVE -> throw new IllegalArgumentException("an active tenant serves");
+      case ACTIVE -> throw new IllegalArgumentException("the tenant is active");
     };
   }
 
@@ -89,7 +90,8 @@ final class Failures {
 
   private static Failure of(UnavailableException e) {
     if (e.outcomeUnknown()) {
-      return Failure.notReady(Reason.TIMEOUT, "whether the write took effect is not known");
+      return Failure.notReady(Reason.TIMEOUT,
+          "the outcome of the write is unknown: it may or may not have been applied");
     }
     return switch (e.reason()) {
       case NO_LEADER, NOT_LEADER, NO_MAJORITY -> Failure.notReady(Reason.NO_LEADER, e.getMessage()
@@ -102,24 +104,25 @@ final class Failures {
   }
 
   /**
-   * A request id that was used for something else is a conflict of the caller with itself: 409 like a failed
-   * check-and-set, final for every client. 400 would say that the request could not be understood.
+   * A request ID reused for a different request is a 409, like a failed check-and-set, which no client retries. A 400
+   * would imply a malformed request.
    */
   private static Failure of(Refusal refusal, String part) {
     return switch (refusal) {
       case Refusal.SecretUnknown _ -> Failure.notFound("there is no such secret");
       case Refusal.NothingRestored _ ->
-        Failure.notFound("none of the versions is there to bring back");
+        Failure.notFound("none of the requested versions can be undeleted");
       case Refusal.PolicyUnknown _ -> Failure.notFound("there is no such policy");
       case Refusal.TenantUnknown _ -> Tenants.UNKNOWN;
       case Refusal.TenantSuspended _ -> closed(Tenant.State.SUSPENDED);
       case Refusal.TenantSealed _ -> closed(Tenant.State.SEALED);
       case Refusal.TenantErased _ -> closed(Tenant.State.ERASED);
-      case Refusal.LimitReached e -> Failure.of(ErrorCode.TENANT_LIMIT_REACHED, sentence(e, part));
+      case Refusal.LimitReached e -> Failure.of(ErrorCode.TENANT_LIMIT_REACHED, message(e, part));
       case Refusal.VersionConflict(long actual) -> Failure.conflict(actual);
       case Refusal.RequestReused _ ->
-        Failure.of(ErrorCode.ENTITY_EXISTS, "the request id was used for another request");
-      case Refusal.ClusterSealed _ -> Failure.notReady(Reason.SEALED, "an operator sealed the cluster");
+        Failure.of(ErrorCode.ENTITY_EXISTS, "the request ID was already used for a different request");
+      case Refusal.ClusterSealed _ ->
+        Failure.notReady(Reason.SEALED, "the cluster was sealed by an operator; run 'spike operator unseal'");
       case Refusal.NotReady _ -> Failure.notReady(Reason.UNINITIALIZED, "the cluster is being initialized");
       case Refusal.Malformed _,Refusal.Expired _,Refusal.TooEarly _,Refusal.StaleAuthorization _,Refusal.StaleEpoch _,Refusal.TenantNumberTaken _,Refusal.TenantNameTaken _,Refusal.AlreadyInitialized _,Refusal.CheckpointWrong _,Refusal.CheckpointNotDue _,Refusal.StateRootNotDue _,Refusal.NothingNew _ ->
         unexpected(new IllegalStateException("refused: " + refusal));
@@ -127,18 +130,18 @@ final class Failures {
   }
 
   private static Failure refusedPeer(PeerRefusedException e) {
-    LOG.warn("refused a caller: {}", e.getMessage());
-    return Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "the certificate is not accepted");
+    LOG.warn("client authentication failed: {}", e.getMessage());
+    return Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "the client certificate was rejected");
   }
 
-  /** A disk or a connection of this node's: another may be able to answer, and a write may have taken effect. */
+  /** A local disk or connection error: another node may succeed, and a write may have taken effect. */
   private static Failure outOfReach(Exception failure) {
-    LOG.error("a request failed for what this node could not read or write", failure);
-    return Failure.notReady(Reason.TIMEOUT, "this node could not read or write something that the answer needs");
+    LOG.error("request failed with an I/O error", failure);
+    return Failure.notReady(Reason.TIMEOUT, "I/O error on this node; retry on another node");
   }
 
   private static Failure unexpected(Throwable failure) {
-    LOG.error("a request failed", failure);
+    LOG.error("request failed", failure);
     return Failure.internal();
   }
 }

@@ -18,43 +18,49 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose request this node works on next. A tenant that asks alone has as many in work as the node takes. While others ask, it has a few,
- * and its next ones wait for those to end: what they share, from processors to the next entry of the log, is then never full of one tenant.
- * Tenants that wait get their turns one after the other, whatever each has waiting. Thread-safe.
+ * Schedules requests fairly across tenants. A tenant that is active alone may use the node's full concurrency. While
+ * others are active, it runs only a few requests at a time and queues the rest, so it cannot monopolize processors or
+ * the next log entry. Waiting tenants are served round-robin, regardless of queue length. Thread-safe.
  */
 final class FairQueue {
 
-  /** Requests in work, of all tenants. */
+  /** The maximum running requests across all tenants. */
   static final int MAX = 512;
-  /** Requests in work of one tenant, while others ask. Fewer do not fill the log's entries, and each then costs all tenants more. */
+  /**
+   * The maximum running requests of one tenant while others are active. Fewer would underfill log entries and raise the
+   * cost for all tenants.
+   */
   static final int SHARE = 32;
-  /** Others ask for so long after their last request. */
+  /** How long a tenant counts as active after its last request. */
   static final Duration MEMORY = Duration.ofSeconds(10);
-  /** What takes longer waits for something itself, such as a leader, and must not keep others of its tenant that would not. */
+  /**
+   * A request that runs longer is probably blocked, for example on a leader, and must not delay its tenant's other
+   * requests.
+   */
   static final Duration LONG = Duration.ofSeconds(1);
-  /** A tenant may have so many times as much under way as there is room left, so that there is always some for others. */
+  /**
+   * A tenant's requests in flight may be at most this multiple of the remaining capacity, which leaves room for others.
+   */
   private static final int OF_ROOM = 3;
 
   private final int room;
   private final LongSupplier clock;
   private final ReentrantLock lock = new ReentrantLock();
-  /** All that follows is guarded by lock. Those that have requests under way, by name. */
+  /** Tenants with requests in flight, by name. This and the following fields are guarded by lock. */
   private final Map<String, Line> lines = new HashMap<>();
-  /** Those that have requests waiting, the next first. */
+  /** Tenants with waiting requests, in the order to serve. */
   private final Deque<Line> next = new ArrayDeque<>();
-  /** In the order begun. */
-  private final SequencedSet<RunCondition> inWork = new LinkedHashSet<>();
+  /** Running requests, oldest first. */
+  private final SequencedSet<Ticket> inWork = new LinkedHashSet<>();
   private int underWay;
-  /** Who asked last, when, and when anybody else did. */
+  /** The last active tenant, when it was active, and when any other tenant was. */
   private String last = "";
   private long lastAsked;
   private long otherAsked;
 
   /**
-   * Nobody has asked yet.
-   *
-   * @param room for so many requests, in work and waiting
-   * @param clock nanoseconds, as {@link System#nanoTime}
+   * @param room the maximum number of running and waiting requests
+   * @param clock nanoseconds, like {@link System#nanoTime}
    */
   FairQueue(int room, LongSupplier clock) {
     this.room = room;
@@ -63,10 +69,10 @@ final class FairQueue {
     this.otherAsked = lastAsked;
   }
 
-  /** One tenant. */
+  /** One tenant's queue. */
   private static final class Line {
     private final String tenant;
-    private final Deque<RunCondition> waiting = new ArrayDeque<>();
+    private final Deque<Ticket> waiting = new ArrayDeque<>();
     private int underWay;
     private int inWork;
 
@@ -75,25 +81,25 @@ final class FairQueue {
     }
   }
 
-  /** That of one request; to be closed when it has been answered, or is given up. */
-  final class RunCondition implements AutoCloseable {
+  /** One request's place in the queue. Close it when the request completes or is abandoned. */
+  final class Ticket implements AutoCloseable {
     private final Line line;
     private final CompletableFuture<@Nullable Void> begun = new CompletableFuture<>();
     private long since;
 
-    private RunCondition(Line line) {
+    private Ticket(Line line) {
       this.line = line;
     }
 
-    /** Whether it has come. */
+    /** Whether the request may run. */
     boolean hasBegun() {
       return begun.isDone();
     }
 
     /**
-     * Waits until it has come.
+     * Waits until the request may run.
      *
-     * @throws TimeoutException when the deadline passes first
+     * @throws TimeoutException if the deadline passes first
      */
     void await(Instant deadline) throws Exception {
       while (!hasBegun()) {
@@ -104,7 +110,7 @@ final class FairQueue {
           if (!look.isBefore(deadline)) {
             throw e;
           }
-          // Nobody else may come to notice that those in work take long.
+          // No other thread may come along to notice that the running requests are slow.
           goOn();
         }
       }
@@ -131,24 +137,25 @@ final class FairQueue {
   }
 
   /**
-   * Puts a request of {@code tenant} in line, or has it begin at once.
+   * Queues a request of {@code tenant}, or starts it immediately.
    *
-   * @param tenant its name; empty for all that are of none
-   * @throws Failure where so many of the tenant wait that there would soon be no room for others
+   * @param tenant the tenant's name; empty for requests without one
+   * @throws Failure if the tenant has so many waiting that it would crowd out others
    */
-  RunCondition ask(String tenant) throws Failure {
+  Ticket ask(String tenant) throws Failure {
     lock.lock();
     try {
       Line line = lines.getOrDefault(tenant, new Line(tenant));
       if (line.underWay >= OF_ROOM * (room - underWay)) {
         throw Failure.of(ErrorCode.TENANT_RATE_REACHED,
-            "this node has " + line.underWay + " requests of this tenant under way, and needs its room for others");
+            "too many concurrent requests: this tenant already has " + line.underWay
+                + " in progress on this node; retry later");
       }
       remember(tenant);
       lines.put(tenant, line);
       line.underWay++;
       underWay++;
-      RunCondition turn = new RunCondition(line);
+      Ticket turn = new Ticket(line);
       if (line.waiting.isEmpty()) {
         next.add(line);
       }
@@ -177,7 +184,7 @@ final class FairQueue {
     }
   }
 
-  /** Has all begin that may. */
+  /** Starts all requests that may run. */
   private void advance() {
     long now = clock.getAsLong();
     while (!inWork.isEmpty() && now - inWork.getFirst().since >= LONG.toNanos()) {
@@ -185,7 +192,7 @@ final class FairQueue {
     }
     for (int passed = 0; passed < next.size() && inWork.size() < MAX;) {
       Line line = next.remove();
-      if (line.inWork < most(line, now)) {
+      if (line.inWork < max(line, now)) {
         begin(line.waiting.remove(), now);
         passed = 0;
       } else {
@@ -197,20 +204,20 @@ final class FairQueue {
     }
   }
 
-  private int most(Line line, long now) {
+  private int max(Line line, long now) {
     long others = line.tenant.equals(last) ? otherAsked : lastAsked;
     return now - others < MEMORY.toNanos() ? SHARE : MAX;
   }
 
-  private void begin(RunCondition turn, long now) {
+  private void begin(Ticket turn, long now) {
     turn.since = now;
     turn.line.inWork++;
     inWork.add(turn);
     turn.begun.complete(null);
   }
 
-  /** Does nothing for one that has already left because it took long. */
-  private void leaveWork(RunCondition turn) {
+  /** Does nothing for a request already removed for running too long. */
+  private void leaveWork(Ticket turn) {
     if (inWork.remove(turn)) {
       turn.line.inWork--;
     }

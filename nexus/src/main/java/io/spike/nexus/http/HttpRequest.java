@@ -6,7 +6,7 @@ import io.spike.nexus.call.Failure;
 import java.util.Map;
 import java.util.Optional;
 
-/** A request as faces and the {@link Pipeline} see it. */
+/** A request as the APIs and the {@link Pipeline} see it. */
 public interface HttpRequest {
 
   /** As sent, in whatever case. */
@@ -30,18 +30,21 @@ public interface HttpRequest {
   /** The first value of a header, not validated. */
   Optional<String> header(String name);
 
-  /** The whole body; the caller wipes it. May block. An {@link UnreadBodyException} when the client does not send all of it. */
+  /**
+   * The whole body; the caller must wipe it. May block. Throws {@link UnreadBodyException} if the client does not send
+   * all of it.
+   */
   byte[] body() throws Exception;
 
-  /** The body as it arrives, of any length, instead of {@link #body}; always the same. */
+  /** The body as a stream of any length, instead of {@link #body}. Always returns the same object. */
   StreamingBody arriving();
 
-  /** Whether the client sends its body only when somebody begins to read it, and takes a no without having sent it. */
+  /** Whether the client waits for 100 Continue, and so can be rejected before it sends the body. */
   boolean awaitsLeave();
 
-  /** Whose certificate the connection shows, verified now. */
+  /** The SPIFFE ID of the client certificate, verified on each call. */
   SpiffeId peer() throws PeerRefusedException;
 
-  /** Where from, for the record. */
+  /** The client's address, for the audit record. */
   String address();
 }

@@ -10,17 +10,17 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What goes back, as a face rendered it.
+ * A response rendered by an API.
  *
  * @param status HTTP status
- * @param contentType of the body; empty where there is none
- * @param body owned by this object: wiped once it is sent, since it may hold a secret
- * @param streamed what is sent instead of {@code body}; null for nothing
- * @param position what the answer reflects; null where it reflects no data
- * @param reason of a 503
- * @param error stable code of what went wrong, which the record has; null for a success
- * @param message one sentence for people; null where there is nothing to tell
- * @param failure that it tells of, for what headers may say besides; null for a success
+ * @param contentType the body's content type; empty if there is no body
+ * @param body owned by this object and wiped once sent, since it may hold a secret
+ * @param streamed sent instead of {@code body}; null for none
+ * @param position the log position that the response reflects; null if it reflects no data
+ * @param reason the reason for a 503
+ * @param error the stable error code for the audit record; null on success
+ * @param message a human-readable message; null for none
+ * @param failure the failure, for additional headers; null on success
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record HttpResponse(int status, String contentType, byte[] body, @Nullable Streamed streamed,
@@ -30,35 +30,35 @@ public record HttpResponse(int status, String contentType, byte[] body, @Nullabl
   private static final byte[] NOTHING = {};
 
   /**
-   * A body that is not held whole.
+   * A streamed body.
    *
-   * @param length of it, bytes; negative where it goes on for as long as there is something to tell
-   * @param bytes closed once they are sent, or cannot be
+   * @param length the size in bytes; negative if open-ended
+   * @param bytes closed once sent or abandoned
    */
   public record Streamed(long length, InputStream bytes) {}
 
-  /** Success or not, by its status alone. */
+  /** A response whose outcome is given only by its status. */
   public HttpResponse(int status, String contentType, byte[] body, @Nullable LogPosition position) {
     this(status, contentType, body, null, position, null, null, null, null);
   }
 
-  /** Success or not, by its status alone, with a body that is not held whole. */
+  /** A streamed response whose outcome is given only by its status. */
   public HttpResponse(int status, String contentType, Streamed body, LogPosition position) {
     this(status, contentType, NOTHING, body, position, null, null, null, null);
   }
 
-  /** The same as a no with a stable code of its own, and one sentence in printable ASCII. */
+  /** Returns a copy marked as an error, with a stable code and a message in printable ASCII. */
   public HttpResponse because(String why, String sentence) {
     return new HttpResponse(status, contentType, body, streamed, position, reason, why, sentence, null);
   }
 
-  /** The same, of which the record and the headers tell what {@code told} says. */
+  /** Returns a copy whose audit record and headers report {@code told}. */
   HttpResponse because(Failure told) {
     return new HttpResponse(status, contentType, body, streamed, position, told.reason(), told.code().wire(),
-        told.sentence(), told);
+        told.message(), told);
   }
 
-  /** Gives back what a body holds that will not be sent. */
+  /** Releases a body that will not be sent. */
   void abandon() {
     Crypto.wipe(body);
     if (streamed != null) {

@@ -18,7 +18,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.Fields;
 import org.jspecify.annotations.Nullable;
 
-/** A request as Jetty has it. */
+/** Adapts a Jetty request. */
 final class JettyRequest implements HttpRequest {
 
   private final Request request;
@@ -26,7 +26,7 @@ final class JettyRequest implements HttpRequest {
   private final StreamingBody arriving;
   private final String path;
   private volatile boolean begun;
-  /** Decoded when somebody asks. */
+  /** Decoded lazily. */
   private volatile @Nullable Fields query;
 
   /**
@@ -77,7 +77,7 @@ final class JettyRequest implements HttpRequest {
     return parameters;
   }
 
-  /** What cannot be decoded is dropped, as in Go. */
+  /** Parameters that cannot be decoded are dropped, as in Go. */
   private Fields decodedQuery() {
     try {
       return Request.extractQueryParameters(request);
@@ -104,7 +104,7 @@ final class JettyRequest implements HttpRequest {
     } catch (BodyTooLargeException e) {
       throw e;
     } catch (IOException | TimeoutException e) {
-      throw new UnreadBodyException("the body did not arrive", e);
+      throw new UnreadBodyException("the request body was not received", e);
     }
   }
 

@@ -3,13 +3,13 @@ package io.spike.nexus.http;
 import java.util.Map;
 
 /**
- * What a request asks for.
+ * A matched route.
  *
- * @param variables what the path has in place of each variable of its pattern, by name
+ * @param variables the values of the path pattern's variables, by name
  */
 public record Match<Q>(Route<Q> route, Map<String, String> variables) {
 
-  /** At a path without variables. */
+  /** A match without path variables. */
   public Match(Route<Q> route) {
     this(route, Map.of());
   }

@@ -5,12 +5,12 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * Where an answer comes from.
+ * The context of a response, for its headers.
  *
- * @param node its name
- * @param leader where the leader is, if one is known
- * @param members where all members are, joined by commas; empty while that is not known
- * @param requestId under which the request took effect once
- * @param position what the answer reflects, or where the node stands
+ * @param node the responding node's name
+ * @param leader the leader's address, if known
+ * @param members all members' addresses, comma-separated; empty while unknown
+ * @param requestId the request's idempotency key
+ * @param position the position that the response reflects, or else the node's position
  */
 public record Origin(String node, Optional<URI> leader, String members, String requestId, LogPosition position) {}

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A path with variables: {@code {name}} stands for one segment, {@code {name...}} at the end for all that follows, slashes
- * included. Neither is ever empty. Immutable.
+ * A path with variables: {@code {name}} matches one segment, and a final {@code {name...}} matches the rest, including
+ * slashes. Neither matches an empty string. Immutable.
  */
 final class PathPattern {
 
@@ -27,7 +27,7 @@ final class PathPattern {
     return new PathPattern(List.of(text.split("/", -1)));
   }
 
-  /** What {@code path} has in place of each variable, percent-decoded once; empty where it is another path. */
+  /** The variables' values, percent-decoded once; empty if the path does not match. */
   Optional<Map<String, String>> match(String path) throws Failure {
     Map<String, String> variables = new HashMap<>();
     int at = 0;
@@ -53,10 +53,10 @@ final class PathPattern {
 
   private static String decoded(String sent) throws Failure {
     try {
-      // A plus is a plus in a path.
+      // In a path, a plus sign is not a space.
       return sent.indexOf('%') < 0 ? sent : URLDecoder.decode(sent.replace("+", "%2B"), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException _) {
-      throw Failure.badRequest("the path is not percent-encoded as it should be");
+      throw Failure.badRequest("the path has invalid percent-encoding");
     }
   }
 }

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a face serves at which path: exactly that one, case-sensitive, or a {@link PathPattern} with variables. An exact path comes
- * before one with variables, and of those the one that was given first. Immutable.
+ * An API's routing table of exact, case-sensitive paths and {@link PathPattern}s. Exact paths take precedence, then
+ * patterns in the order given. Immutable.
  *
- * @param <T> what is there: routes by method, mostly
+ * @param <T> the value for a path, usually routes by method
  */
 public final class PathTable<T> {
 
@@ -18,13 +18,12 @@ public final class PathTable<T> {
   private final Map<PathPattern, T> patterns = new LinkedHashMap<>();
 
   /**
-   * What is at a path.
+   * A match.
    *
-   * @param variables what the path has in place of each, by name
+   * @param variables the values of the path variables, by name
    */
   public record Found<T>(T value, Map<String, String> variables) {}
 
-  /** Of these, by path or pattern. */
   public PathTable(Map<String, T> byPath) {
     byPath.forEach((path, value) -> {
       if (path.indexOf('{') < 0) {
@@ -36,9 +35,9 @@ public final class PathTable<T> {
   }
 
   /**
-   * What is at {@code path}, as sent.
+   * Looks up {@code path}, as sent.
    *
-   * @throws Failure 400 where a variable cannot be decoded
+   * @throws Failure 400 if a variable cannot be decoded
    */
   public Optional<Found<T>> find(String path) throws Failure {
     Found<T> there = exact.get(path);

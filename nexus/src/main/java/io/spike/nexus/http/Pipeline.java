@@ -24,18 +24,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one way through a route, whichever face it is of: read the request, ask who calls, authorize, validate, do it. A few routes
- * authorize once before as well. Every failure on the way becomes a {@link Failure} through {@link Failures}, every denial a record
- * through {@link Audit}, and every answer too where its operation or its service says so.
+ * Runs a route of any API: parse the request, authenticate, authorize, validate, execute. A few routes also authorize
+ * before parsing. {@link Failures} maps every error to a {@link Failure}. {@link Audit} records every denial, and every
+ * response whose operation or service requires it.
  *
- * <p>So bad JSON is 400 even from a caller without rights, and a caller without rights gets 401 for a bad path, as in SPIKE.
- * Stateless but for its parts; thread-safe.
+ * <p>As in SPIKE, malformed JSON is therefore 400 even for an unauthorized caller, and an unauthorized caller gets 401
+ * for an invalid path. Thread-safe.
  */
 final class Pipeline {
 
   private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
 
-  /** What is read of a body that is refused, so that the client gets to read the refusal. */
+  /** How much of a rejected body is drained, so that the client can read the rejection. */
   private static final int MAX_DISCARDED = 6 << 20;
 
   private final TenantRates rates = new TenantRates();
@@ -56,15 +56,15 @@ final class Pipeline {
     this.notReady = notReady;
   }
 
-  /** Throws nothing, unless an {@link Error} keeps it from making any answer. */
+  /** Never throws, unless an {@link Error} prevents any response. */
   <Q> HttpResponse run(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline, RequestContext notes) {
     HttpResponse answer = answer(api, match, in, id, deadline, notes);
     return notes.areForTheLog() ? recorded(api, match.route(), notes, answer, deadline) : answer;
   }
 
-  /** What cannot be recorded is not given. */
+  /** A response that cannot be audited is not sent. */
   private HttpResponse recorded(Api api, Route<?> route, RequestContext notes, HttpResponse answer, Instant deadline) {
-    // Who sent or asked for much knows that it takes its time.
+    // A streamed request may have run long, so it gets a new deadline.
     Optional<Answer> record = notes.answer(answer, route.streamed() ? Call.deadlineFromNow() : deadline);
     if (record.isEmpty()) {
       return answer;
@@ -98,7 +98,7 @@ final class Pipeline {
       notes.deniedBecause(String.valueOf(e.getMessage()));
       return denied(api, route, e, id, deadline);
     } catch (Throwable e) {
-      // An Error, such as a stack that is too deep, ends this request alone.
+      // An Error, such as a stack overflow, fails only this request.
       return failed(api, route, e);
     }
   }
@@ -111,35 +111,35 @@ final class Pipeline {
     }
     notes.about(resource);
     try {
-      authorize(rights(api, route, resource, in, notes), deadline);
+      authorize(permissions(api, route, resource, in, notes), deadline);
     } catch (Exception e) {
       discardBody(in);
       throw e;
     }
   }
 
-  private Permissions rights(Api api, Route<?> route, String resource, HttpRequest in, RequestContext notes)
+  private Permissions permissions(Api api, Route<?> route, String resource, HttpRequest in, RequestContext notes)
       throws Exception {
     try {
-      return rights(api.caller(in), api, route, resource, in, notes);
+      return permissions(api.caller(in), api, route, resource, in, notes);
     } catch (RejectedCredentialException e) {
-      Permissions rights = rights(e.identity(), api, route, resource, in, notes);
-      throw e.isInvalid() ? rights.invalidToken(e.reason()) : rights.denial(e.reason());
+      Permissions permissions = permissions(e.identity(), api, route, resource, in, notes);
+      throw e.isInvalid() ? permissions.invalidToken(e.reason()) : permissions.denial(e.reason());
     }
   }
 
-  private Permissions rights(SpiffeId caller, Api api, Route<?> route, String resource, HttpRequest in,
+  private Permissions permissions(SpiffeId caller, Api api, Route<?> route, String resource, HttpRequest in,
       RequestContext notes) {
     Access access = new Access(authorizer.principal(caller), route.operation(), resource);
     String presenter = api.certificate(in).filter(peer -> !peer.equals(caller)).map(SpiffeId::toString).orElse("");
     notes.judges(access, presenter);
-    Permissions rights = new Permissions(authorizer, access, in.address());
-    return presenter.isEmpty() ? rights : rights.presentedBy(presenter);
+    Permissions permissions = new Permissions(authorizer, access, in.address());
+    return presenter.isEmpty() ? permissions : permissions.presentedBy(presenter);
   }
 
   /**
-   * Reads what a client still sends, for a while: answered before its body has arrived, a request would cost the client its
-   * connection. Holds none of it, however many are refused at a time.
+   * Drains the rest of the body for a limited time, without buffering it. Responding earlier would cost the client its
+   * connection.
    */
   static void discardBody(HttpRequest in) {
     if (in.awaitsLeave()) {
@@ -149,34 +149,34 @@ final class Pipeline {
     try {
       in.arriving().discard(MAX_DISCARDED);
     } catch (IOException | RuntimeException e) {
-      LOG.debug("the rest of the body of a request was not read", e);
+      LOG.debug("cannot drain the rest of a request body", e);
     }
   }
 
   private <Q> HttpResponse authorized(Api api, Route<Q> route, Q request, HttpRequest in, RequestId id,
       Instant deadline, RequestContext notes) throws Exception {
     notes.about(route.subject().apply(request));
-    Permissions rights = rights(api, route, route.resource().apply(request), in, notes);
+    Permissions permissions = permissions(api, route, route.resource().apply(request), in, notes);
     try {
-      notes.allowed(rights, authorize(rights, deadline));
+      notes.allowed(permissions, authorize(permissions, deadline));
     } catch (TenantClosedException e) {
       // Auditors must see who tried while it was suspended or sealed. An erased tenant's paths must not return to the log.
       if (e.state() != Tenant.State.ERASED) {
-        notes.allowed(rights, rights.ignoringTenantState());
+        notes.allowed(permissions, permissions.ignoringTenantState());
       }
       throw e;
     }
-    Optional<Tenant> tenant = authorizer.tenant(rights.access(), view.get());
+    Optional<Tenant> tenant = authorizer.tenant(permissions.access(), view.get());
     if (tenant.isPresent()) {
       rates.take(tenant.get(), System.nanoTime());
     }
-    audit.allowed(rights.access(), id.value());
+    audit.allowed(permissions.access(), id.value());
     @Nullable
     String fault = id.fault() != null ? id.fault() : route.validator().apply(request);
     if (fault != null) {
       throw Failure.badRequest(fault);
     }
-    Call call = new Call(rights, id.value(), api.mode(route.operation(), in), deadline,
+    Call call = new Call(permissions, id.value(), api.mode(route.operation(), in), deadline,
         of -> rates.take(of, System.nanoTime()),
         denial -> audit.denied(denial, id.value(), Call.deadlineFromNow()));
     notes.goesOnAs(call);
@@ -184,28 +184,28 @@ final class Pipeline {
   }
 
   private <Q> HttpResponse inTurn(Route<Q> route, Call call, Q request) throws Exception {
-    try (FairQueue.RunCondition turn = turns.ask(call.rights().access().tenant())) {
+    try (FairQueue.Ticket turn = turns.ask(call.permissions().access().tenant())) {
       turn.await(call.deadline());
       return route.handler().handle(call, request);
     }
   }
 
-  /** Nobody is denied for what this node has not yet heard of: a right may have been granted through another one. */
-  private Caller authorize(Permissions rights, Instant deadline) throws Exception {
+  /** Catches up before denying, because the permission may have been granted through another node. */
+  private Caller authorize(Permissions permissions, Instant deadline) throws Exception {
     try {
-      return rights.on(view.get());
+      return permissions.on(view.get());
     } catch (DeniedException e) {
       if (e.always()) {
         throw e;
       }
       confirmation.await(deadline);
-      return rights.on(view.get());
+      return permissions.on(view.get());
     }
   }
 
   private HttpResponse denied(Api api, Route<?> route, DeniedException denial, RequestId id, Instant deadline) {
     try {
-      // Denied on a second look, when its body had arrived, it was long under way.
+      // A streamed request may be denied on reauthorization, long after it began.
       audit.denied(denial, id.value(), route.streamed() ? Call.deadlineFromNow() : deadline);
       return failed(api, route, denial);
     } catch (Exception unrecorded) {
@@ -213,7 +213,9 @@ final class Pipeline {
     }
   }
 
-  /** What went wrong on a node that was sealed under the request says nothing about data: a name not found, a wiped key. */
+  /**
+   * If the node was sealed during the request, errors such as a missing name or a wiped key say nothing about the data.
+   */
   private HttpResponse failed(Api api, Route<?> route, Throwable thrown) {
     Failure failure = Failures.of(thrown);
     if (failure.code() != ErrorCode.STATE_NOT_READY && !route.always()) {

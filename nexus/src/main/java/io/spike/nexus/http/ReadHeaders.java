@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Our headers that say how current a read must be, or of which moment. */
+/** Parses the native headers for read consistency and point-in-time reads. */
 final class ReadHeaders {
 
   private ReadHeaders() {}
@@ -27,7 +27,7 @@ final class ReadHeaders {
             : parsed(Headers.CONSISTENCY, consistency.get(), Consistency::parse),
         asOf(asOf));
     if (mode.asOf() != null && !operation.asOfAnyTime()) {
-      throw Failure.badRequest(Headers.AS_OF + " does not go with " + operation.word());
+      throw Failure.badRequest(Headers.AS_OF + " is not supported for " + operation.word());
     }
     return mode;
   }

@@ -2,7 +2,10 @@ package io.spike.nexus.http;
 
 import io.spike.identity.SpiffeId;
 
-/** A credential of a known identity is not accepted for this request. The {@link Pipeline} records that as a denial. No stack trace. */
+/**
+ * Thrown when a known identity's credential is not accepted for this request. The {@link Pipeline} records it as a
+ * denial. Has no stack trace.
+ */
 public final class RejectedCredentialException extends Exception {
 
   private static final long serialVersionUID = 1L;

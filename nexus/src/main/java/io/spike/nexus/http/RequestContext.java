@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What is learnt about one request on its way to the answer, for the record and for the audit stream. For one thread at a time. */
+/** Collects facts about one request for the access record and the audit stream. Not thread-safe. */
 final class RequestContext {
 
   private static final String FALLBACK = "fallback";
@@ -31,7 +31,7 @@ final class RequestContext {
   private String presenter = "";
   private String rule = "";
   private String denial = "";
-  private @Nullable Permissions rights;
+  private @Nullable Permissions permissions;
   private @Nullable Caller caller;
   private @Nullable Call call;
 
@@ -39,61 +39,62 @@ final class RequestContext {
     this.id = id;
   }
 
-  /** Who asks, and what will be judged. */
+  /** Records the caller and the access to be authorized. */
   void judges(Access asked, String presentedBy) {
     presenter = presentedBy;
     access = asked;
   }
 
-  /** What is asked. */
+  /** Records the operation. */
   void asks(Operation what) {
     operation = what;
   }
 
-  /** About what. */
+  /** Records the subject. */
   void about(String what) {
     subject = what;
   }
 
-  /** It is allowed, by the role or policy that {@code judged} names. */
+  /** Records that the request was allowed, and by which role or policy. */
   void allowed(Permissions asked, Caller authorized) {
     rule = authorized.policy();
-    rights = asked;
+    permissions = asked;
     caller = authorized;
   }
 
-  /** It is denied, for a reason that the caller is not told. */
+  /** Records the reason for a denial, which the caller does not see. */
   void deniedBecause(String why) {
     denial = why;
   }
 
-  /** It is in the hands of a service. */
+  /** Records the call passed to the service. */
   void goesOnAs(Call made) {
     call = made;
   }
 
-  /** Whether the log must tell of the answer, and does not yet by an entry of its own. */
+  /** Whether the response needs an access record because no log entry covers it. */
   boolean areForTheLog() {
     return call == null
         ? operation != null && operation.recorded()
         : !call.hasEntry() && (operation != null && operation.recorded() || call.hasOpenedNames());
   }
 
-  /** What the answer came about by: its service knows more where anybody may ask. */
+  /** The rule that allowed the response. For operations open to anyone, the service supplies it. */
   private String rule() {
     return call == null || call.givenBy().isEmpty() ? rule : call.givenBy();
   }
 
   /**
-   * What the log is to know of an answer; empty where the caller was found to have no right, or nothing was done for it.
+   * The access record for a response; empty if the caller was denied or nothing was executed.
    *
-   * @param deadline when the caller will have gone
+   * @param deadline the request's deadline
    */
   Optional<Answer> answer(HttpResponse given, Instant deadline) {
-    return rights == null || caller == null || given.reason() != null
+    return permissions == null || caller == null || given.reason() != null
         ? Optional.empty()
         : Optional.of(
-            new Answer(rights, new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter()), subject,
+            new Answer(permissions, new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter()),
+                subject,
                 id.value(), begun,
                 given.status() < FIRST_ERROR ? "" : code(given),
                 call == null || given.status() >= FIRST_ERROR ? 0 : call.version(), call == null ? "" : call.giver(),
@@ -104,7 +105,7 @@ final class RequestContext {
     return given.error() == null ? Integer.toString(given.status()) : given.error();
   }
 
-  /** The line for an answer; SPIKE's words for a request that no operation was found for. */
+  /** The audit stream line for a response; uses SPIKE's wording if no operation matched. */
   AuditLine line(String node, HttpRequest in, String target, HttpResponse given) {
     boolean failed = given.status() >= FIRST_ERROR;
     String asked = operation != null ? operation.word() : given.status() == BAD_REQUEST ? FALLBACK : BLOCKED;
@@ -115,7 +116,7 @@ final class RequestContext {
         position == null ? "" : position.toString(), presenter);
   }
 
-  /** Also where nobody wanted to know before; nobody where the certificate is not accepted. */
+  /** The caller's ID, even if the request ended before authentication; none if the certificate is rejected. */
   private String user(HttpRequest in) {
     if (access != null) {
       return access.principal().toString();

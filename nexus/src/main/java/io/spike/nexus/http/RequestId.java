@@ -8,16 +8,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The id under which a request takes effect once.
+ * A request's idempotency key.
  *
- * @param value the client's, or a random one
- * @param fault one sentence when the client's was refused and {@code value} is random instead; else null
+ * @param value the client's ID, or a random one
+ * @param fault why the client's ID was rejected and replaced by a random one; otherwise null
  */
 record RequestId(String value, @Nullable String fault) {
 
   private static final int RANDOM_BYTES = 16;
 
-  /** Takes the client's id where it is acceptable. */
+  /** Uses the client's ID if it is valid. */
   static RequestId of(Optional<String> sent) {
     return of(sent, RequestId::random);
   }

@@ -16,18 +16,18 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Puts an answer on the wire, with the headers that keep it out of caches, and wipes it afterwards. */
+/** Sends a response with headers that prevent caching, and wipes it afterwards. */
 final class ResponseWriter {
 
   private static final int CHUNK = 32 * 1024;
   /**
-   * How long an answer may wait for its client in all before that has taken {@link #STEP} bytes more: what it holds, others wait
-   * for.
+   * The total time that a response may wait for the client to read {@link #STEP} more bytes; it holds resources that
+   * others need.
    */
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final int STEP = 16 << 20;
 
-  /** On every answer, so encoded once. */
+  /** Sent with every response, so encoded once. */
   private static final HttpField NOT_STORED = new PreEncodedHttpField(HttpHeader.CACHE_CONTROL,
       "no-store, no-cache, must-revalidate, private");
   private static final HttpField NOT_STORED_BEFORE_HTTP_1_1 = new PreEncodedHttpField(HttpHeader.PRAGMA, "no-cache");
@@ -57,7 +57,7 @@ final class ResponseWriter {
     response.getHeaders().put(NOT_STORED).put(NOT_STORED_BEFORE_HTTP_1_1).put(EXPIRED);
     HttpResponse.Streamed streamed = answer.streamed();
     if (streamed != null && streamed.length() < 0) {
-      // It waits for minutes, and threads for requests are few.
+      // Streaming can block for minutes, and there are few request threads.
       Thread.ofVirtual().name("long answer").start(() -> stream(streamed, callback));
       return;
     }
@@ -69,7 +69,7 @@ final class ResponseWriter {
     }
   }
 
-  /** Blocks; the client sees a body that is cut short where it fails. */
+  /** Blocks. On failure, the client sees a truncated body. */
   private void stream(HttpResponse.Streamed streamed, Callback callback) {
     try (InputStream in = streamed.bytes(); OutputStream out = Content.Sink.asOutputStream(response)) {
       copy(in, out, InstantSource.system());
@@ -80,7 +80,7 @@ final class ResponseWriter {
     callback.succeeded();
   }
 
-  /** Sends all of {@code in}, however much that is, to a client that reads; fails where it does not. */
+  /** Sends all of {@code in}, of any length; fails if the client stops reading. */
   static void copy(InputStream in, OutputStream out, InstantSource clock) throws IOException {
     byte[] chunk = new byte[CHUNK];
     Duration waited = Duration.ZERO;
@@ -95,7 +95,7 @@ final class ResponseWriter {
           waited = Duration.ZERO;
           taken = 0;
         } else if (waited.compareTo(TIMEOUT) > 0) {
-          throw new IOException("the client hardly reads");
+          throw new IOException("the client is reading the response too slowly");
         }
       }
     } finally {

@@ -10,71 +10,70 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation as one face offers it, as data: how its request is read, what the caller is judged by, what is done, and how a
- * failure looks. What all routes have in common, above all authorization, record and the mapping of failures, is the
- * {@link Pipeline}, which alone calls these functions.
+ * Declares one operation of one API: how to parse the request, what to authorize, what to execute and how to render
+ * failures. Only the {@link Pipeline} calls these functions; it adds authorization, auditing and error mapping.
  *
- * @param <Q> the request; closed at the end where it is {@link AutoCloseable}
- * @param operation what authorization is asked and audit records
- * @param source of the request
- * @param resource what the caller is judged by: a SPIKE path as sent, or one that stands for what is asked
- * @param subject what records say that the request is about
- * @param validator one sentence that names the field at fault, null when all is well; comes after authorization
+ * @param <Q> the request; closed at the end if it is {@link AutoCloseable}
+ * @param operation the operation to authorize and audit
+ * @param source parses the request
+ * @param resource what to authorize: a SPIKE path as sent, or a path that stands for the operation
+ * @param subject the subject in audit records
+ * @param validator returns a message naming the invalid field, or null; runs after authorization
  * @param handler calls a service and renders its result
- * @param failed status, type and body of a failure; null for those of its face
- * @param always whether it is served also by a node that is sealed, or before the cluster is initialized
- * @param authorizedFirst what the caller is judged by before the body is looked at; null where that follows from the body alone
- * @param streamed whether the handler reads the body as it arrives, and holds little of it
+ * @param failed renders the status, content type and body of a failure; null for the API's default
+ * @param always whether it is also served by a sealed node and before initialization
+ * @param authorizedFirst the resource to authorize before the body is read; null if it depends on the body
+ * @param streamed whether the handler streams the body instead of buffering it
  */
 public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String> resource, Function<Q, String> subject,
     Function<Q, @Nullable String> validator, Handler<Q> handler, @Nullable Function<Failure, HttpResponse> failed,
     boolean always, @Nullable String authorizedFirst, boolean streamed) {
 
-  /** A route of a ready node. */
+  /** A route that needs a ready node. */
   public Route(Operation operation, Source<Q> source, Function<Q, String> resource, Handler<Q> handler) {
     this(operation, source, resource, resource, _ -> null, handler, null, false, null, false);
   }
 
-  /** A route whose handler reads the body as it arrives, once the caller was found to have the right to {@code resource}. */
+  /** A route whose handler streams the body, after the caller is authorized for {@code resource}. */
   public static Route<StreamingBody> streamed(Operation operation, String resource, Handler<StreamingBody> handler) {
     return new Route<>(operation, (request, _) -> request.arriving(), _ -> resource, _ -> resource, _ -> null, handler,
         null, false, resource, true);
   }
 
-  /** The same, authorized on {@code what} and recorded as being about it. */
+  /** Returns a copy that is authorized on, and audited with, the resource that {@code what} selects. */
   public Route<Q> on(Function<Q, String> what) {
     return new Route<>(operation, source, what, what, validator, handler, failed, always, authorizedFirst, streamed);
   }
 
-  /** The same, for a resource that only stands for what is asked: records say what it is about. */
+  /** Returns a copy with a separate audit subject, for a resource that only stands for the operation. */
   public Route<Q> about(Function<Q, String> what) {
     return new Route<>(operation, source, resource, what, validator, handler, failed, always, authorizedFirst,
         streamed);
   }
 
-  /** The same, for requests that {@code fault} finds none in. */
+  /** Returns a copy that validates requests with {@code fault}. */
   public Route<Q> checked(Function<Q, @Nullable String> fault) {
     return new Route<>(operation, source, resource, subject, fault, handler, failed, always, authorizedFirst, streamed);
   }
 
-  /** The same, with failures of its own form. */
+  /** Returns a copy with its own failure format. */
   public Route<Q> failing(Function<Failure, HttpResponse> form) {
     return new Route<>(operation, source, resource, subject, validator, handler, form, always, authorizedFirst,
         streamed);
   }
 
-  /** The same, served in every state of the node. */
+  /** Returns a copy that is served in every node state. */
   public Route<Q> inEveryState() {
     return new Route<>(operation, source, resource, subject, validator, handler, failed, true, authorizedFirst,
         streamed);
   }
 
-  /** The same, but who has no right to {@code what} is told so before the body is looked at. */
+  /** Returns a copy that authorizes {@code what} before reading the body. */
   public Route<Q> authorizedFirstBy(String what) {
     return new Route<>(operation, source, resource, subject, validator, handler, failed, always, what, streamed);
   }
 
-  /** A request that is in the body alone. */
+  /** A source that parses only the body. */
   public static <Q> Source<Q> body(Parser<Q> parser) {
     return (request, _) -> {
       byte[] body = request.body();
@@ -86,25 +85,25 @@ public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String
     };
   }
 
-  /** Where a request comes from. */
+  /** Reads a typed request from an HTTP request. */
   @FunctionalInterface
   public interface Source<Q> {
     /**
-     * Reads it. May block.
+     * May block.
      *
-     * @param variables what the path has in place of each variable of its pattern
+     * @param variables the values of the path variables
      */
     Q of(HttpRequest request, Map<String, String> variables) throws Exception;
   }
 
-  /** From a body to a request. */
+  /** Parses a body. */
   @FunctionalInterface
   public interface Parser<Q> {
-    /** Keeps nothing of {@code body}. */
+    /** Must not retain {@code body}. */
     Q parse(byte[] body) throws BadMessageException;
   }
 
-  /** Does what was asked. Runs on a virtual thread and may block until the call's deadline. */
+  /** Executes a request. Runs on a virtual thread and may block until the call's deadline. */
   @FunctionalInterface
   public interface Handler<Q> {
     /** Any exception is mapped to a {@link Failure} by the pipeline. */

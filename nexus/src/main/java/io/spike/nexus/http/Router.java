@@ -23,18 +23,18 @@ import org.eclipse.jetty.util.Callback;
 import org.slf4j.MDC;
 
 /**
- * Gives each request to the face that takes its path, and what it asks for to the {@link Pipeline}.
+ * Dispatches each request to the API that handles its path, and runs the matched route in the {@link Pipeline}.
  *
- * <p>Non-blocking itself; each request that a route was found for runs on a virtual thread of its own.
+ * <p>The router does not block; each routed request runs on its own virtual thread.
  */
 public final class Router extends Handler.Abstract.NonBlocking {
 
   private static final int TOO_MANY = 429;
 
-  /** No route reads a body of these, and over HTTP/2 they do not say that they have none. */
+  /** No route reads a body for these methods, and over HTTP/2 they do not declare that they have none. */
   private static final Set<String> WITHOUT_BODY = Set.of("GET", "HEAD", "DELETE", "LIST", "SCAN");
 
-  /** Where lines of the operational log have the id of the request that they are about. */
+  /** The logging context key for the request ID. */
   private static final String REQUEST = "request";
 
   private final List<Api> apis;
@@ -43,19 +43,19 @@ public final class Router extends Handler.Abstract.NonBlocking {
   private final NodeState node;
   private final Consumer<AuditLine> told;
 
-  /** Makes sure that this node is current. */
+  /** Catches this node up with the cluster. */
   @FunctionalInterface
   public interface Confirmation {
-    /** Returns once the view holds every write acknowledged anywhere before this call; throws when that cannot be had. */
+    /** Returns once the view includes every write acknowledged by any node before this call; throws if that fails. */
     void await(Instant deadline) throws Exception;
   }
 
   /**
-   * Serves {@code faces}.
+   * Creates a router.
    *
-   * @param apis asked in turn; the last has what no other takes
-   * @param told hears of every answer before it is sent; must return at once
-   * @param confirmation before a caller is denied what a policy may allow since
+   * @param apis asked in order; the last handles all remaining paths
+   * @param told receives every response before it is sent; must not block
+   * @param confirmation run before denying an access that a newer policy might allow
    */
   public Router(List<Api> apis, Authorizer authorizer, Audit audit, Consumer<AuditLine> told, NodeState node,
       Confirmation confirmation) {
@@ -72,7 +72,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
     this.told = told;
   }
 
-  /** One for another port of the same node: its limits are those of both together. */
+  /** A router for another port of the same node, sharing this one's limits. */
   public Router beside(List<Api> others) {
     return new Router(others, pipeline, admission, node, told);
   }
@@ -97,7 +97,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
     return true;
   }
 
-  /** One request and its answer. */
+  /** One request and its response. */
   private final class Exchange {
     private final Request request;
     private final Response response;
@@ -130,7 +130,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
         try {
           answer = admitted(match, pipeline.run(api, match, in, id, deadline, notes), ticket);
         } catch (Throwable e) {
-          // Whatever it is: what was admitted counts until its callback is called.
+          // Always complete the callback: the request holds its admission until then.
           callback.failed(e);
           return;
         }
@@ -150,7 +150,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
       }
     }
 
-    /** On a thread of its own: those for requests are few, and the client may take its time to send what nobody wants. */
+    /** Runs on its own thread: request threads are few, and draining a slow client's body takes time. */
     private void refuse(Failure refusal, Callback callback) {
       HttpResponse answer = api.failed(refusal).because(refusal);
       Thread.ofVirtual().name("refusal").start(() -> {

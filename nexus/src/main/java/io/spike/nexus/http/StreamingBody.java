@@ -15,12 +15,12 @@ import org.eclipse.jetty.io.Content;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a request as it arrives, for a virtual thread: reads block, never past {@link #until} and never longer than
- * {@link #TIMEOUT} for the next bytes. Used by one thread. Not closed by anybody.
+ * A streamed request body, for a virtual thread. Reads block, but never past {@link #until} or for longer than {@link
+ * #TIMEOUT}. Not thread-safe. Needs no closing.
  */
 public final class StreamingBody extends InputStream {
 
-  /** How long a client may fall silent. */
+  /** The idle timeout. */
   private static final Duration TIMEOUT = Duration.ofSeconds(9);
   private static final int FIRST_BUFFER = 1024;
 
@@ -36,7 +36,7 @@ public final class StreamingBody extends InputStream {
   /**
    * Reads nothing yet.
    *
-   * @param length as announced, -1 where the client said nothing
+   * @param length the declared length; -1 if unknown
    */
   StreamingBody(Content.Source source, long length, Instant until) {
     this.source = source;
@@ -44,26 +44,26 @@ public final class StreamingBody extends InputStream {
     this.until = until;
   }
 
-  /** As announced, -1 where the client said nothing. */
+  /** The declared length; -1 if unknown. */
   public long length() {
     return length;
   }
 
-  /** Gives the client time until then to send all of it. */
+  /** Sets the deadline for receiving the whole body. */
   public void until(Instant end) {
     until = end;
   }
 
   /**
-   * More than {@code bytes}, counted from here, is too much: the read that meets them fails, and the caller is told 400 with
-   * {@code sentence}.
+   * Limits the rest of the body to {@code bytes}. A read beyond that fails, and the caller gets a 400 with {@code
+   * sentence}.
    */
-  public void atMost(long bytes, String sentence) {
+  public void atMost(long bytes, String message) {
     left = bytes;
-    fault = sentence;
+    fault = message;
   }
 
-  /** Whether anybody has begun to read. */
+  /** Whether reading has started. */
   boolean hasBegun() {
     return begun;
   }
@@ -105,7 +105,7 @@ public final class StreamingBody extends InputStream {
     read.release();
   }
 
-  /** Reads what is left and keeps none of it: to its end, or until {@code most} bytes came. */
+  /** Discards the rest of the body, up to {@code most} bytes. */
   void discard(long most) throws IOException {
     begun = true;
     for (long left = most; !ended && left > 0;) {
@@ -115,7 +115,7 @@ public final class StreamingBody extends InputStream {
     }
   }
 
-  /** Leaves no copies behind, unlike that of the JDK: it may be a plaintext. */
+  /** Unlike the JDK's version, leaves no copies in memory, because the data may be plaintext. */
   @Override
   public byte[] readNBytes(int most) throws IOException {
     byte[] bytes = new byte[Math.min(most, FIRST_BUFFER)];
@@ -154,7 +154,7 @@ public final class StreamingBody extends InputStream {
       }
     }
     if (Content.Chunk.isFailure(chunk)) {
-      throw new UnreadBodyException("the client went away", chunk.getFailure());
+      throw new UnreadBodyException("the client disconnected", chunk.getFailure());
     }
     return chunk;
   }
@@ -166,7 +166,7 @@ public final class StreamingBody extends InputStream {
     try {
       there.get(Math.max(nanos, 0), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      throw new UnreadBodyException("the body did not arrive in time", e);
+      throw new UnreadBodyException("timed out reading the request body", e);
     } catch (ExecutionException e) {
       throw new IOException(e);
     } catch (InterruptedException e) {
@@ -175,13 +175,13 @@ public final class StreamingBody extends InputStream {
     }
   }
 
-  /** More came than was agreed to; the message is for the caller. */
+  /** The body exceeded its limit; the message is for the caller. */
   static final class LimitException extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    private LimitException(String sentence) {
-      super(sentence);
+    private LimitException(String message) {
+      super(message);
     }
   }
 }

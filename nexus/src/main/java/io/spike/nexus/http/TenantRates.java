@@ -9,20 +9,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many requests this node takes of each tenant that is limited in that. A second's worth may come at once, so that a tenant at its
- * limit is not refused for coming unevenly. Thread-safe.
+ * Enforces per-tenant request rate limits on this node. Allows a burst of one second's worth, so that uneven traffic
+ * within the limit is not rejected. Thread-safe.
  */
 final class TenantRates {
 
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-  /** When each tenant's next request would come if all came evenly, by {@link System#nanoTime}. */
+  /** Each tenant's theoretical next arrival time, in {@link System#nanoTime}. */
   private final Map<Integer, Long> next = new ConcurrentHashMap<>();
 
   /**
-   * Takes one request, or refuses it.
+   * Admits or rejects one request.
    *
-   * @param now by {@link System#nanoTime}
+   * @param now a {@link System#nanoTime} value
    */
   void take(Tenant tenant, long now) throws Failure {
     long most = tenant.settings().get(TenantSetting.MAX_REQUESTS);
@@ -38,7 +38,7 @@ final class TenantRates {
     });
     if (!taken[0]) {
       throw Failure.of(ErrorCode.TENANT_RATE_REACHED,
-          "this tenant's limit of requests in a second is " + most + " for each node, and it sends more");
+          "rate limit exceeded: this tenant is limited to " + most + " requests per second on each node; retry later");
     }
   }
 }

@@ -2,12 +2,12 @@ package io.spike.nexus.http;
 
 import java.io.IOException;
 
-/** The client did not send its body to the end: no fault of this node. */
+/** The client did not finish sending its body; not this node's fault. */
 final class UnreadBodyException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  UnreadBodyException(String sentence, Throwable cause) {
-    super(sentence, cause);
+  UnreadBodyException(String message, Throwable cause) {
+    super(message, cause);
   }
 }

@@ -1,4 +1,4 @@
-/** From a request to an answer: routing, the one pipeline that every route passes through, the one mapping of errors. */
+/** Request handling shared by all APIs: routing, the request pipeline and error mapping. */
 @NullMarked
 package io.spike.nexus.http;
 

@@ -42,20 +42,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who did what, found in the {@linkplain AuditIndex index}. Who is confined to a tenant is told of that one. Thread-safe.
+ * Runs audit queries against the {@linkplain AuditIndex index}. A caller confined to a tenant sees only that tenant.
+ * Thread-safe.
  *
- * <p>An answer holds every entry that was acknowledged before it was asked for; while the index is not that far, it is not ready.
+ * <p>A result includes every entry acknowledged before the query; while the index lags, the query fails as not ready.
  */
 public final class AuditTrail {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuditTrail.class);
-  /** Records looked at for one page, so that a rare kind does not make a request long. */
+  /** Records scanned per page, so that a query for a rare kind stays short. */
   private static final int MAX_SCANNED = 20_000;
-  /** The same where they are counted alone. */
+  /** The same limit for queries that only count. */
   private static final int MAX_COUNTED = 100_000;
-  /** Entries that an index lacks which is in use. */
+  /** How many entries an index may lag and still count as in use. */
   private static final int NEAR = 1000;
-  /** So long an answer waits for an index that lags. */
+  /** How long a query waits for a lagging index. */
   private static final int TIMEOUT = 2;
 
   private final EventStore store;
@@ -64,7 +65,7 @@ public final class AuditTrail {
   private final Supplier<Collection<String>> members;
   private final Coverage coverage;
 
-  /** Of this store; {@code members} gives the names of the cluster's nodes. */
+  /** {@code members} supplies the names of the cluster's nodes. */
   public AuditTrail(EventStore store, AuditIndex index, Reader reader, Supplier<Collection<String>> members) {
     this.members = members;
     this.coverage = new Coverage(store);
@@ -73,57 +74,57 @@ public final class AuditTrail {
     this.reader = reader;
   }
 
-  /** What an answer is made from. */
-  interface PeerRpc<T> {
+  /** Computes a result from the index. */
+  interface Query<T> {
     T on(IndexReader found, ReadView view) throws Exception;
   }
 
-  /** Asks an index that holds all that the view does; of now, and refuses to tell that as an earlier moment's answer. */
-  <T> Result<T> ask(Call call, PeerRpc<T> question) throws Exception {
+  /** Queries an index that is at least as current as the view. Rejects point-in-time requests. */
+  <T> Result<T> ask(Call call, Query<T> question) throws Exception {
     if (call.mode().asOf() != null) {
-      throw Failure.badRequest("this question is answered as of now alone: ask it without " + Headers.AS_OF
-          + ", outside of 'spike audit replay'");
+      throw Failure.badRequest("this audit query supports only the current state; run it without " + Headers.AS_OF
+          + " and outside 'spike audit replay'");
     }
     return askAsOf(call, question);
   }
 
-  /** The same for questions that answer from the view what depends on the moment. */
-  <T> Result<T> askAsOf(Call call, PeerRpc<T> question) throws Exception {
+  /** Like {@code ask}, for queries that take their time-dependent part from the view. */
+  <T> Result<T> askAsOf(Call call, Query<T> question) throws Exception {
     return reader.read(call, view -> {
       long newest = view.state().sequence();
-      Instant patience = Instant.now().plusSeconds(TIMEOUT);
+      Instant timeout = Instant.now().plusSeconds(TIMEOUT);
       int builds = index.builds();
-      if (!index.await(newest, patience.isBefore(call.deadline()) ? patience : call.deadline())) {
+      if (!index.await(newest, timeout.isBefore(call.deadline()) ? timeout : call.deadline())) {
         throw Failure.notReady(Reason.LAGGING, "the audit index is being built: "
-            + (newest - index.position()) + " entries are left");
+            + (newest - index.position()) + " entries remaining; retry later");
       }
       T answer;
       try {
         answer = question.on(index.read(), view);
       } catch (UncheckedIOException e) {
         if (index.isDamaged()) {
-          throw Failure.notReady(Reason.LAGGING, "the audit index is damaged, and will be built anew");
+          throw Failure.notReady(Reason.LAGGING, "the audit index is corrupt and will be rebuilt; retry later");
         }
         throw e;
       }
       if (index.builds() != builds) {
-        throw Failure.notReady(Reason.LAGGING, "the audit index was built anew meanwhile");
+        throw Failure.notReady(Reason.LAGGING, "the audit index was rebuilt during the query; retry");
       }
       return answer;
     });
   }
 
   /**
-   * Number of the tenant that alone the caller may be told of; null for all.
+   * The number of the only tenant that the caller may see; null for all.
    *
-   * @throws Failure where that one's records do not open now, so that there would seem to be none
-   * @throws TenantClosedException for the same where it is sealed or erased
+   * @throws Failure if that tenant's records cannot be decrypted now, which would look like an empty result
+   * @throws TenantClosedException if that is because it is sealed or erased
    */
   @Nullable
   Integer confined(Call call, @Nullable String asked) throws Exception {
     Optional<String> own = call.principal().scope().map(Scope::tenant);
     if (own.isPresent() && asked != null && !own.get().equals(asked)) {
-      call.rights().deny("outside scope of tenant " + own.get());
+      call.permissions().deny("outside scope of tenant " + own.get());
     }
     String name = own.orElse(asked);
     if (name == null) {
@@ -135,12 +136,13 @@ public final class AuditTrail {
       TenantClosedException.requireKeys(tenant.state());
     }
     if (!store.isOpen(number)) {
-      throw Failure.notReady(Reason.SEALED, "this node does not have the keys of the tenant yet");
+      throw Failure.notReady(Reason.SEALED,
+          "this node does not have the tenant's keys yet; retry, or use another node");
     }
     return number;
   }
 
-  /** A page of what is asked for, or how many there are. */
+  /** Returns a page of matching records, or their count. */
   public Result<AuditPage> query(Call call, AuditQuery query) throws Exception {
     return ask(call, (found, view) -> {
       AuditFilter filter = filter(confined(call, query.tenant()), query);
@@ -159,7 +161,7 @@ public final class AuditTrail {
     }
   }
 
-  /** What a result made from the records that {@code filter} selects leaves out; to be called after the index was read. */
+  /** The gaps in a result built from the records that {@code filter} selects; call after reading the index. */
   List<AuditGap> gaps(AuditFilter filter, IndexReader found) {
     return coverage.gaps(filter, found);
   }
@@ -190,7 +192,7 @@ public final class AuditTrail {
         gaps(filter, found));
   }
 
-  /** The entry before those that are asked for shows that none is missing there. */
+  /** Starts one entry before the requested range, to show that none is missing at its start. */
   private long first(AuditFilter filter, LogState state) {
     long before = filter.since() == 0 ? 1 : store.sequenceAt(filter.since() - 1, state);
     return Math.max(1, Math.max(before, filter.from()));
@@ -228,7 +230,7 @@ public final class AuditTrail {
     };
   }
 
-  /** When the values of a secret were read the last time; empty for never, and while the index is not that far or cannot be read. */
+  /** When a secret's values were last read; empty if never, or if the index lags or is unreadable. */
   public Optional<Instant> lastRead(String path) {
     if (!isNear()) {
       return Optional.empty();
@@ -237,7 +239,7 @@ public final class AuditTrail {
       return index.read().usesOf(path).stream().filter(use -> use.newest().isRead())
           .map(use -> Clocks.instant(use.newest().place().time())).max(Instant::compareTo);
     } catch (UncheckedIOException e) {
-      LOG.warn("it is not said when a secret was read: {}", e.getMessage());
+      LOG.warn("cannot determine when a secret was last read: {}", e.getMessage());
       return Optional.empty();
     }
   }
@@ -246,7 +248,7 @@ public final class AuditTrail {
     return store.state().sequence() - index.position() < NEAR;
   }
 
-  /** In words. */
+  /** Converts an indexed record to its API form. */
   AuditRecord record(Indexed record) {
     AccessRecord what = record.what();
     return new AuditRecord(new Position(store.state().position().clusterEpoch(), record.place().sequence()),
@@ -261,7 +263,7 @@ public final class AuditTrail {
         : store.tenantName(record.tenant()).orElse("");
   }
 
-  /** Where the next page begins may be behind a record that the caller must not learn of. */
+  /** The page token, which must not reveal a record that the caller may not see. */
   String next(Indexed.@Nullable Place last) {
     if (last == null) {
       return "";
@@ -280,7 +282,7 @@ public final class AuditTrail {
           .orElseThrow(IllegalArgumentException::new));
       return new Indexed.Place(place.getLong(), place.getLong(), place.getInt());
     } catch (IllegalArgumentException _) {
-      throw Failure.badRequest("after must be the 'next' of an answer");
+      throw Failure.badRequest("after must be the 'next' value from a previous response");
     }
   }
 }

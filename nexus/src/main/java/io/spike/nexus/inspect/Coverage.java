@@ -23,11 +23,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Decides what the result of an audit question leaves out. Thread-safe. */
+/** Determines the gaps in an audit query's result. Thread-safe. */
 final class Coverage {
 
   private static final int SYSTEM = 0;
-  /** A node reports the records that it gave up in the system tenant, and names their tenant so. */
+  /** A node reports lost records in the system tenant, and names their tenant in this form. */
   private static final Pattern LOST_OF = Pattern.compile(" of tenant (\\d{1,9}) ");
 
   private final EventStore store;
@@ -37,8 +37,8 @@ final class Coverage {
   }
 
   /**
-   * The gaps among the records that {@code filter} selects; to be called after the index was read. A filter that is confined to a
-   * tenant gets the gaps of that tenant alone.
+   * The gaps among the records that {@code filter} selects; call after reading the index. A filter confined to a tenant
+   * gets only that tenant's gaps.
    */
   List<AuditGap> gaps(AuditFilter filter, IndexReader found) {
     boolean byDetails = Stream.of(filter.operation(), filter.path(), filter.prefix(), filter.request(), filter.policy())
@@ -46,7 +46,7 @@ final class Coverage {
     return gaps(filter, found, byDetails && !filter.operation().startsWith("denial"));
   }
 
-  /** @param needsDenialDetails whether a mere count of denials is not enough for the question */
+  /** @param needsDenialDetails whether the query needs more than a count of denials */
   List<AuditGap> gaps(AuditFilter filter, IndexReader found, boolean needsDenialDetails) {
     LogState state = store.state();
     Map<Integer, Indexed> missing = missing(filter, found);
@@ -113,11 +113,12 @@ final class Coverage {
     String name = name(tenant.number());
     return switch (tenant.state()) {
       case SEALED -> new AuditGap(AuditGap.TENANT_SEALED, name,
-          "tenant " + name + " is sealed and left out; 'spike tenant unseal " + name + "' makes its records readable");
+          "tenant " + name + " is sealed, so its records are omitted; run 'spike tenant unseal " + name
+              + "' to include them");
       case ERASED -> new AuditGap(AuditGap.TENANT_ERASED, name, "tenant " + name + " was erased at "
           + Clocks.instant(logTime(tenant.life().erased())) + " with all its records; only later times are complete");
       case ACTIVE, SUSPENDED -> new AuditGap(AuditGap.TENANT_UNAVAILABLE, name, "tenant " + name
-          + " is left out: this node does not have its keys or has not indexed it yet; retry, or unseal the tenant");
+          + " is omitted: this node does not have its keys or has not indexed it yet; retry, or unseal the tenant");
     };
   }
 

@@ -34,28 +34,30 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Says what changed between two moments, by whom, without values. Who is confined to a tenant is told of that one. Thread-safe. */
+/**
+ * Reports what changed between two points in time and who changed it, without values. A caller confined to a tenant
+ * sees only that tenant. Thread-safe.
+ */
 public final class Differences {
 
-  /** Entries looked at for one page. */
+  /** Entries scanned per page. */
   private static final int MAX_LOOKED_AT = 20_000;
-  /** Things on one page. */
+  /** Changes per page. */
   private static final int MAX = 1000;
-  /** What keeps the cluster going and changes nothing that anybody could see. */
+  /** Maintenance entries with no visible effect. */
   private static final Set<EntryKind> UPKEEP = Set.of(EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.KEYS_REWRAPPED,
       EntryKind.TENANT_KEY_RETIRED, EntryKind.SHARDS_DISTRIBUTED, EntryKind.SCOPE_COUNTED);
   private static final Set<Subject> TOLD = Set.of(Subject.CLUSTER, Subject.TENANT, Subject.SECRET, Subject.POLICY,
       Subject.SCOPE, Subject.NOTE);
 
-  /** Instead of what was there. */
-  private static final String CLOSED = "not known: its tenant is sealed or erased";
+  /** Shown in place of the earlier state. */
+  private static final String CLOSED = "unknown: the tenant is sealed or erased";
 
   private final EventStore store;
   private final Reader reader;
   private final EntryDescriber describer;
   private final Coverage coverage;
 
-  /** Of this store. */
   public Differences(EventStore store, Reader reader) {
     this.store = store;
     this.reader = reader;
@@ -64,7 +66,7 @@ public final class Differences {
   }
 
   /**
-   * A page of what changed.
+   * Returns a page of changes.
    *
    * @param to empty for now
    * @param next where the page begins; 0 for the first
@@ -74,7 +76,7 @@ public final class Differences {
       long first = sequence(view.state(), from);
       long last = to.isEmpty() ? view.state().sequence() : sequence(view.state(), to.get());
       if (first > last) {
-        throw Failure.badRequest("from is behind to");
+        throw Failure.badRequest("from must not be after to");
       }
       return new Page(first, last, OwnEntries.of(call.principal(), store)).fill(next);
     });
@@ -82,7 +84,7 @@ public final class Differences {
     return page;
   }
 
-  /** Of the newest entry that counts, 0 before the first. */
+  /** The sequence number of the last entry at that time; 0 before the first. */
   private long sequence(LogState view, AsOf moment) throws Exception {
     return switch (moment) {
       case AsOf.At(Position position) ->
@@ -94,7 +96,7 @@ public final class Differences {
     };
   }
 
-  /** What entries are about: the blinded names would do, but for members, which all share a stream. */
+  /** The subject of an entry. Blinded names would suffice, except that all members share one stream. */
   private record Thing(String subject, String tenant, String name) {}
 
   private final class Page {
@@ -181,7 +183,10 @@ public final class Differences {
     };
   }
 
-  /** What readers got there after the entry at {@code sequence}; empty for nothing, {@link #CLOSED} without the tenant's keys. */
+  /**
+   * The state that readers saw after the entry at {@code sequence}; empty for nothing, {@link #CLOSED} without the
+   * tenant's keys.
+   */
   private String was(Subject subject, int tenant, String path, long sequence) {
     if (sequence == 0 || subject != Subject.SECRET && subject != Subject.POLICY) {
       return "";

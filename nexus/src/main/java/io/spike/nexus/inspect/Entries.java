@@ -17,24 +17,23 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Shows entries of the log in words; a sealed node opens nothing. Who is confined to a tenant sees the entries of that one.
- * Thread-safe.
+ * Lists log entries in readable form; a sealed node decrypts nothing. A caller confined to a tenant sees only its
+ * entries. Thread-safe.
  */
 public final class Entries {
 
-  /** What kinds there are. */
+  /** The names of all entry kinds. */
   public static final List<String> KINDS = Arrays.stream(EntryKind.values()).map(EntryKind::label).distinct().toList();
 
-  /** Entries looked at for one page, so that a rare kind does not make a request long. */
+  /** Entries scanned per page, so that a query for a rare kind stays short. */
   private static final int MAX_LOOKED_AT = 20_000;
-  /** No further entry is added to a page that tells of so many answers: an entry may hold thousands. */
+  /** A page ends once it has this many access records; one entry may hold thousands. */
   private static final int MAX_ACCESSES = 5_000;
 
   private final EventStore store;
   private final Reader reader;
   private final EntryDescriber describer;
 
-  /** Of this store. */
   public Entries(EventStore store, Reader reader) {
     this.store = store;
     this.reader = reader;
@@ -42,18 +41,18 @@ public final class Entries {
   }
 
   /**
-   * Some entries, oldest first.
+   * A page of entries, oldest first.
    *
-   * @param next where to go on
-   * @param newest sequence of the newest entry
+   * @param next where the next page begins
+   * @param newest the sequence number of the newest entry
    */
   public record Page(List<LogEntry> entries, long next, long newest) {}
 
   /**
-   * Shows a page.
+   * Returns a page.
    *
-   * @param from sequence of the first entry; 0 as 1
-   * @param to sequence of the last one; 0 for the newest
+   * @param from the first sequence number; 0 means 1
+   * @param to the last sequence number; 0 for the newest
    * @param kind one of {@link #KINDS}; empty for all
    */
   public Result<Page> page(Call call, long from, long to, String kind) throws Exception {
@@ -69,8 +68,8 @@ public final class Entries {
   }
 
   /**
-   * Whether names were opened in an entry that is not there because the log is read, or signed: who follows the log would
-   * otherwise read of his own reading, and so for ever.
+   * Whether names were decrypted in an entry that was not itself caused by reading or signing the log. Otherwise a
+   * client that follows the log would read about its own reads forever.
    */
   private static boolean tells(LogEntry entry) {
     if (entry.kind().equals(EntryKind.ACCESS_RECORDED.label())) {

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Puts entries into words, out of an unsealed store; values stay closed. Thread-safe. */
+/** Describes entries in readable form from an unsealed store, without decrypting values. Thread-safe. */
 final class EntryDescriber {
 
   private static final Logger LOG = LoggerFactory.getLogger(EntryDescriber.class);
@@ -102,7 +102,7 @@ final class EntryDescriber {
     } catch (SealedException _) {
       return null;
     } catch (IllegalStateException e) {
-      // This is the tool to find such an entry with: it must not stop at one.
+      // Operators use this to find damaged entries, so it must not stop at one.
       LOG.warn("{}", e.getMessage());
       return null;
     }
@@ -114,7 +114,7 @@ final class EntryDescriber {
     }
     try {
       List<AccessRecord> records = store.accesses().in(entry);
-      // Those that are empty are counted by an earlier one.
+      // Empty records are counted by an earlier aggregate.
       return IntStream.range(0, records.size()).filter(i -> !records.get(i).actor().isEmpty())
           .mapToObj(i -> access(event.first() + i, records.get(i))).toList();
     } catch (IllegalStateException e) {
@@ -146,7 +146,7 @@ final class EntryDescriber {
       case LogEvent e -> facts(e);
       case MetadataEvent _ -> "";
       case ScopeEvent e -> facts(e);
-      default -> throw new IllegalArgumentException("no subject has " + event.kind());
+      default -> throw new IllegalArgumentException("no subject for entry kind " + event.kind());
     };
   }
 
@@ -186,8 +186,8 @@ final class EntryDescriber {
       case TenantEvent.CipherKeyImported e -> "for tenant " + Integer.toUnsignedString(e.tenant());
       case TenantEvent.TenantKeysMoved e -> "tenant " + Integer.toUnsignedString(e.tenant())
           + (e.threshold() == 0
-              ? ", keys under the root key alone"
-              : ", keys under that of its holders, " + e.threshold() + " of " + e.shardCommitments().size()
+              ? ", keys protected by the root key only"
+              : ", keys protected by a tenant-held key, " + e.threshold() + " of " + e.shardCommitments().size()
                   + " shards");
       case TenantEvent.TenantErased e -> "tenant " + Integer.toUnsignedString(e.tenant());
       case TenantEvent.TenantKeysErased e ->
@@ -203,7 +203,7 @@ final class EntryDescriber {
   }
 
   private static String facts(ScopeEvent event) {
-    return "part " + event.scope() + switch (event) {
+    return "scope " + event.scope() + switch (event) {
       case ScopeEvent.ScopeLimited e -> settings(e.changes());
       case ScopeEvent.ScopeCounted e -> ", had " + e.use().secrets() + " secrets, " + e.use().versions()
           + " versions, " + e.use().bytes() + " bytes";
@@ -220,7 +220,7 @@ final class EntryDescriber {
     return switch (event) {
       case SecretEvent.SecretWritten e ->
         "keeps " + e.maxVersions() + (e.dropped().isEmpty() ? "" : ", drops " + list(e.dropped()));
-      case SecretEvent.SecretImported e -> "written elsewhere at " + Clocks.instant(e.created()) + ", keeps "
+      case SecretEvent.SecretImported e -> "originally written at " + Clocks.instant(e.created()) + ", keeps "
           + e.maxVersions() + (e.dropped().isEmpty() ? "" : ", drops " + list(e.dropped()));
       case SecretEvent.SecretDeleted e -> "versions " + list(e.versions());
       case SecretEvent.SecretUndeleted e -> "versions " + list(e.versions());
@@ -240,9 +240,10 @@ final class EntryDescriber {
     return switch (event) {
       case AuditEvent.AccessDenied e ->
         e.count() + (e.count() == 1 ? " call" : " calls") + (e.node().isEmpty() ? "" : " by " + e.node());
-      case AuditEvent.AccessRecorded e -> "answers " + e.first() + " to " + e.last() + " of " + e.node() + ", started "
-          + Clocks.instant(e.start());
-      case AuditEvent.RetentionChanged e -> "answers " + days(e.answers()) + ", denials " + days(e.denials());
+      case AuditEvent.AccessRecorded e ->
+        "access records " + e.first() + " to " + e.last() + " of " + e.node() + ", started "
+            + Clocks.instant(e.start());
+      case AuditEvent.RetentionChanged e -> "access records " + days(e.answers()) + ", denials " + days(e.denials());
       case AuditEvent.RecordsRemoved e ->
         e.which().name().toLowerCase(Locale.ROOT) + " of " + e.entries().size() + " entries, " + e.entries().getFirst()
             + " to " + e.entries().getLast();
@@ -250,7 +251,7 @@ final class EntryDescriber {
   }
 
   private static String days(int days) {
-    return days == 0 ? "for ever" : days + " days";
+    return days == 0 ? "forever" : days + " days";
   }
 
   private static String facts(NodeEvent event) {

@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Who got secrets by exporting their tenant. What was written before the export was on record, within about a second of it, counts as
- * exported: a secret is better rotated once too often. For one question, on one thread.
+ * Finds who obtained secrets by exporting their tenant. Anything written before the export was recorded, about a second
+ * after it, counts as exported: better to rotate a secret once too often. For one query; not thread-safe.
  */
 final class Exports {
 
-  /** Records looked at in one go; all are, in the end. */
+  /** Records scanned per batch; all are scanned eventually. */
   private static final int MANY = 20_000;
 
   private final EventStore store;
@@ -32,7 +32,7 @@ final class Exports {
   private final long until;
   private final Map<String, List<Indexed>> byTenant = new HashMap<>();
 
-  /** Of the exports between two times; nanoseconds since 1970, 0 for no end. */
+  /** Covers the exports between two times, in nanoseconds since 1970; 0 for no bound. */
   Exports(EventStore store, IndexReader found, long since, long until) {
     this.store = store;
     this.found = found;

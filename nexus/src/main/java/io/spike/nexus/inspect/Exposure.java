@@ -19,8 +19,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether a secret still serves values of versions that somebody knows. It compares the values, so it does not matter how they
- * got into another version or under which key. Only salted digests are kept, for one question. For one thread.
+ * Determines whether a secret still serves values from versions that someone knows. It compares the values, so it does
+ * not matter how they got into another version or under which key. Keeps only salted digests, for one query. Not
+ * thread-safe.
  */
 final class Exposure {
 
@@ -50,7 +51,7 @@ final class Exposure {
     this.ignoredKeys = Set.copyOf(ignoredKeys);
   }
 
-  /** What has become of each of the {@code known} versions of the secret at a SPIKE path. */
+  /** The current state of each of the {@code known} versions of the secret at a SPIKE path. */
   Map<Long, Found> of(String path, Set<Long> known) {
     Optional<Secret> secret = TenantPath.find(path).flatMap(place -> store.tenant(place.tenant()).filter(store::isOpen)
         .flatMap(tenant -> store.secret(tenant, place.path()))).filter(Secret::isLive);

@@ -37,7 +37,7 @@ public final class QueryRules {
         query.request().isEmpty() ? null : Validation.requestId(query.request()));
   }
 
-  /** The same for a question about uses. */
+  /** The same for a usage query. */
   public static @Nullable String fault(SecretUsesRequest asked) {
     return first(asked.path().isEmpty() ? null : SecretPaths.fault(asked.path()), actor(asked.actor()),
         times(asked.since(), asked.until()));
@@ -102,12 +102,12 @@ public final class QueryRules {
 
   private static @Nullable String place(AuditQuery query) {
     if (!query.path().isEmpty() && !query.path().startsWith(query.prefix())) {
-      return "path must begin with prefix, or one of them must be left out";
+      return "path must start with prefix when both are given";
     }
     String tenant = query.tenant();
     String named = TenantPath.tenantOfPrefix(query.path().isEmpty() ? query.prefix() : query.path());
     return tenant == null || tenant.isEmpty() || named.isEmpty() || named.equals(tenant)
         ? null
-        : "the path is in tenant " + named + ", not in the tenant that is asked for";
+        : "the path belongs to tenant " + named + ", not to the requested tenant";
   }
 }

@@ -28,8 +28,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says why somebody was denied something, to those who may ask who did what; who is confined to a tenant hears of that one's policies
- * alone. Thread-safe.
+ * Explains denials to callers who may run audit queries. A caller confined to a tenant sees only that tenant's
+ * policies. Thread-safe.
  */
 public final class Reasons {
 
@@ -39,14 +39,13 @@ public final class Reasons {
   private final AuditTrail trail;
   private final Authorizer authorizer;
 
-  /** Of this store. */
   public Reasons(EventStore store, AuditTrail trail, Authorizer authorizer) {
     this.store = store;
     this.trail = trail;
     this.authorizer = authorizer;
   }
 
-  /** @param reference id of the request that was denied */
+  /** @param reference the ID of the denied request */
   public Result<WhyAnswer> why(Call call, String reference) throws Exception {
     return trail.ask(call, (found, _) -> {
       List<Indexed> denials = new ArrayList<>();
@@ -55,13 +54,13 @@ public final class Reasons {
       found.walk(filter, null, ENOUGH, denials::add);
       List<AuditGap> gaps = denials.isEmpty() ? trail.gaps(filter, found) : List.of();
       if (!gaps.isEmpty()) {
-        throw Failure.notFound("no denial of this reference was found, but the search is incomplete: "
+        throw Failure.notFound("no denial with this reference was found, but the search is incomplete: "
             + gaps.getFirst().message() + (gaps.size() == 1 ? "" : "; and " + (gaps.size() - 1) + " more gaps"));
       }
       if (denials.isEmpty()) {
         throw Failure
-            .notFound("no denial of this reference is on record by itself: above ten a second, those of one caller are"
-                + " aggregated, and most lose their request ID");
+            .notFound("no denial with this reference was found; when a caller is denied more than ten times per "
+                + "second, the denials are aggregated and most lose their request ID");
       }
       return explain(call, denials.getFirst());
     });

@@ -1,4 +1,4 @@
 package io.spike.nexus.inspect;
 
-/** What the log answers when somebody asks for more than entries. */
+/** The services that build reports from the log. */
 public record Reports(Differences differences, Reasons reasons, Simulation simulation) {}

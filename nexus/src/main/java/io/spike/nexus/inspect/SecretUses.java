@@ -48,12 +48,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Who knows which secret, and who could: what an incident asks. Who is confined to a tenant is told of that one. Thread-safe. */
+/**
+ * Reports who knows or could read which secret, for incident response. A caller confined to a tenant sees only that
+ * tenant. Thread-safe.
+ */
 public final class SecretUses {
 
-  /** Records counted for one answer. */
+  /** Records counted per response. */
   private static final int MAX_COUNTED = 100_000;
-  /** Secrets looked at for one answer. */
+  /** Secrets scanned per response. */
   private static final int MAX_SECRETS = 5_000;
   private static final int SYSTEM = 0;
   private static final Position NONE = new Position(0, 0);
@@ -70,7 +73,6 @@ public final class SecretUses {
     void forEach(byte[] stored, BiConsumer<String, byte[]> each);
   }
 
-  /** Of this store. */
   public SecretUses(EventStore store, AuditTrail trail, Authorizer authorizer, Values values) {
     this.values = values;
     this.store = store;
@@ -78,19 +80,19 @@ public final class SecretUses {
     this.authorizer = authorizer;
   }
 
-  /** Who used what, or who knows what he may not read any more. */
+  /** Finds who used what, or who knows values that they may no longer read. */
   public Result<SecretUsesAnswer> find(Call call, SecretUsesRequest asked) throws Exception {
     if (!asked.path().isEmpty()) {
-      call.rights().requireWithin(asked.path());
+      call.permissions().requireWithin(asked.path());
     }
     return trail.ask(call, (found, view) -> {
-      PeerRpc question = new PeerRpc(call, asked, trail.confined(call, null), found);
+      Query question = new Query(call, asked, trail.confined(call, null), found);
       return asked.path().isEmpty() && asked.actor().isEmpty() ? question.debt(view) : question.used();
     });
   }
 
-  /** One page of one question. */
-  private final class PeerRpc {
+  /** Computes one page of one query. */
+  private final class Query {
 
     private final Call call;
     private final SecretUsesRequest asked;
@@ -102,7 +104,7 @@ public final class SecretUses {
     private final Exposure exposure;
     private final Grants grants = new Grants(store);
 
-    PeerRpc(Call call, SecretUsesRequest asked, @Nullable Integer tenant, IndexReader found) {
+    Query(Call call, SecretUsesRequest asked, @Nullable Integer tenant, IndexReader found) {
       this.call = call;
       this.asked = asked;
       this.tenant = tenant;
@@ -129,7 +131,7 @@ public final class SecretUses {
       return new SecretUsesAnswer(all, trail.next(uses.next()), null, gaps());
     }
 
-    /** Values in current versions that somebody knows who may not read them any more, secret by secret. */
+    /** Per secret, the current values known to an identity that has lost read access. */
     SecretUsesAnswer debt(ReadView view) {
       String root = call.principal().scope().map(Scope::root).orElse("");
       List<SecretUse> uses = new ArrayList<>();
@@ -218,9 +220,12 @@ public final class SecretUses {
     return new Position(store.state().position().clusterEpoch(), policy.sequence());
   }
 
-  /** Who may do something to a secret, as of the moment that the call asks for: identities seen so far, and what admits others. */
+  /**
+   * Lists who may access a secret at the call's point in time: the identities seen so far, and the patterns that admit
+   * others.
+   */
   public Result<WhoCanAnswer> whoCan(Call call, String path, Permission wanted) throws Exception {
-    call.rights().requireWithin(path);
+    call.permissions().requireWithin(path);
     return trail.askAsOf(call, (found, view) -> {
       Integer confined = trail.confined(call, null);
       int tenant = TenantPath.find(path).flatMap(place -> view.tenant(place.tenant())).orElse(SYSTEM);
@@ -240,12 +245,13 @@ public final class SecretUses {
           .map(policy -> new WhoCanAnswer.Admitting(owner, policy.name() + " version " + policy.version(),
               policy.text().spiffeIdPattern(), position(policy)))
           .forEach(patterns::add));
-      // The patterns say who can; identities are examples of them. So only unreadable policies make the result incomplete.
+      // The patterns define who has access; the identities are only examples. So only unreadable policies make the
+      // result incomplete.
       return new WhoCanAnswer(able, patterns, null, new Coverage(store).ifClosed(tenant).stream().toList());
     });
   }
 
-  /** The policies that decide about secrets of a tenant, by the name of whose they are; what comes first decides first. */
+  /** The policy sets that apply to a tenant's secrets, by owner name, in order of precedence. */
   private Map<String, PolicySet> deciding(ReadView view, int tenant) {
     Map<String, PolicySet> sets = new LinkedHashMap<>();
     if (setting(tenant, TenantSetting.CLOSED_TO_OPERATOR, view.position().sequence()) == 0) {
@@ -263,7 +269,10 @@ public final class SecretUses {
         .map(head -> SettingPast.of(head, setting, sequence, store.log()::requireEntry).value()).orElse(0L);
   }
 
-  /** Judges superusers by whether a tenant was closed to them at {@code sequence}, and everybody by the policies it is given. */
+  /**
+   * An authorizer that treats a tenant as closed to superusers if it was at {@code sequence}, and uses the policies
+   * passed to it.
+   */
   private Authorizer asOf(int tenant, long sequence) {
     boolean closed = setting(tenant, TenantSetting.CLOSED_TO_OPERATOR, sequence) == 1
         && setting(tenant, TenantSetting.GRANTED_UNTIL, sequence) <= store.log().requireEntry(sequence).header()
@@ -287,7 +296,7 @@ public final class SecretUses {
         && policy.isAboutPath(policy.text().form() == PatternForm.FULL ? path : inner);
   }
 
-  /** When each identity was seen the last time. */
+  /** When each identity was last seen. */
   private Map<String, Long> seen(IndexReader found, @Nullable Integer confined) {
     Map<String, Long> seen = new HashMap<>();
     for (int tenant : confined == null ? store.state().tenants().keySet() : List.of(confined)) {

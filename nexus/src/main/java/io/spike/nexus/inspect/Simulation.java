@@ -29,30 +29,32 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs recorded accesses, denied ones too, against policies as they would be. Changed are the caller's own: a tenant's for who is confined
- * to one, else the system tenant's. Thread-safe.
+ * Replays recorded accesses, including denied ones, against proposed policies. The change applies to the caller's
+ * tenant if it is confined to one, and otherwise to the system tenant. Thread-safe.
  */
 public final class Simulation {
 
   private static final int SYSTEM = 0;
-  /** Records looked at for one page. */
+  /** Records scanned per page. */
   private static final int MAX = 50_000;
 
   private final EventStore store;
   private final AuditTrail trail;
   private final Authorizer authorizer;
 
-  /** Of this store. */
   public Simulation(EventStore store, AuditTrail trail, Authorizer authorizer) {
     this.store = store;
     this.trail = trail;
     this.authorizer = authorizer;
   }
 
-  /** Policies as they would be: {@code written}, each without a fault, in place of those of their names, and without {@code deleted}. */
+  /**
+   * A proposed change: the valid drafts in {@code written} replace policies of the same name, and {@code deleted} are
+   * removed.
+   */
   public record Change(List<PolicyDraft> written, List<String> deleted) {}
 
-  /** A page of what {@code change} would have meant since then. */
+  /** Returns a page of the effects that {@code change} would have had since the given time. */
   public Result<SimulateAnswer> run(Call call, Change change, Instant since, String after) throws Exception {
     return trail.ask(call, (found, view) -> {
       AuditFilter filter = new AuditFilter(trail.confined(call, null), "", "", "", "", "", "", "", "",
@@ -78,7 +80,7 @@ public final class Simulation {
     for (String deleted : change.deleted) {
       if (set.policy(deleted).isEmpty()) {
         throw Failure
-            .badRequest("a policy that is to be left out is not there" + (name.isEmpty() ? "" : ", in tenant " + name));
+            .badRequest("a policy to be deleted does not exist" + (name.isEmpty() ? "" : " in tenant " + name));
       }
       set = set.without(deleted);
     }
@@ -100,14 +102,14 @@ public final class Simulation {
         .filter(record -> record.settings().is(TenantSetting.CLOSED_TO_OPERATOR)).isPresent();
   }
 
-  /** What was asked for. */
-  private record VaultRequest(String actor, String operation, String path) {}
+  /** A recorded request. */
+  private record AccessKey(String actor, String operation, String path) {}
 
   private final class Run {
 
     private final Authorizer.PolicyLookup then;
     /** Empty where nothing would change. */
-    private final Map<VaultRequest, Optional<Effect>> seen = new LinkedHashMap<>();
+    private final Map<AccessKey, Optional<Effect>> seen = new LinkedHashMap<>();
     private long accesses;
 
     Run(Authorizer.PolicyLookup then) {
@@ -120,8 +122,8 @@ public final class Simulation {
       if (wanted.isPresent() && !what.actor().isEmpty()) {
         accesses += what.count();
         Instant last = Clocks.instant(what.last());
-        // Newest first: so is the time of the first that is seen.
-        seen.merge(new VaultRequest(what.actor(), what.operation(), what.path()), effect(record, wanted.get(), last),
+        // Records come newest first, so the first one seen has the latest time.
+        seen.merge(new AccessKey(what.actor(), what.operation(), what.path()), effect(record, wanted.get(), last),
             (known, _) -> known.map(effect -> new Effect(effect.gains(), effect.actor(), effect.operation(),
                 effect.path(), effect.rule(), effect.count() + what.count(), effect.last())));
       }
@@ -130,7 +132,7 @@ public final class Simulation {
 
     private Optional<Effect> effect(Indexed record, Permission wanted, Instant last) {
       var what = record.what();
-      VaultRequest asked = new VaultRequest(what.actor(), what.operation(), what.path());
+      AccessKey asked = new AccessKey(what.actor(), what.operation(), what.path());
       if (seen.containsKey(asked)) {
         return Optional.empty();
       }

@@ -20,22 +20,21 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Secrets that nobody reads, and policies that allow nothing that anybody does. Thread-safe. */
+/** Finds secrets that are not read and policies that allow no actual request. Thread-safe. */
 public final class Unused {
 
-  /** Secrets looked at for one answer. */
+  /** Secrets scanned per response. */
   private static final int MAX_SECRETS = 5_000;
 
   private final EventStore store;
   private final AuditTrail trail;
 
-  /** Of this store. */
   public Unused(EventStore store, AuditTrail trail) {
     this.store = store;
     this.trail = trail;
   }
 
-  /** A page of them. */
+  /** Returns one page. */
   public Result<UnusedAnswer> find(Call call, UnusedRequest asked) throws Exception {
     return trail.ask(call, (found, view) -> {
       Integer confined = trail.confined(call, null);
@@ -80,7 +79,7 @@ public final class Unused {
     return unused;
   }
 
-  /** What is newer than that time had no chance. */
+  /** Anything written after that time has not had the full period to be used. */
   private static boolean isUnused(long written, long used, long since) {
     return since == Long.MAX_VALUE ? used == 0 : used < since && written < since;
   }

@@ -1,4 +1,4 @@
-/** Looking into the event log, entry by entry. */
+/** Audit queries, reports and listings over the event log. */
 @NullMarked
 package io.spike.nexus.inspect;
 

@@ -13,14 +13,14 @@ import io.spike.store.tenant.TenantPath;
 import java.time.Duration;
 
 /**
- * Keeps answers in the journal, each among those of the tenant that it is about: whose keys the cipher used, to which the
- * caller is confined, by whose policy he was told names, or whose path it was. Thread-safe, and nothing is held while a record is
- * encrypted.
+ * Writes access records to the journal under the tenant concerned: the one whose keys the cipher used, to which the
+ * caller is confined, whose policy allowed a listing, or that owns the path. Thread-safe; no lock is held while a
+ * record is encrypted.
  */
 public final class AccessJournal implements Audit.Responses {
 
   private static final int MAX_PATH = 500;
-  /** For an answer that was found at the last moment: clients wait a little longer than that. */
+  /** Extra time for a response completed just before the deadline; clients wait slightly longer. */
   private static final Duration GRACE = Duration.ofMillis(500);
 
   private final EventStore store;
@@ -28,7 +28,7 @@ public final class AccessJournal implements Audit.Responses {
   private final JournalTask task;
   private final RecordingMode.OfTenant modes;
 
-  /** In {@code journal}, under the keys of {@code store}; {@code duty} brings them into the log. */
+  /** Encrypts with the keys of {@code store}; {@code task} moves the records from {@code journal} into the log. */
   public AccessJournal(EventStore store, Journal journal, JournalTask task, RecordingMode.OfTenant modes) {
     this.store = store;
     this.journal = journal;
@@ -39,13 +39,13 @@ public final class AccessJournal implements Audit.Responses {
   @Override
   public void keep(Answer answer) throws Exception {
     if (store.state().cluster() == null) {
-      // There is no log yet to bring it into, nor any data that it could be about.
+      // There is no log yet, and no data that the record could be about.
       return;
     }
     String subject = answer.subject();
     long time = Clocks.nanos(answer.time());
     Accesses.EncryptedRecord record = store.accesses().encrypt(tenant(answer),
-        new AccessRecord(answer.caller().spiffeId(), answer.rights().access().operation().word(),
+        new AccessRecord(answer.caller().spiffeId(), answer.permissions().access().operation().word(),
             subject.length() > MAX_PATH ? subject.substring(0, MAX_PATH) : subject, answer.caller().policy(),
             answer.caller().address(), answer.request(), time, answer.outcome(), answer.version(), 1, time,
             answer.caller().presenter()));
@@ -56,8 +56,8 @@ public final class AccessJournal implements Audit.Responses {
   }
 
   private static String tenant(Answer answer) {
-    String resource = answer.rights().access().resource();
-    Principal principal = answer.rights().access().principal();
+    String resource = answer.permissions().access().resource();
+    Principal principal = answer.permissions().access().principal();
     return resource.equals(ReservedPaths.CIPHER)
         ? principal.tenant()
         : principal.scope().map(Scope::tenant)

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records on their way into one entry, in the order of their numbers. Where like ones are folded, the eleventh counts all that follow,
- * which are empty, so that every number has its place. One thread's.
+ * Collects the records for one entry, in number order. When identical records are aggregated, the eleventh counts all
+ * later ones, which are left empty so that every number keeps its place. Not thread-safe.
  */
 final class Frame {
 
@@ -18,7 +18,7 @@ final class Frame {
   private static final int BYTES = 256 << 10;
   /** Each number costs two hashes, and an entry should be read quickly. */
   private static final int NUMBERS = 20_000;
-  /** So many like ones are recorded one by one, as denials are. */
+  /** How many identical records are kept individually, as for denials. */
   private static final int SINGLE = 10;
   private static final byte[] FOLDED = {};
 
@@ -41,7 +41,7 @@ final class Frame {
     return bytes >= BYTES || records.size() >= NUMBERS;
   }
 
-  /** Adds the next one, as {@link AccessRecord#encode} wrote it. */
+  /** Adds the next record, as {@link AccessRecord#encode} wrote it. */
   void add(byte[] record) throws UnopenableException {
     if (folds && isFolded(AccessRecord.decode(record))) {
       records.add(FOLDED);
@@ -65,7 +65,6 @@ final class Frame {
     return others != null;
   }
 
-  /** All of them; empty when there are none. */
   List<byte[]> records() {
     for (Like like : likes.values()) {
       if (like.others != null && like.others.count() > 1) {

@@ -29,11 +29,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records that wait on this node's disk for their entry in the log. An appended one survives the end of the process at once,
- * and that of the machine after 50 ms: nobody waits for a disk. Thread-safe.
+ * Holds records on this node's disk until they are in the log. An appended record survives a process crash immediately,
+ * and a machine crash after 50 ms; appends do not wait for fsync. Thread-safe.
  *
- * <p>What has no room is refused, never dropped. So that a node which is cut off for long does not take the room that its
- * replica needs, the journal has a limit of its own.
+ * <p>When the journal is full, records are rejected, never dropped. It has its own size limit, so that a long partition
+ * cannot use up the space that the replica needs.
  */
 public final class Journal implements AutoCloseable {
 
@@ -51,7 +51,7 @@ public final class Journal implements AutoCloseable {
   private final RunningTask syncing;
   private final Queue<Arrived> arrived = new ConcurrentLinkedQueue<>();
   private final ReentrantLock lock = new ReentrantLock();
-  /** These are guarded by the lock; oldest first, the one that is written last. */
+  /** Oldest first; the last is being written. This and the following fields are guarded by the lock. */
   private final Deque<JournalFile> files = new ArrayDeque<>();
   private final Map<Integer, Numbers> numbers = new HashMap<>();
   private @Nullable JournalFile written;
@@ -68,7 +68,7 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** A record on its way into a file. What became of it is written and read under the lock. */
+  /** A record waiting to be written. Its outcome is guarded by the lock. */
   private static final class Arrived {
     private final int tenant;
     private final byte[] encrypted;
@@ -84,14 +84,14 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * What waits.
+   * The pending records.
    *
-   * @param bytes in all
-   * @param age of the oldest record
+   * @param bytes their total size
+   * @param age the age of the oldest
    */
   public record Backlog(long bytes, Duration age) {
 
-    /** Nothing does. */
+    /** No pending records. */
     public static final Backlog NONE = new Backlog(0, Duration.ZERO);
   }
 
@@ -119,10 +119,10 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Opens or creates the one in {@code directory}.
+   * Opens or creates the journal in {@code directory}.
    *
-   * @param recorded the newest start of this node of which the log has records of a tenant, 0 for none; asked once for each
-   *     tenant, when its first record comes, by a node that is current
+   * @param recorded for a tenant, this node's latest start that has records in the log, or 0. Called once per tenant,
+   *     at its first record, when the node is up to date
    */
   public static Journal open(Path directory, InstantSource clock, IntToLongFunction recorded) throws IOException {
     return open(directory, clock, recorded, MAX_BYTES);
@@ -134,15 +134,15 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Numbers an encrypted record and keeps it. Whoever comes while another one writes has its record written with the next ones, at once.
+   * Numbers and stores an encrypted record. Records that arrive during a write are batched into the next one.
    *
-   * @throws Failure not ready, when there is no room; nothing was kept then
+   * @throws Failure not ready, if the journal is full; nothing is stored
    */
   public Waiting append(int tenant, byte[] encrypted) throws Failure {
     return append(new Arrived(tenant, encrypted, maxBytes));
   }
 
-  /** The same for one that says what was lost: there must be room for it, however full the journal is. */
+  /** Appends a record that reports lost records, even if the journal is full. */
   void appendAnyway(int tenant, byte[] encrypted) throws Failure {
     append(new Arrived(tenant, encrypted, Long.MAX_VALUE));
   }
@@ -159,12 +159,14 @@ public final class Journal implements AutoCloseable {
     }
     Waiting kept = record.kept;
     if (kept == null) {
-      throw Failure.notReady(Reason.OVERLOADED, "this node has no room to record what it answers");
+      throw Failure.notReady(Reason.OVERLOADED,
+          "this node cannot write access records because its audit journal is full or not writable; "
+              + "retry on another node");
     }
     return kept;
   }
 
-  /** All that have arrived, with one write. */
+  /** Writes all waiting records at once. */
   private void write() {
     List<Arrived> all = new ArrayList<>();
     List<Waiting> records = new ArrayList<>();
@@ -175,7 +177,7 @@ public final class Journal implements AutoCloseable {
           number -> new Numbers(Math.max(start, recorded.applyAsLong(number) + 1)));
       Waiting record = new Waiting(each.tenant, ofTenant.start, ofTenant.last + 1, each.encrypted);
       if (bytes + more + JournalFile.size(record) > each.most) {
-        each.refusal = "it holds " + bytes + " bytes that are not in the log yet";
+        each.refusal = "it is full with " + bytes + " bytes not yet committed to the log";
         refuses(each.refusal);
       } else {
         ofTenant.last++;
@@ -204,14 +206,14 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** Tells once that records are refused, and once that they are not any more: thousands may be, of a disk that is full. */
+  /** Logs once when rejections start and once when they stop; a full disk can cause thousands. */
   private void refuses(String why) {
     if (refuses == why.isEmpty()) {
       refuses = !why.isEmpty();
       if (refuses) {
-        LOG.error("journal {} takes no records, and what asks for one is answered 503: {}", directory, why);
+        LOG.error("journal {} cannot accept records, so audited requests fail with 503: {}", directory, why);
       } else {
-        LOG.info("journal {} takes records again", directory);
+        LOG.info("journal {} is accepting records again", directory);
       }
     }
   }
@@ -227,7 +229,7 @@ public final class Journal implements AutoCloseable {
     return file;
   }
 
-  /** All files that there are, oldest first; none of them grows any more. */
+  /** Ends the current file and returns all files, oldest first. */
   List<JournalFile> ended() throws IOException {
     List<JournalFile> all;
     lock.lock();
@@ -243,7 +245,7 @@ public final class Journal implements AutoCloseable {
     return all;
   }
 
-  /** Forgets a file that has ended: the log has what it held. */
+  /** Deletes an ended file whose records are all in the log. */
   void remove(JournalFile file) throws IOException {
     file.delete();
     lock.lock();
@@ -255,7 +257,7 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** Has a file that has ended hold these of its records alone: the log has the others. */
+  /** Rewrites an ended file with only these records; the others are in the log. */
   void keep(JournalFile file, List<Waiting> records) throws IOException {
     long before = file.bytes();
     file.keep(records);
@@ -267,7 +269,6 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** What waits now. */
   public Backlog backlog() {
     lock.lock();
     try {
@@ -283,14 +284,15 @@ public final class Journal implements AutoCloseable {
     return age.isNegative() ? Duration.ZERO : age;
   }
 
-  /** One file that fails holds up no other. */
+  /** A failure on one file does not block the others. */
   private void sync() throws IOException {
     IOException failure = null;
     for (JournalFile file : all()) {
       try {
         file.sync();
       } catch (IOException e) {
-        failure = new IOException(directory + " may not survive a crash of this machine: " + e.getMessage(), e);
+        failure = new IOException(
+            directory + " cannot be synced to disk and may not survive a machine crash: " + e.getMessage(), e);
       }
     }
     if (failure != null) {
@@ -307,7 +309,7 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** Leaves what waits for the next start. */
+  /** Leaves pending records for the next start. */
   @Override
   public void close() throws IOException {
     syncing.stop();

@@ -14,9 +14,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file of the journal: records one after another, {@code u32 length ‖ u32 CRC-32C ‖ u32 tenant ‖ u64 start ‖ u64 number ‖
- * encrypted record}, where length and checksum are of all that follows them. Who appends holds the journal's lock; the rest is
- * thread-safe.
+ * One journal file: a sequence of records, {@code u32 length ‖ u32 CRC-32C ‖ u32 tenant ‖ u64 start ‖ u64 number ‖
+ * encrypted record}, where the length and checksum cover the fields after them. Appending requires the journal's lock;
+ * everything else is thread-safe.
  */
 final class JournalFile {
 
@@ -26,12 +26,15 @@ final class JournalFile {
   private volatile int unread;
   private final Path path;
   private final Instant since;
-  /** Null for a file of an earlier start, and once it has ended. Not a channel: an interrupt would close it for all. */
+  /**
+   * Null for a file from an earlier start, and once ended. Not a channel, which an interrupt would close for all
+   * threads.
+   */
   private @Nullable RandomAccessFile out;
   private volatile long bytes;
   private volatile boolean unsynced;
   private boolean named;
-  /** Whether there may be something behind {@link #bytes}. */
+  /** Whether there may be a partial write after {@link #bytes}. */
   private volatile boolean torn;
 
   private JournalFile(Path path, Instant since, @Nullable RandomAccessFile out, long bytes) {
@@ -42,22 +45,20 @@ final class JournalFile {
     this.named = out == null;
   }
 
-  /** A new one. */
   static JournalFile create(Path path, Instant now) throws IOException {
     return new JournalFile(path, now, new RandomAccessFile(path.toFile(), "rw"), 0);
   }
 
-  /** One that an earlier start left. */
+  /** Opens a file left by an earlier start. */
   static JournalFile left(Path path) throws IOException {
     return new JournalFile(path, Files.getLastModifiedTime(path).toInstant(), null, Files.size(path));
   }
 
-  /** When its first record came; of one that was left, when its last one did. */
+  /** The time of its first record; for a file from an earlier start, of its last. */
   Instant since() {
     return since;
   }
 
-  /** Its size. */
   long bytes() {
     return bytes;
   }
@@ -67,10 +68,10 @@ final class JournalFile {
     return FRAME + NUMBERS + record.encrypted().length;
   }
 
-  /** Hands records to the operating system, all of them or, when this throws, none. */
+  /** Writes records to the operating system: all of them, or none if this throws. */
   void append(List<Waiting> records) throws IOException {
     byte[] frame = frames(records);
-    RandomAccessFile file = Objects.requireNonNull(out, "only a file that has not ended grows");
+    RandomAccessFile file = Objects.requireNonNull(out, "cannot append to a closed journal file");
     cutTorn(file);
     torn = true;
     file.write(frame);
@@ -79,7 +80,10 @@ final class JournalFile {
     unsynced = true;
   }
 
-  /** What a write that failed left must not lie between others. Some file systems need room for this, too: it is tried until it is done. */
+  /**
+   * Truncates a failed write so that it does not end up between valid records. Some file systems need free space even
+   * for this, so it is retried until it succeeds.
+   */
   private void cutTorn(RandomAccessFile file) throws IOException {
     if (torn) {
       file.setLength(bytes);
@@ -88,7 +92,7 @@ final class JournalFile {
     }
   }
 
-  /** Holds these alone from now on; must have ended. After a crash it holds them, or what it held before. */
+  /** Atomically replaces the content with these records. The file must have ended. */
   void keep(List<Waiting> records) throws IOException {
     byte[] kept = frames(records);
     FileTrees.write(path, kept);
@@ -113,7 +117,7 @@ final class JournalFile {
     return (int) checksum.getValue();
   }
 
-  /** Has the disk hold all that was appended before this call. */
+  /** Flushes everything appended before this call to disk. */
   synchronized void sync() throws IOException {
     RandomAccessFile file = out;
     if (file == null || !unsynced) {
@@ -132,7 +136,7 @@ final class JournalFile {
     }
   }
 
-  /** The same, for the last time: nothing is appended any more. */
+  /** Flushes and ends the file; nothing can be appended afterwards. */
   synchronized void end() throws IOException {
     RandomAccessFile file = out;
     if (file != null) {
@@ -143,7 +147,7 @@ final class JournalFile {
     }
   }
 
-  /** All whole records, in their order; what a crash of the machine tore ends them. */
+  /** All complete records in order, up to any torn by a machine crash. */
   List<Waiting> read() throws IOException {
     ByteBuffer in = ByteBuffer.wrap(Files.readAllBytes(path));
     List<Waiting> records = new ArrayList<>();
@@ -165,12 +169,12 @@ final class JournalFile {
     return records;
   }
 
-  /** How many bytes behind the last whole record the newest {@link #read} found, which hold nothing that can be read. */
+  /** The number of unreadable bytes that the last {@link #read} found after the last complete record. */
   int unread() {
     return unread;
   }
 
-  /** Removes it: the log has what it held. */
+  /** Deletes the file once its records are in the log. */
   void delete() throws IOException {
     end();
     Files.deleteIfExists(path);

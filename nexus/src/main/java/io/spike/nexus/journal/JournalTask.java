@@ -34,12 +34,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings what waits in the journal into the log: at latest a second after it came, when the node closes, and after a crash as
- * soon as the next start has its keys. The log says itself how far it has the records, so nothing is remembered here, and what
- * became of an attempt need not be known. Runs from construction to {@link #close()}.
+ * Moves records from the journal into the log: within a second of their arrival, when the node closes, and after a
+ * crash as soon as the node is unsealed. The log tracks which records it has, so this task keeps no state and need not
+ * know the outcome of an attempt. Runs from construction to {@link #close()}.
  *
- * <p>What cannot be brought for a reason of its tenant's holds up no other tenant's. Where the log will never take it, the log says that
- * it is missing.
+ * <p>A problem with one tenant's records does not block other tenants. If the log can never accept records, it notes
+ * that they are missing.
  */
 public final class JournalTask implements AutoCloseable {
 
@@ -47,7 +47,7 @@ public final class JournalTask implements AutoCloseable {
   private static final Duration BETWEEN = Duration.ofMillis(800);
   private static final Duration DEADLINE = Duration.ofSeconds(5);
   private static final Duration CLOSE_DEADLINE = Duration.ofSeconds(2);
-  /** Such a tenant gets no further records, so few wait; but they must not do so for ever. */
+  /** How long to wait for a tenant's keys. Such a tenant gets no new records, so few are waiting. */
   private static final Duration TIMEOUT_WITH_KEYS = Duration.ofHours(1);
   private static final int SYSTEM = 0;
 
@@ -58,12 +58,12 @@ public final class JournalTask implements AutoCloseable {
   private final String node;
   private final Caller self;
   private final RecordingMode.OfTenant modes;
-  /** Tenants whose keys are not open although this node has its own, and since when. */
+  /** Tenants whose keys are unavailable although this node is unsealed, and since when. */
   private final Map<Integer, Instant> closed = new HashMap<>();
   private final RunningTask running;
 
   /**
-   * Starts at once.
+   * Starts immediately.
    *
    * @param node this node's name
    * @param self its SPIFFE ID
@@ -77,7 +77,7 @@ public final class JournalTask implements AutoCloseable {
     this.node = node;
     this.modes = modes;
     this.self = new Caller(self, "this node answered", "");
-    // A second's records are a tenth of a second's work: on a virtual thread requests would wait for it.
+    // One second's records take about 0.1 s of CPU; on a virtual thread that would delay requests.
     this.running = PeriodicTask.every("journal", BETWEEN, () -> bring(() -> clock.instant().plus(DEADLINE)))
         .when(RunCondition.withKeys(store)).asHeavy().start();
   }
@@ -90,9 +90,10 @@ public final class JournalTask implements AutoCloseable {
   }
 
   /**
-   * Each tenant's records go on by themselves.
+   * Submits a file's records, each tenant independently.
    *
-   * @param behind tenants of which records wait in an earlier file: a later one in the log would stand for them; grows
+   * @param behind tenants with records pending in an earlier file, which a later record in the log would supersede;
+   *     updated by this method
    */
   private void bring(JournalFile file, Set<Integer> behind, Supplier<Instant> deadline) throws Exception {
     List<Waiting> all = file.read();
@@ -109,7 +110,7 @@ public final class JournalTask implements AutoCloseable {
     if (!left.isEmpty() && left.size() == all.size()) {
       return;
     }
-    // Neither leaves anything of what could not be read.
+    // Both deleting and rewriting the file discard its unreadable tail.
     if (file.unread() > 0) {
       tell("what " + file.unread() + " damaged bytes of a file held, behind " + all.size() + " records",
           "the file is torn or damaged");
@@ -121,7 +122,7 @@ public final class JournalTask implements AutoCloseable {
     }
   }
 
-  /** Records of one tenant, in their order; whether none of them has to wait for something of that tenant alone. */
+  /** Submits one tenant's records in order. Returns false if some must wait for a reason specific to that tenant. */
   private boolean areBrought(List<Waiting> records, Supplier<Instant> deadline) throws Exception {
     int tenant = records.getFirst().tenant();
     try {
@@ -133,7 +134,7 @@ public final class JournalTask implements AutoCloseable {
         throw e;
       }
       Instant since = closed.computeIfAbsent(tenant, _ -> {
-        LOG.warn("{} waits: {}", records.getFirst(), e.getMessage());
+        LOG.warn("{} is still pending: {}", records.getFirst(), e.getMessage());
         return clock.instant();
       });
       Tenant record = store.state().tenants().get(tenant);
@@ -164,22 +165,22 @@ public final class JournalTask implements AutoCloseable {
         continue;
       }
       if (!isFinal(outcome)) {
-        throw new IOException(first + " was not taken: " + outcome);
+        throw new IOException(first + " was rejected: " + outcome);
       }
       lose(records.subList(next, next + frame.size()), "the log refuses: " + outcome);
       next += frame.size();
     }
   }
 
-  /** Whether the same proposal will never be taken: it is not one, or the log knows no such tenant (it was restored). */
+  /** Whether the proposal can never be accepted: it is malformed, or the tenant is unknown after a restore. */
   private static boolean isFinal(Outcome outcome) {
     return outcome instanceof Outcome.Refused refused
         && (refused.refusal() instanceof Refusal.Malformed || refused.refusal() instanceof Refusal.TenantUnknown);
   }
 
   /**
-   * Gives up records of one tenant and start. Where later ones follow, their numbers show the gap; since none may, the system
-   * tenant's records tell of it.
+   * Drops records of one tenant and start. Later record numbers would show the gap, but there may be none, so the loss
+   * is also recorded in the system tenant.
    */
   private void lose(List<Waiting> records, String why) throws Failure {
     if (records.isEmpty()) {
@@ -188,20 +189,20 @@ public final class JournalTask implements AutoCloseable {
     Waiting first = records.getFirst();
     String lost = records.size() == 1 ? first.toString() : first + " to " + records.getLast().number();
     if (first.tenant() == SYSTEM) {
-      LOG.error("{} will be missing in the log: {}", lost, why);
+      LOG.error("{} will be missing from the audit log: {}", lost, why);
     } else {
       tell(lost, why);
     }
   }
 
   private void tell(String lost, String why) throws Failure {
-    LOG.error("{} will be missing in the log: {}", lost, why);
+    LOG.error("{} will be missing from the audit log: {}", lost, why);
     AccessRecord gap = new AccessRecord(self.spiffeId(), "record answers", lost, self.policy(), "",
         UUID.randomUUID().toString(), Clocks.nanos(clock), "lost: " + why);
     journal.appendAnyway(SYSTEM, store.accesses().encrypt("", gap).encrypted());
   }
 
-  /** The first of them from {@code next} on that the log does not have, as this node knows. */
+  /** The first record from {@code next} on that is not in this node's view of the log. */
   private int firstLeft(List<Waiting> records, int next) {
     if (next == records.size()) {
       return next;
@@ -214,7 +215,7 @@ public final class JournalTask implements AutoCloseable {
     return left;
   }
 
-  /** The records from {@code next} on that follow each other, up to one that does not open, and as many as one entry takes. */
+  /** The consecutive records from {@code next} on that fit in one entry, stopping at one that does not decrypt. */
   private List<byte[]> frame(List<Waiting> records, int next) {
     Frame frame = new Frame(modes.of(records.get(next).tenant()) == RecordingMode.FOLDED);
     for (int at = next; at < records.size() && !frame.isFull(); at++) {
@@ -232,13 +233,13 @@ public final class JournalTask implements AutoCloseable {
   }
 
   /**
-   * Returns once the log has a record that the journal has.
+   * Returns once a journaled record is in the log.
    *
-   * @throws java.util.concurrent.TimeoutException when it does not by the deadline; it will have it later
+   * @throws java.util.concurrent.TimeoutException if the deadline passes first; the record will be logged later
    */
   public void bringNow(Waiting record, Instant deadline) throws Exception {
     while (true) {
-      // Before the look: what comes after it must not be missed.
+      // Read before checking, so that no later entry is missed.
       long next = store.state().sequence() + 1;
       if (store.log().accesses(record.tenant(), node).covers(record.start(), record.number())) {
         return;
@@ -248,7 +249,7 @@ public final class JournalTask implements AutoCloseable {
     }
   }
 
-  /** Brings what is left, if that can be done quickly; else the next start does. */
+  /** Submits the remaining records if that is quick; otherwise the next start does. */
   @Override
   public void close() throws InterruptedException {
     if (!running.stop() || !store.isUnsealed()) {
@@ -260,7 +261,7 @@ public final class JournalTask implements AutoCloseable {
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      LOG.warn("records of answers wait for the next start: {}", e.getMessage());
+      LOG.warn("pending access records will be committed after the next start: {}", e.getMessage());
     }
   }
 }

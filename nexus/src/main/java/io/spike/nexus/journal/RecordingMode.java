@@ -5,35 +5,37 @@ import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
 import java.util.Locale;
 
-/** How the log tells of a tenant's answers. */
+/** How a tenant's access records are written to the log. */
 public enum RecordingMode {
-  /** A record each, but of more than ten like answers in about a second the others are one, with their number, first and last time. */
+  /**
+   * One record per response, but beyond ten identical ones in about a second, the rest become one record with a count
+   * and the first and last time.
+   */
   FOLDED,
-  /** A record each. */
+  /** One record per response. */
   FULL,
-  /** A record each, in the log before the answer is given. */
+  /** One record per response, committed before the response is sent. */
   STRICT;
 
-  /** That of a tenant as {@code state} has it; {@link #FOLDED} where nothing was set. */
+  /** A tenant's mode in {@code state}; {@link #FOLDED} by default. */
   public static RecordingMode of(LogState state, int tenant) {
     Tenant known = state.tenants().get(tenant);
     return known == null ? FOLDED : of(known);
   }
 
-  /** That of a tenant. */
   public static RecordingMode of(Tenant tenant) {
     return values()[(int) tenant.settings().get(TenantSetting.RECORDING)];
   }
 
-  /** The word for it. */
+  /** The name used in the API. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Which tenant has which. */
+  /** Looks up a tenant's mode. */
   @FunctionalInterface
   public interface OfTenant {
-    /** That of a tenant, by number. */
+    /** The mode of the tenant with this number. */
     RecordingMode of(int tenant);
   }
 }

@@ -1,11 +1,11 @@
 package io.spike.nexus.journal;
 
 /**
- * A record that waits for its entry in the log.
+ * A record that is not yet in the log.
  *
- * @param tenant number
- * @param start of the process that answered
- * @param number among the records of that start and tenant, from 1
+ * @param tenant the tenant's number
+ * @param start identifies the process start that served the request
+ * @param number its number within that start and tenant, from 1
  * @param encrypted not copied
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -16,7 +16,7 @@ public record Waiting(int tenant, long start, long number, byte[] encrypted) {
     return start == other.start && number == other.number + 1;
   }
 
-  /** Numbers alone. */
+  /** Shows only the numbers. */
   @Override
   public String toString() {
     return "record " + number + " of tenant " + Integer.toUnsignedString(tenant) + " and start " + start;

@@ -1,4 +1,4 @@
-/** What a node answered, from its own disk into the log. */
+/** The on-disk journal of access records, and their transfer into the log. */
 @NullMarked
 package io.spike.nexus.journal;
 

@@ -9,20 +9,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Blocks a virtual thread on a future. A limit of one's own costs a timer and the wake of its thread. */
+/** Blocks a virtual thread on a future. Adding a timeout costs a timer and a wakeup of its thread. */
 public final class Await {
 
   private Await() {}
 
-  /** The result of a future that ends in time by itself; throws what it failed with. */
+  /** The result of a future that has its own timeout; rethrows its failure. */
   public static <T extends @Nullable Object> T on(CompletableFuture<T> future) throws Exception {
     return unwrapped(future::get);
   }
 
   /**
-   * The future's result; throws what it failed with.
+   * The future's result; rethrows its failure.
    *
-   * @throws TimeoutException when the deadline passes first
+   * @throws TimeoutException if the deadline passes first
    */
   public static <T extends @Nullable Object> T on(CompletableFuture<T> future, Instant deadline) throws Exception {
     long nanos = Math.max(0, Duration.between(Instant.now(), deadline).toNanos());

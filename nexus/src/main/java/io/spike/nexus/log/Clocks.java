@@ -5,14 +5,14 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Time as the log has it: nanoseconds since 1970-01-01T00:00:00Z. */
+/** Conversions for log time: nanoseconds since 1970-01-01T00:00:00Z. */
 public final class Clocks {
 
   private static final long TOLERATED = TimeUnit.MILLISECONDS.toNanos(500);
 
   private Clocks() {}
 
-  /** Now. */
+  /** The current time. */
   public static long nanos(InstantSource clock) {
     return nanos(clock.instant());
   }
@@ -23,21 +23,20 @@ public final class Clocks {
   }
 
   /**
-   * That log time stands still, as a clause: it goes on by a nanosecond with each entry while it is ahead of the leader's clock,
-   * from one that led before, or whose clock was set back.
+   * Describes stalled log time. While it is ahead of the leader's clock, because of an earlier leader or a clock that
+   * was set back, it advances by one nanosecond per entry.
    *
-   * @param clock the leader's
-   * @return empty while it goes with the clock, half a second aside
+   * @param clock the leader's clock
+   * @return a clause; empty if log time is within half a second of the clock
    */
   public static Optional<String> standingStill(long logTime, long clock) {
     long ahead = logTime - clock;
     return ahead <= TOLERATED
         ? Optional.empty()
-        : Optional.of("log time stands still: it is " + TimeUnit.NANOSECONDS.toMillis(ahead)
-            + " ms ahead of this leader's clock");
+        : Optional.of(
+            "log time is paused: it is " + TimeUnit.NANOSECONDS.toMillis(ahead) + " ms ahead of the leader's clock");
   }
 
-  /** The same as an instant. */
   public static Instant instant(long nanos) {
     return Instant.ofEpochSecond(0, nanos);
   }

@@ -19,8 +19,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Refuses writes that {@link MetadataLimits} does not allow. The check precedes the log, so a node runs the metadata writes of a tenant
- * with limits one at a time: otherwise any number of them could pass the same gap. Thread-safe.
+ * Rejects writes that exceed {@link MetadataLimits}. The check runs before the log, so a node serializes the metadata
+ * writes of a tenant with limits; otherwise concurrent writes could all claim the same free space. Thread-safe.
  */
 final class MetadataQuota {
 
@@ -44,7 +44,7 @@ final class MetadataQuota {
     }
     Lock lock = locks.computeIfAbsent(tenant, _ -> new ReentrantLock(true));
     if (!lock.tryLock(Duration.between(Instant.now(), deadline).toNanos(), TimeUnit.NANOSECONDS)) {
-      throw new TimeoutException("the deadline passed behind other metadata writes of the tenant");
+      throw new TimeoutException("timed out waiting for other metadata writes in this tenant");
     }
     try {
       Outcome outcome = checked(tenant, mutations, proposal, deadline, submit);
@@ -60,7 +60,7 @@ final class MetadataQuota {
   private Outcome checked(int tenant, List<Mutation> mutations, byte[] proposal, Instant deadline,
       Callable<Outcome> submit)
       throws Exception {
-    // This node may not have applied the write before this one yet, which used room or made some.
+    // This node may not yet have applied the previous write, which used or freed space.
     catchUp.await(deadline);
     Optional<Refusal> refusal = store.metadataLimits().refusal(tenant, mutations, proposal);
     LogState state = store.state();

@@ -13,18 +13,18 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Which entries of the log are a caller's: all, or those of and about the tenant that it is confined to, or those about secrets in its part of
- * that one.
+ * Selects the log entries that a caller may see: all, those of and about its tenant, or those about secrets in its
+ * scope.
  */
 public final class OwnEntries {
 
   private OwnEntries() {}
 
   /**
-   * Those of {@code principal}, as {@code store} knows tenants now. Which are about a part of a tenant nobody can tell without that one's
-   * keys: then the test throws {@link io.spike.store.SealedException}.
+   * The filter for {@code principal}, using the store's current tenants. Matching a scope needs the tenant's keys;
+   * without them the predicate throws {@link io.spike.store.SealedException}.
    *
-   * @throws TenantClosedException where the tenant that this is a part of is sealed or erased
+   * @throws TenantClosedException if the scope's tenant is sealed or erased
    */
   public static Predicate<Entry> of(Principal principal, EventStore store) throws TenantClosedException {
     Optional<Scope> confined = principal.scope();
@@ -45,7 +45,9 @@ public final class OwnEntries {
     return ofTenant.and(entry -> isInside(scope, entry, store));
   }
 
-  /** Whether an entry is a tenant's: what operators make of it is its own business, although it is the system tenant's entry. */
+  /**
+   * Whether an entry belongs to a tenant. Operators' changes to a tenant do, although they are system tenant entries.
+   */
   public static boolean isOf(int tenant, Entry entry) {
     return entry.header().tenant() == tenant
         || entry.event() instanceof TenantEvent.TenantChanged changed && changed.tenant() == tenant;

@@ -1,28 +1,28 @@
 package io.spike.nexus.log;
 
-/** A read asked for a position or an instant that this node cannot answer for. Expected: no stack trace. */
+/** Thrown when a read requests a position or time that this node cannot serve. Has no stack trace. */
 public final class PositionException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** Why. */
+  /** The cause. */
   public enum Why {
-    /** It names nothing in this log, and never will. */
+    /** The position is not in this log and never will be. */
     LOST,
-    /** It lies outside the log as it is: before its first entry or after its newest. */
+    /** It is before the log's first entry or after its newest. */
     OUTSIDE,
-    /** Other nodes may hold it, this one does not yet. */
+    /** Other nodes may have it, but this one does not yet. */
     AHEAD
   }
 
   private final Why why;
 
-  PositionException(Why why, String sentence) {
-    super(sentence, null, false, false);
+  PositionException(Why why, String message) {
+    super(message, null, false, false);
     this.why = why;
   }
 
-  /** Why. */
+  /** The cause. */
   public Why why() {
     return why;
   }

@@ -14,20 +14,18 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What a read is answered from: the newest state, or that of an earlier moment, alike. For one read, on one thread. */
+/** The state that a read is served from: the latest, or that of an earlier time. For one read; not thread-safe. */
 public final class ReadView {
 
   private final EventStore store;
   private final LogState state;
   private final @Nullable Past past;
-  /** Of the prefix that was asked for first. */
+  /** Cached for the first prefix requested. */
   private @Nullable NavigableSet<String> pastPaths;
 
   /**
-   * Of this store.
-   *
-   * @param state whose rights allowed the read
-   * @param past the moment that was asked for; null for that of {@code state}
+   * @param state the state whose permissions allowed the read
+   * @param past the requested point in time; null for that of {@code state}
    */
   ReadView(EventStore store, LogState state, @Nullable Past past) {
     this.store = store;
@@ -35,17 +33,17 @@ public final class ReadView {
     this.past = past;
   }
 
-  /** Whose rights allowed the read: never that of an earlier moment. */
+  /** The state whose permissions allowed the read; never a past state. */
   public LogState state() {
     return state;
   }
 
-  /** Whether an earlier moment was asked for. */
+  /** Whether an earlier time was requested. */
   public boolean isPast() {
     return past != null;
   }
 
-  /** What the answer reflects. */
+  /** The position that the response reflects. */
   public LogPosition position() {
     return past == null ? state.position() : new LogPosition(state.position().clusterEpoch(), past.sequence());
   }
@@ -60,7 +58,7 @@ public final class ReadView {
     return past == null ? store.secret(tenant, path) : past.secret(tenant, path);
   }
 
-  /** The version that readers got, 0 being the current one; empty also where there was no secret. */
+  /** The readable version with this number (0 for current); empty also if the secret did not exist. */
   public Optional<Secret.Version> version(int tenant, String path, long number) {
     return past == null
         ? store.secret(tenant, path).flatMap(secret -> secret.live(number))
@@ -83,17 +81,17 @@ public final class ReadView {
     return Optional.ofNullable(pastPaths.ceiling(from)).filter(path -> path.startsWith(prefix));
   }
 
-  /** The policies of a tenant that were in force. */
+  /** A tenant's active policies. */
   public List<ActivePolicy> policies(int tenant) {
     return past == null ? store.policies(tenant).all() : past.policies(tenant);
   }
 
-  /** The policy of this name, if it was in force. */
+  /** The named policy, if it was active. */
   public Optional<ActivePolicy> policy(int tenant, String name) {
     return past == null ? store.policies(tenant).policy(name) : past.policy(tenant, name);
   }
 
-  /** Which policy allowed something, or which came near. */
+  /** Which policy allowed an access, or which nearly matched. */
   public Explanation explain(String caller, String path, Permission wanted) {
     return past == null ? store.explain(caller, path, wanted) : past.explain(caller, path, wanted);
   }

@@ -22,29 +22,29 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads, as current as they ask to be, judged and answered on one state of rights: never old rights with new data.
- * Thread-safe.
+ * Serves reads at their requested consistency. Each is authorized and served under the same permissions, so new data is
+ * never returned under old permissions. Thread-safe.
  */
 public final class Reader {
 
-  /** How far a caller's clock may be ahead of this node's for its now not to be called the future. */
+  /** The tolerated clock skew: how far ahead a caller's "now" may be before it counts as the future. */
   private static final long CLOCK_DIFFERENCE = Duration.ofSeconds(5).toNanos();
 
   private final EventStore store;
   private final Function<Instant, CompletableFuture<@Nullable Void>> confirmation;
   private final InstantSource clock;
 
-  /** Looks something up. */
+  /** A read operation on one view. */
   @FunctionalInterface
   public interface Reading<T> {
-    /** Throws what the caller of {@link Reader#read} shall see. */
+    /** Exceptions propagate to the caller of {@link Reader#read}. */
     T on(ReadView view) throws Exception;
   }
 
   /**
    * Reads {@code store}.
    *
-   * @param confirmation completes once the store is current, as {@link io.spike.raft.RaftNode#confirmRead} does
+   * @param confirmation completes once the store is up to date, like {@link io.spike.raft.RaftNode#confirmRead}
    */
   public Reader(EventStore store, Function<Instant, CompletableFuture<@Nullable Void>> confirmation,
       InstantSource clock) {
@@ -54,12 +54,12 @@ public final class Reader {
   }
 
   /**
-   * Waits until this node is as current as {@code call} asks, then reads.
+   * Waits until this node is as current as {@code call} requires, then reads.
    *
-   * @param reading may be asked again, where rights change meanwhile; what it gave before is closed or wiped then
-   * @throws io.spike.raft.model.UnavailableException when that cannot be had by the deadline
-   * @throws PositionException when there is no state as of what {@code call} asks for, or none yet
-   * @throws io.spike.nexus.access.DeniedException when the view denies it
+   * @param reading called again if permissions change meanwhile; its earlier result is then closed or wiped
+   * @throws io.spike.raft.model.UnavailableException if the node does not catch up by the deadline
+   * @throws PositionException if the state at the requested position does not exist, or not yet
+   * @throws io.spike.nexus.access.DeniedException if access is denied on that view
    */
   public <T> Result<T> read(Call call, Reading<T> reading) throws Exception {
     switch (call.mode().consistency()) {
@@ -68,23 +68,23 @@ public final class Reader {
       case Consistency.Local _ -> {
       }
     }
-    // Reading goes to the newest heads, so rights must not have changed meanwhile.
+    // Reads use the latest heads, so retry if permissions changed meanwhile.
     while (true) {
       LogState state = store.state();
-      call.rights().on(state);
+      call.permissions().on(state);
       ReadView view = new ReadView(store, state, past(state, call.mode()));
       T found = reading.on(view);
-      if (store.rightsAreThoseOf(state, call.rights().access().resource())) {
+      if (store.hasPermissionsOf(state, call.permissions().access().resource())) {
         return new Result<>(found, view.position());
       }
       discard(found);
-      call.beginsAnew();
-      // Rights change by an entry.
+      call.restarts();
+      // Permissions change only through a log entry.
       Await.on(store.await(state.sequence() + 1), call.deadline());
     }
   }
 
-  /** It may hold a secret, which nobody will wipe. */
+  /** Wipes a discarded result, which may hold a secret. */
   private static void discard(@Nullable Object found) throws Exception {
     switch (found) {
       case Optional<?> some when some.isPresent() -> discard(some.get());
@@ -103,20 +103,21 @@ public final class Reader {
       if (e.reason() != UnavailableException.Reason.NO_MAJORITY) {
         throw e;
       }
-      // Connections between nodes may all be renewed at once; a leader that is cut off fails the second round too.
+      // Retry once: all peer connections may be renewed at the same time. A partitioned leader fails the retry too.
       Await.on(confirmation.apply(deadline));
     }
   }
 
   /**
-   * Waits until this node holds the entry at {@code position}.
+   * Waits until this node has the entry at {@code position}.
    *
-   * @throws PositionException when that is of another log, or did not come in time
+   * @throws PositionException if it belongs to another log or does not arrive in time
    */
   public void await(Position position, Instant deadline) throws Exception {
     long epoch = store.state().position().clusterEpoch();
     if (position.epoch() > epoch) {
-      throw new PositionException(Why.AHEAD, "this node is in cluster epoch " + epoch + ", before " + position);
+      throw new PositionException(Why.AHEAD,
+          "this node is in cluster epoch " + epoch + " and has not reached position " + position);
     }
     if (!isKept(store.state(), position)) {
       throw lost(position);
@@ -126,19 +127,19 @@ public final class Reader {
       Await.on(held, deadline);
     } catch (TimeoutException _) {
       throw new PositionException(Why.AHEAD,
-          "this node stands at " + store.state().position() + ", before " + position);
+          "this node is at position " + store.state().position() + " and has not reached position " + position);
     } finally {
-      // Whoever gave up is forgotten: positions come from callers.
+      // Drop abandoned waiters, because callers choose the positions.
       held.cancel(false);
     }
   }
 
-  /** The store as of {@code position}, which {@code view} holds. */
+  /** The store as of {@code position}, which {@code view} must include. */
   public Past asOf(LogState view, Position position) throws PositionException {
     return at(view, position, true);
   }
 
-  /** The store as of a moment, which {@code view}, one that is confirmed, holds. */
+  /** The store as of a point in time, which the confirmed {@code view} must include. */
   public Past asOf(LogState view, AsOf moment) throws PositionException {
     return switch (moment) {
       case AsOf.At(Position position) -> asOf(view, position);
@@ -159,9 +160,9 @@ public final class Reader {
       throw lost(position);
     }
     if (position.sequence() > view.sequence()) {
-      // A node that did not ask the others may lag.
+      // A node that has not confirmed with the quorum may lag.
       throw new PositionException(newest ? Why.OUTSIDE : Why.AHEAD,
-          "position " + position + " is behind the newest, " + view.position());
+          "position " + position + " is after the latest position, " + view.position());
     }
     if (position.sequence() == 0) {
       throw new PositionException(Why.OUTSIDE, "position " + position + " is before the first entry");
@@ -176,17 +177,17 @@ public final class Reader {
   private Past when(LogState view, Instant instant) throws PositionException {
     long nanos = Clocks.nanos(instant);
     if (nanos > Math.max(view.logTime(), Clocks.nanos(clock)) + CLOCK_DIFFERENCE) {
-      throw new PositionException(Why.OUTSIDE, "instant " + instant + " is in the future");
+      throw new PositionException(Why.OUTSIDE, "time " + instant + " is in the future");
     }
     long sequence = store.sequenceAt(nanos, view);
     if (sequence == 0) {
-      throw new PositionException(Why.OUTSIDE, "instant " + instant + " is before the first entry");
+      throw new PositionException(Why.OUTSIDE, "time " + instant + " is before the first entry");
     }
     return store.asOf(sequence);
   }
 
   private static PositionException lost(Position position) {
     return new PositionException(Why.LOST,
-        "position " + position + " is not of this log, or came behind what was kept of it");
+        "position " + position + " belongs to a different log, or was lost in a restore or quorum recovery");
   }
 }

@@ -2,7 +2,7 @@ package io.spike.nexus.log;
 
 import io.spike.store.proposal.Refusal;
 
-/** The log refused a proposal for good. Expected: no stack trace. */
+/** Thrown when the log permanently rejects a proposal. Has no stack trace. */
 public final class RefusedException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -18,7 +18,6 @@ public final class RefusedException extends Exception {
     this.part = part;
   }
 
-  /** Why. */
   public Refusal refusal() {
     return refusal;
   }
@@ -28,7 +27,7 @@ public final class RefusedException extends Exception {
     return sequence;
   }
 
-  /** The folder of the part of the tenant whose limit was reached; empty where it is about none. */
+  /** The folder of the scope whose limit was reached; empty if none. */
   public String part() {
     return part;
   }

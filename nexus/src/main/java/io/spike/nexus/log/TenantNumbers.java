@@ -7,15 +7,15 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers of tenants that are being created. The log takes them one after the other, without a gap, and many may be on their way: each gets
- * the number behind those before it, and leaves before the next one gets its own. Thread-safe.
+ * Allocates numbers for tenants being created. The log accepts only consecutive numbers, and many creations may be in
+ * flight, so each is submitted before the next gets its number. Thread-safe.
  */
 final class TenantNumbers {
 
   private final IntSupplier largest;
-  /** Guarded by this: the largest number given since {@link #round} began, or one that is taken already. */
+  /** The largest number allocated in this {@link #round}, or one already taken. Guarded by this. */
   private int given;
-  /** Grows when one that was on its way did not arrive: what was given behind it leaves a gap, and is refused. */
+  /** Incremented when a creation in flight fails: the numbers after it leave a gap and are rejected. */
   private long round;
 
   private record Sent(long round, CompletableFuture<byte[]> answer) {}
@@ -26,10 +26,10 @@ final class TenantNumbers {
   }
 
   /**
-   * Has a tenant created under the next number.
+   * Creates a tenant under the next number.
    *
-   * @param submission submits it without waiting for the answer
-   * @return what became of it; refused with {@link io.spike.store.proposal.Refusal.TenantNumberTaken} it may be tried again
+   * @param submission submits the proposal without waiting for its outcome
+   * @return the outcome; may be retried after {@link io.spike.store.proposal.Refusal.TenantNumberTaken}
    */
   Outcome next(IntFunction<CompletableFuture<byte[]>> submission) throws Exception {
     Sent sent = send(submission);

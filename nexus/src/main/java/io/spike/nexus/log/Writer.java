@@ -23,19 +23,19 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 
 /**
- * Has wishes encrypted, submitted and decided, whichever node leads. Thread-safe.
+ * Encrypts mutations, submits them to the leader and waits for the outcome. Thread-safe.
  *
- * <p>A proposal is bound to the rights, key epochs and time it was encrypted with. Where apply finds one of them out of date
- * the wishes are judged and encrypted again, under the same request id, until the deadline. That is safe for time as well,
- * although an attempt before may still be under way: apply looks for an earlier success of the same request first, and
- * what has expired once cannot land later. So a proposal must never be bound to a time that is too far ahead, whatever
- * this node's clock says: see {@link #validUntil}.
+ * <p>A proposal is bound to the permissions, key epochs and time at which it was encrypted. If apply finds any of them
+ * stale, the mutations are authorized and encrypted again under the same request ID, until the deadline. That is safe
+ * even while an earlier attempt is in flight: apply first looks for an earlier success of the same request, and an
+ * expired proposal can never commit later. So a proposal must never be bound to a time too far ahead, whatever this
+ * node's clock says; see {@link #validUntil}.
  */
 public final class Writer {
 
-  /** How long after its arrival a request may still land. */
+  /** How long after its arrival a request may still commit. */
   private static final long VALID = Duration.ofMinutes(5).toNanos();
-  /** What was decided just before the deadline is worth a moment. */
+  /** Extra time to receive an outcome decided just before the deadline. */
   private static final Duration GRACE = Duration.ofMillis(500);
 
   private final EventStore store;
@@ -44,34 +44,34 @@ public final class Writer {
   private final TenantNumbers numbers;
   private final MetadataQuota quota;
 
-  /** Makes this node current. */
+  /** Catches this node up with the cluster. */
   @FunctionalInterface
   public interface CatchUp {
     /** Returns once the view holds every write that was acknowledged before this call. */
     void await(Instant deadline) throws Exception;
   }
 
-  /** Who wishes, and where to, as judged on one view. */
+  /** The target tenant and the caller, as authorized on one view. */
   public record Authorized(int tenant, Caller caller) {}
 
-  /** Judges wishes on the view that their proposal will be bound to. */
+  /** Authorizes mutations on the view that their proposal will be bound to. */
   @FunctionalInterface
   public interface Judge {
-    /** Throws what the caller of {@link Writer#write} shall see when the view does not allow it. */
+    /** Throws if the view does not allow the write; the exception propagates to the caller of {@link Writer#write}. */
     Authorized on(LogState view) throws Exception;
   }
 
   /**
    * Encrypts with the keys of {@code store}.
    *
-   * @param submission has a proposal decided, as {@link io.spike.raft.RaftNode#submit} does
+   * @param submission submits a proposal, like {@link io.spike.raft.RaftNode#submit}
    */
   public Writer(EventStore store, BiFunction<byte[], Instant, CompletableFuture<byte[]>> submission,
       InstantSource clock) {
     this(store, submission, clock, _ -> {});
   }
 
-  /** The same for a store that may lag behind the cluster. */
+  /** Creates a writer for a store that may lag behind the cluster. */
   public Writer(EventStore store, BiFunction<byte[], Instant, CompletableFuture<byte[]>> submission,
       InstantSource clock, CatchUp catchUp) {
     this.quota = new MetadataQuota(store, catchUp);
@@ -82,14 +82,14 @@ public final class Writer {
   }
 
   /**
-   * Writes all of {@code wishes}, or none.
+   * Writes {@code mutations} atomically.
    *
-   * @param requestId under which this takes effect once
-   * @param authorize asked before every attempt
-   * @throws RefusedException when the log refused for good
-   * @throws io.spike.raft.model.UnavailableException when the cluster could not take it, or what became of it is not known
-   * @throws TimeoutException when the deadline passed; what became of it is not known
-   * @throws io.spike.store.SealedException when this node is sealed
+   * @param requestId the idempotency key: the write takes effect at most once
+   * @param authorize called before every attempt
+   * @throws RefusedException if the log rejected the write permanently
+   * @throws io.spike.raft.model.UnavailableException if the cluster is unavailable or the outcome is unknown
+   * @throws TimeoutException if the deadline passed; the outcome is unknown
+   * @throws io.spike.store.SealedException if this node is sealed
    */
   public Outcome.Accepted write(String requestId, List<Mutation> mutations, Instant deadline, Judge authorize)
       throws Exception {
@@ -112,7 +112,7 @@ public final class Writer {
         case Outcome.Refused refused -> validUntil = prepareNext(authorized.tenant, refused, validUntil, deadline);
       }
       if (!clock.instant().isBefore(deadline)) {
-        throw new TimeoutException("the deadline passed while the write was judged again");
+        throw new TimeoutException("timed out while re-authorizing the write");
       }
     }
   }
@@ -123,19 +123,20 @@ public final class Writer {
   }
 
   /**
-   * Waits until the log can hold what is wished for: a cluster that has just begun, or was just upgraded, is there within seconds.
+   * Waits until the log's feature level supports the mutations, which takes seconds in a new or just upgraded cluster.
    *
-   * @throws Failure where not all nodes run a version that knows such wishes
+   * @throws Failure if some node's version does not support them
    */
   private void awaitLevel(List<Mutation> mutations, Instant deadline) throws Exception {
     int needed = mutations.stream().mapToInt(mutation -> mutation.command().since()).max().orElse(FeatureLevel.FIRST);
     for (LogState view = store.state(); level(view) < needed; view = store.state()) {
       try {
-        // It rises by an entry.
+        // The level rises only through a log entry.
         Await.on(store.await(view.sequence() + 1), deadline.minus(GRACE));
       } catch (TimeoutException _) {
-        throw Failure.notReady(Reason.LAGGING, "not all nodes run a version that knows this, or could be asked: the log"
-            + " is at feature level " + level(store.state()) + ", and this needs " + needed);
+        throw Failure.notReady(Reason.LAGGING,
+            "all nodes must be upgraded and reachable first: the cluster is at feature level " + level(store.state())
+                + ", but this operation requires level " + needed);
       }
     }
   }
@@ -146,30 +147,30 @@ public final class Writer {
   }
 
   /**
-   * Writes what {@code call} wishes, judged by its rights.
+   * Writes a mutation, authorized by the permissions of {@code call}.
    *
-   * @param tenant number of the tenant that it belongs to
-   * @return the version that it wrote, 0 for none, and where the log stood then
-   * @throws RefusedException and others, as the other {@link #write}
+   * @param tenant the number of its tenant
+   * @return the version written (0 for none) and the resulting log position
+   * @throws RefusedException and others, as for the other {@link #write}
    */
   public Result<Long> write(Call call, int tenant, Mutation mutation) throws Exception {
     return write(call, call.requestId(), tenant, List.of(mutation));
   }
 
   /**
-   * The same of several wishes, all or none, under another request id: that of one of several steps of {@code call}, or of an earlier request
-   * that this one repeats.
+   * Writes several mutations atomically under another request ID: that of one step of {@code call}, or of an earlier
+   * request that this one repeats.
    *
-   * @return what the first of them wrote, and where the log stood after the last
+   * @return the version that the first wrote, and the log position after the last
    */
   public Result<Long> write(Call call, String requestId, int tenant, List<Mutation> mutations) throws Exception {
     Outcome.Accepted accepted = write(call, requestId, mutations,
-        view -> new Authorized(tenant, call.rights().on(view)));
+        view -> new Authorized(tenant, call.permissions().on(view)));
     return new Result<>(accepted.versions().getFirst(),
         new LogPosition(accepted.clusterEpoch(), accepted.sequence() + mutations.size() - 1));
   }
 
-  /** The same, judged by more than the rights of {@code call}. */
+  /** Likewise, with authorization checks beyond the permissions of {@code call}. */
   public Outcome.Accepted write(Call call, String requestId, List<Mutation> mutations, Judge authorize)
       throws Exception {
     Outcome.Accepted accepted = write(requestId, mutations, call.deadline(), authorize);
@@ -177,7 +178,7 @@ public final class Writer {
     return accepted;
   }
 
-  /** Encrypts a control entry with the keys of now. */
+  /** Encrypts a control entry with the current keys. */
   @FunctionalInterface
   public interface Encryption {
     /** The proposal. */
@@ -185,8 +186,8 @@ public final class Writer {
   }
 
   /**
-   * Has a control entry decided, and waits until this node's view holds what became of it. One that was encrypted under a key
-   * that is no longer current is encrypted again, until the deadline.
+   * Submits a control entry and waits until this node has applied its outcome. If its key is no longer current, it is
+   * re-encrypted and retried until the deadline.
    *
    * @throws io.spike.raft.model.UnavailableException as {@link #write}
    * @throws TimeoutException as {@link #write}
@@ -207,9 +208,9 @@ public final class Writer {
   }
 
   /**
-   * Five minutes from now, where now is at most five minutes behind the log's time as this node knows it. Apply takes ten:
-   * so a clock that is ahead binds nothing to a time for which the log does not remember requests, and one that is behind,
-   * or a log that stood still, costs a second attempt.
+   * Five minutes from now, with now capped at five minutes after this node's log time. Apply accepts up to ten. So a
+   * fast clock cannot bind a proposal beyond the period for which the log remembers requests, and a slow clock or an
+   * idle log only costs a second attempt.
    */
   static long validUntil(long logTime, long clock) {
     return Math.max(logTime, Math.min(clock, logTime + VALID)) + VALID;

@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** All numbers of one node. Thread-safe. */
+/** All metrics of one node. Thread-safe. */
 public final class Metrics {
 
   /** The type of {@link #text}. */
@@ -29,11 +29,7 @@ public final class Metrics {
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final RequestMetrics requests = new RequestMetrics(registry);
 
-  /**
-   * Of the node that {@code node} tells of.
-   *
-   * @param directory where its files are
-   */
+  /** @param directory the node's data directory */
   public Metrics(NodeState node, EventStore store, SvidSource identity, Path directory) {
     registry.register(new StateMetrics(node));
     registry.register(new ResourceMetrics(store.log(), identity, directory));
@@ -41,24 +37,25 @@ public final class Metrics {
     JvmMetrics.builder().register(registry);
   }
 
-  /** Tells of backups as well, where they are made by schedule. */
+  /** Adds the metrics for scheduled backups. */
   public void backups(Supplier<Optional<Instant>> proven) {
     registry.register(new BackupMetrics(proven));
   }
 
-  /** Tells whether the loss of one zone can be borne; {@code warning} says why not. */
+  /** Reports whether the cluster can survive the loss of a zone; {@code warning} says why not. */
   public void zones(Supplier<Optional<String>> warning) {
     registry.register((MultiCollector) () -> new MetricSnapshots(StateMetrics.gauge("spike_zone_indispensable",
-        "1 while too many nodes or Keepers stand in one zone for its loss to be borne; the leader looks.",
+        "1 if the cluster cannot survive the loss of one zone because it holds too many nodes or "
+            + "Keepers. Reported by the leader.",
         warning.get().isPresent() ? 1 : 0)));
   }
 
-  /** Counts one answer. */
+  /** Counts one response. */
   public void answered(AuditLine line) {
     requests.answered(line);
   }
 
-  /** All of them as of now, in Prometheus' text form. */
+  /** The current metrics in Prometheus text format. */
   public byte[] text() {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try {

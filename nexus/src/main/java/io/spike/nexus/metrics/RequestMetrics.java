@@ -7,17 +7,17 @@ import io.spike.api.AuditLine;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Counts answers and how long they took, by operation, and by tenant. Thread-safe. */
+/** Request counts and latencies by operation and by tenant. Thread-safe. */
 final class RequestMetrics {
 
-  /** More tenants than this share the label {@link #OTHERS}: a series costs memory here and in Prometheus. */
+  /** Further tenants share the label {@link #OTHERS}, because each series costs memory here and in Prometheus. */
   static final int MAX_TENANTS = 200;
-  /** No tenant has this name: a name has no space. */
+  /** Cannot clash with a tenant name, which has no spaces. */
   static final String OTHERS = "all others";
 
   private static final String SYSTEM = "";
   private static final double NANOS_PER_SECOND = 1e9;
-  /** Seconds: from a read out of memory to the longest that a request may take. */
+  /** Histogram buckets in seconds, from an in-memory read to the request timeout. */
   private static final double[] BOUNDS = {0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5,
       10};
 
@@ -25,18 +25,17 @@ final class RequestMetrics {
   private final Counter byTenant;
   private final Set<String> tenants = ConcurrentHashMap.newKeySet();
 
-  /** Counts in {@code registry}. */
   RequestMetrics(PrometheusRegistry registry) {
     this.durations = Histogram.builder().name("spike_request_duration_seconds")
-        .help("Time from a request to its answer.")
+        .help("Request latency in seconds.")
         .labelNames("operation", "outcome").classicOnly().classicUpperBounds(BOUNDS).withoutExemplars()
         .register(registry);
     this.byTenant = Counter.builder().name("spike_tenant_requests")
-        .help("Answers about the secrets of a tenant, and of its cipher.")
+        .help("Secret and cipher requests per tenant.")
         .labelNames("tenant", "outcome").withoutExemplars().register(registry);
   }
 
-  /** Counts one answer. */
+  /** Counts one response. */
   void answered(AuditLine line) {
     String outcome = outcome(line.status());
     durations.labelValues(line.action(), outcome).observe(line.took().toNanos() / NANOS_PER_SECOND);
@@ -45,7 +44,10 @@ final class RequestMetrics {
     }
   }
 
-  /** A tenant is named from its first success on: whoever asks for what is not there must not be able to use the names up. */
+  /**
+   * A tenant gets its own label only after a successful request, so that requests for unknown tenants cannot use up the
+   * labels.
+   */
   private String label(String tenant, int status) {
     if (tenants.contains(tenant)) {
       return tenant;

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node lives on and may run out of: disk, the database's patience, its own identity. Thread-safe. */
+/** Metrics for resources that can run out: disk space, database capacity and the node's SVID lifetime. Thread-safe. */
 final class ResourceMetrics implements MultiCollector {
 
   private static final Logger LOG = LoggerFactory.getLogger(ResourceMetrics.class);
@@ -24,7 +24,7 @@ final class ResourceMetrics implements MultiCollector {
   private final SvidSource identity;
   private final Path directory;
 
-  /** Of the node with its files in {@code directory}. */
+  /** {@code directory} is the node's data directory. */
   ResourceMetrics(LogStore store, SvidSource identity, Path directory) {
     this.store = store;
     this.identity = identity;
@@ -35,14 +35,15 @@ final class ResourceMetrics implements MultiCollector {
   public MetricSnapshots collect() {
     List<MetricSnapshot> all = new ArrayList<>();
     all.add(StateMetrics.gauge("spike_svid_expiry_seconds",
-        "When this node's identity ends, seconds since 1970; it is renewed at half its life.",
+        "Expiry time of this node's SVID, in Unix seconds. The SVID is renewed at half its lifetime.",
         TimeUnit.MILLISECONDS.toSeconds(identity.current().chain().getFirst().getNotAfter().getTime())));
     disk(all);
     store.load().ifPresent(load -> {
-      all.add(StateMetrics.gauge("spike_store_bytes", "Files of the store, without the Raft log and its snapshots.",
-          load.bytes()));
+      all.add(
+          StateMetrics.gauge("spike_store_bytes", "Size of the store on disk, excluding the Raft log and snapshots.",
+              load.bytes()));
       all.add(StateMetrics.gauge("spike_store_writes_slowed",
-          "1 while RocksDB holds up writes, since it cannot merge files as quickly as they come.",
+          "1 while RocksDB is throttling writes because compaction cannot keep up.",
           load.slowed() ? 1 : 0));
     });
     return new MetricSnapshots(all);
@@ -51,12 +52,13 @@ final class ResourceMetrics implements MultiCollector {
   private void disk(List<MetricSnapshot> all) {
     try {
       FileStore disk = Files.getFileStore(directory);
-      all.add(StateMetrics.gauge("spike_disk_size_bytes", "The file system that holds the data directory.",
+      all.add(StateMetrics.gauge("spike_disk_size_bytes", "Size of the file system that contains the data directory.",
           disk.getTotalSpace()));
-      all.add(StateMetrics.gauge("spike_disk_free_bytes", "What this node may still write there.",
+      all.add(StateMetrics.gauge("spike_disk_free_bytes",
+          "Space available to this node on the file system that contains the data directory.",
           disk.getUsableSpace()));
     } catch (IOException e) {
-      LOG.debug("the disk was not measured", e);
+      LOG.debug("cannot measure disk usage", e);
     }
   }
 }

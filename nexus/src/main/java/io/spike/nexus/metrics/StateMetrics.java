@@ -30,14 +30,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** How a node stands: what it serves, how far it has come, and what it knows of the Keepers; from memory alone. Thread-safe. */
+/** Metrics for the node's serving state, progress and Keepers, read from memory. Thread-safe. */
 final class StateMetrics implements MultiCollector {
 
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final NodeState node;
 
-  /** Of this node. */
   StateMetrics(NodeState node) {
     this.node = node;
   }
@@ -45,54 +44,57 @@ final class StateMetrics implements MultiCollector {
   @Override
   public MetricSnapshots collect() {
     List<MetricSnapshot> all = new ArrayList<>();
-    all.add(InfoSnapshot.builder().name("spike_build").help("The software.")
+    all.add(InfoSnapshot.builder().name("spike_build").help("Build information.")
         .dataPoint(InfoDataPointSnapshot.builder().labels(Labels.of("version", node.version())).build()).build());
-    all.add(gauge("spike_serving", "Whether reads and writes can be had from this node.", node.serves() ? 1 : 0));
-    all.add(StateSetSnapshot.builder().name("spike_seal_state").help("Whether this node can read.")
+    all.add(gauge("spike_serving", "1 if this node can serve reads and writes.", node.serves() ? 1 : 0));
+    all.add(StateSetSnapshot.builder().name("spike_seal_state").help("Seal state of this node.")
         .dataPoint(oneOf(SealState.values(), SealState::wire, node.seal(), Labels.EMPTY)).build());
-    all.add(StateSetSnapshot.builder().name("spike_raft_role").help("This node's part in the cluster.")
+    all.add(StateSetSnapshot.builder().name("spike_raft_role").help("Raft role of this node.")
         .dataPoint(oneOf(NodeRole.values(), NodeRole::wire, node.role(), Labels.EMPTY)).build());
     node.raft().ifPresent(raft -> {
       raft(raft, all);
       measured(RaftNode.meters(raft.self()), all);
     });
     GaugeSnapshot.Builder clocks = GaugeSnapshot.builder().name("spike_clock_offset_seconds")
-        .help("How far a voter's clock is ahead of the middle one; the leader knows.");
+        .help("Offset of each voter's clock from the median; positive if it is ahead. Reported by the leader.");
     node.clocks().forEach((name, offset) -> clocks.dataPoint(GaugeDataPointSnapshot.builder()
         .labels(Labels.of("node", name)).value(offset.toNanos() / NANOS_PER_SECOND).build()));
     all.add(clocks.build());
     log(node.state(), all);
     all.add(gauge("spike_entries_left_out",
-        "Entries that do not open, so that this node does without them: 1000 at most, 0 while sealed.",
-        node.leftOut()));
+        "Entries that this node skips because it cannot decrypt them. Capped at 1000; 0 while sealed.",
+        node.skipped()));
     Journal.Backlog unrecorded = node.unrecorded();
-    all.add(gauge("spike_journal_bytes", "Records of answers on this node's disk that are not in the log yet.",
+    all.add(gauge("spike_journal_bytes",
+        "Size of the access records in this node's journal that are not yet committed to the log.",
         unrecorded.bytes()));
-    all.add(gauge("spike_journal_lag_seconds", "Age of the oldest of them, 0 for none.",
+    all.add(gauge("spike_journal_lag_seconds",
+        "Age of the oldest access record not yet committed to the log; 0 if there is none.",
         unrecorded.age().toNanos() / NANOS_PER_SECOND));
     all.add(counter("spike_audit_stream_dropped",
-        "Requests that the audit stream leaves out, since it was not read quickly enough.", node.untold()));
+        "Requests dropped from the audit stream because its consumer was too slow.", node.untold()));
     keepers(node.keepers(), all);
     return new MetricSnapshots(all);
   }
 
   private static void raft(RaftStatus raft, List<MetricSnapshot> all) {
     all.add(gauge("spike_raft_term", "Raft term of this node.", raft.term()));
-    all.add(gauge("spike_raft_committed_index", "Raft index that this node knows to be committed.", raft.committed()));
-    all.add(gauge("spike_raft_applied_index", "Raft index up to which this node's store stands.", raft.applied()));
+    all.add(gauge("spike_raft_committed_index", "Highest Raft index that this node knows to be committed.",
+        raft.committed()));
+    all.add(gauge("spike_raft_applied_index", "Highest Raft index applied to this node's store.", raft.applied()));
   }
 
   private static void measured(RaftMeters raft, List<MetricSnapshot> all) {
-    all.add(counter("spike_raft_elections", "How often this node stood for election.", raft.elections()));
-    all.add(counter("spike_raft_snapshots_installed", "Snapshots of other nodes that this one was given.",
+    all.add(counter("spike_raft_elections", "Elections started by this node.", raft.elections()));
+    all.add(counter("spike_raft_snapshots_installed", "Snapshots that this node installed from other nodes.",
         raft.installs()));
     all.add(SummarySnapshot.builder().name("spike_raft_sync_seconds")
-        .help("Forcing the Raft log to disk: the latest thousand.")
+        .help("Raft log fsync latency over the last 1000 syncs.")
         .dataPoint(SummaryDataPointSnapshot.builder().count(raft.syncs())
             .quantiles(Quantiles.of(new Quantile(0.5, raft.medianSync()), new Quantile(0.99, raft.slowSync()))).build())
         .build());
     GaugeSnapshot.Builder followers = GaugeSnapshot.builder().name("spike_raft_follower_index")
-        .help("Raft index up to which a follower is known to hold the log; the leader knows.");
+        .help("Highest Raft index known to be replicated to each follower. Reported by the leader.");
     raft.followers().forEach((name, index) -> followers
         .dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of("follower", name)).value(index).build()));
     all.add(followers.build());
@@ -102,16 +104,17 @@ final class StateMetrics implements MultiCollector {
     if (state.cluster() == null) {
       return;
     }
-    all.add(gauge("spike_log_sequence", "Sequence of the last log entry in this node's store.", state.sequence()));
-    all.add(gauge("spike_log_time_seconds", "Log time of that entry, seconds since 1970.",
+    all.add(
+        gauge("spike_log_sequence", "Sequence number of the last log entry in this node's store.", state.sequence()));
+    all.add(gauge("spike_log_time_seconds", "Log time of the last log entry in this node's store, in Unix seconds.",
         state.logTime() / NANOS_PER_SECOND));
   }
 
   private static void keepers(List<KeeperReport> keepers, List<MetricSnapshot> all) {
     StateSetSnapshot.Builder states = StateSetSnapshot.builder().name("spike_keeper_state")
-        .help("A Keeper's shard when this node last asked; the leader asks.");
+        .help("State of each Keeper's shard at the last check. The leader checks the Keepers.");
     CounterSnapshot.Builder wrong = CounterSnapshot.builder().name("spike_keeper_wrong_shards")
-        .help("Wrong shards that a Keeper returned since this node began to look after the Keepers.");
+        .help("Invalid shards returned by each Keeper since this node started monitoring the Keepers.");
     for (KeeperReport keeper : keepers) {
       Labels labels = Labels.of("keeper", Integer.toString(keeper.index()), "address", keeper.address().toString());
       states.dataPoint(oneOf(KeeperState.values(), KeeperState::wire, keeper.state(), labels));
@@ -121,7 +124,6 @@ final class StateMetrics implements MultiCollector {
     all.add(wrong.build());
   }
 
-  /** One number. */
   static GaugeSnapshot gauge(String name, String help, double value) {
     return GaugeSnapshot.builder().name(name).help(help)
         .dataPoint(GaugeDataPointSnapshot.builder().value(value).build()).build();

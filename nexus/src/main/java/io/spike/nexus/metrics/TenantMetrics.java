@@ -21,8 +21,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
- * What tenants use of their storage, and what they may: those that are nearest to a limit, so that an alert comes before a tenant is
- * full however many there are. Thread-safe.
+ * Storage usage and limits of the tenants nearest to a limit, so that an alert precedes a full tenant however many
+ * there are. Thread-safe.
  */
 final class TenantMetrics implements MultiCollector {
 
@@ -32,12 +32,11 @@ final class TenantMetrics implements MultiCollector {
   private final IntFunction<Use> uses;
   private final IntFunction<Optional<String>> names;
 
-  /** Of the tenants of this store. */
   TenantMetrics(EventStore store) {
     this(() -> store.state().tenants().values(), store.log()::use, store::tenantName);
   }
 
-  /** Of these tenants, by their numbers. */
+  /** The lookups take a tenant's number. */
   TenantMetrics(Supplier<Collection<Tenant>> tenants, IntFunction<Use> uses, IntFunction<Optional<String>> names) {
     this.tenants = tenants;
     this.uses = uses;
@@ -46,7 +45,7 @@ final class TenantMetrics implements MultiCollector {
 
   private record Filled(String name, Tenant tenant, Use use) {
 
-    /** How much it has of the limit that it will reach first; 0 without limits. */
+    /** The used fraction of the tenant's nearest limit; 0 without limits. */
     double share() {
       return DoubleStream.of(of(use.bytes(), TenantSetting.MAX_BYTES), of(use.secrets(), TenantSetting.MAX_SECRETS),
           of(use.versions(), TenantSetting.MAX_VERSIONS), of(use.policies(), TenantSetting.MAX_POLICIES)).max()
@@ -64,17 +63,19 @@ final class TenantMetrics implements MultiCollector {
     List<Filled> fullest = fullest();
     return new MetricSnapshots(
         gauge("spike_tenant_limit_used_ratio",
-            "How much a tenant has of its limit of bytes, secrets, versions or policies"
-                + " that it will reach first; 1 when it is full, 0 without limits.",
+            "Highest ratio of usage to limit among a tenant's byte, secret, version and policy limits; 1 "
+                + "at the limit, 0 without limits.",
             fullest, Filled::share),
-        gauge("spike_tenant_bytes", "Bytes of a tenant's versions, encrypted.", fullest,
+        gauge("spike_tenant_bytes", "Encrypted size of a tenant's secret versions.", fullest,
             filled -> filled.use.bytes()),
-        gauge("spike_tenant_limit_bytes", "The most that a tenant may have of them.", limited(fullest,
+        gauge("spike_tenant_limit_bytes", "Limit on the encrypted size of a tenant's secret versions.", limited(fullest,
             TenantSetting.MAX_BYTES), filled -> filled.tenant.settings().get(TenantSetting.MAX_BYTES)),
-        gauge("spike_tenant_secrets", "Secrets of a tenant that have a value.", fullest,
+        gauge("spike_tenant_secrets", "Number of a tenant's secrets that have a value.", fullest,
             filled -> filled.use.secrets()),
-        gauge("spike_tenant_limit_secrets", "The most that a tenant may have of them.", limited(fullest,
-            TenantSetting.MAX_SECRETS), filled -> filled.tenant.settings().get(TenantSetting.MAX_SECRETS)));
+        gauge("spike_tenant_limit_secrets", "Limit on the encrypted size of a tenant's secret versions.",
+            limited(fullest,
+                TenantSetting.MAX_SECRETS),
+            filled -> filled.tenant.settings().get(TenantSetting.MAX_SECRETS)));
   }
 
   private List<Filled> fullest() {
@@ -84,7 +85,7 @@ final class TenantMetrics implements MultiCollector {
           .flatMap(this::filled).sorted(Comparator.comparingDouble(Filled::share).reversed())
           .limit(RequestMetrics.MAX_TENANTS).toList();
     } catch (SealedException | IllegalStateException _) {
-      // It knows no names while it is sealed, and nothing while its store is replaced: all other numbers are told all the same.
+      // No names are available while sealed or while the store is replaced; still report the other metrics.
       return List.of();
     }
   }

@@ -9,8 +9,8 @@ import java.util.List;
 /** What an export does not contain, and what to do about it. */
 final class ExportOmissions {
 
-  static final Loss HELD_KEY = new Loss("tenant-held key", "the new cluster's root key alone protects the tenant until"
-      + " its pilot runs 'spike tenant hold-key' there");
+  static final Loss HELD_KEY = new Loss("tenant-held key",
+      "only the new cluster's root key protects the tenant until its pilot runs 'spike tenant hold-key' there");
 
   private ExportOmissions() {}
 
@@ -37,9 +37,11 @@ final class ExportOmissions {
       losses.add(new Loss("break-glass grant", "it applies to this cluster only"));
     }
     losses
-        .add(new Loss("cipher keys", "decrypt what 'spike cipher encrypt' produced before you erase the tenant here"));
+        .add(new Loss("cipher keys",
+            "decrypt data encrypted with 'spike cipher encrypt' before you erase the tenant from this cluster"));
     losses.add(new Loss("tokens", "clients must log in to the new cluster"));
-    losses.add(new Loss("system policies", "apply those that cover the tenant's paths in the new cluster"));
+    losses
+        .add(new Loss("system policies", "apply the system policies that cover the tenant's paths in the new cluster"));
     return losses;
   }
 }

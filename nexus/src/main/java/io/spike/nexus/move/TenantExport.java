@@ -45,16 +45,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Gives out a tenant as of one moment, part by part, each encrypted for another cluster: nothing of it is in the clear outside of this
- * node's memory, and little of it at once. Thread-safe.
+ * Exports a tenant as of one point in time, in chunks encrypted for another cluster. Plaintext exists only in this
+ * node's memory, a little at a time. Thread-safe.
  */
 public final class TenantExport {
 
-  /** A part that has so many is full: one more value, of 1 MiB at most, still fits into a request. */
+  /** A chunk is full at this size: one more value of up to 1 MiB still fits in a request. */
   private static final int FULL = 384 * 1024;
-  /** Each is written by itself where it is taken, within the time of one request. */
+  /** The importer writes each version separately, within one request's timeout. */
   private static final int MAX_VERSIONS = 100;
-  /** Of the log, looked at for a page of the history. */
+  /** Log entries scanned per history page. */
   private static final int MAX_ENTRIES = 20_000;
 
   private final EventStore store;
@@ -62,7 +62,7 @@ public final class TenantExport {
   private final Prover prover;
   private final Function<AuditHistory, byte[]> written;
 
-  /** @param written a page of a history in the form in which people keep it */
+  /** @param written serializes a history page to its file format */
   public TenantExport(EventStore store, Reader reader, Function<AuditHistory, byte[]> written) {
     this.store = store;
     this.reader = reader;
@@ -71,39 +71,39 @@ public final class TenantExport {
   }
 
   /**
-   * A part.
+   * One chunk.
    *
-   * @param encrypted for the taker alone
-   * @param next what the next part begins after; empty where this is the last
-   * @param secrets that begin in it
-   * @param versions in it
-   * @param notCarried what the file does not contain; in the last part
+   * @param encrypted readable only by the destination cluster
+   * @param next the cursor for the next chunk; empty for the last
+   * @param secrets the number of secrets that begin in it
+   * @param versions the number of versions in it
+   * @param notCarried what the file does not contain; set in the last chunk
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Part(byte[] encrypted, String next, long secrets, long versions,
       List<TenantImport.Loss> notCarried) {
 
-    /** A part that lists nothing. */
+    /** A chunk that lists no omissions. */
     public Part(byte[] encrypted, String next, long secrets, long versions) {
       this(encrypted, next, secrets, versions, List.of());
     }
   }
 
-  /** What others encrypt a tenant for that is to come here. */
+  /** This cluster's public key for tenant imports. */
   public Result<ImportKey> importKey() {
     return new Result<>(store.tenantParts().importKey(), store.state().position());
   }
 
   /**
-   * Gives out a part.
+   * Exports one chunk.
    *
-   * @param after the {@code next} of the part before; empty for the first
+   * @param after {@code next} of the previous chunk; empty for the first
    */
   public Result<Part> part(Call call, String tenant, ImportKey taker, String after) throws Exception {
     Place place = after.isEmpty() ? first(call) : Place.parse(after);
     reader.await(new Position(store.state().position().clusterEpoch(), place.sequence), call.deadline());
     LogState view = store.state();
-    call.rights().on(view);
+    call.permissions().on(view);
     int number = store.tenant(tenant).orElseThrow(Tenants::unknown);
     Tenant record = Optional.ofNullable(view.tenants().get(number)).orElseThrow(Tenants::unknown);
     TenantClosedException.requireKeys(record.state());
@@ -111,8 +111,8 @@ public final class TenantExport {
     GrowingPart growing = new GrowingPart(origin, number, place);
     Optional<Place> next = growing.fill();
     TenantDescription description = place.number == 0 ? store.describe(record) : TenantDescription.NONE;
-    byte[] terms = place.number == 0 ? terms(number, MetadataFields.ALL) : new byte[0];
-    try (TenantPart part = new TenantPart(origin, place.number, next.isEmpty(), description, terms, growing.secrets,
+    byte[] metadata = place.number == 0 ? metadata(number, MetadataFields.ALL) : new byte[0];
+    try (TenantPart part = new TenantPart(origin, place.number, next.isEmpty(), description, metadata, growing.secrets,
         growing.policies, next.isEmpty() ? carried(record) : TenantSettings.NONE,
         next.isEmpty() ? PartLimits.limited(store.scopes().of(number)) : Collections.emptySortedMap(),
         growing.history, next.isEmpty() ? controls(record) : MovedControls.NONE)) {
@@ -127,7 +127,7 @@ public final class TenantExport {
     return new Place(Crypto.random(Origin.FILE), 0, store.state().sequence(), Stage.SECRETS, 0, "");
   }
 
-  private byte[] terms(int tenant, String name) {
+  private byte[] metadata(int tenant, String name) {
     return store.notes().find(tenant, name).map(StoredMetadata.Note::text).orElse(new byte[0]);
   }
 
@@ -144,18 +144,18 @@ public final class TenantExport {
     return new TenantSettings(carried);
   }
 
-  /** Secrets first, so that no policy allows what is not there yet; then what the log has of all that. */
+  /** Secrets come first, so that no policy grants access to something not yet imported; the history comes last. */
   private enum Stage {
     SECRETS, POLICIES, HISTORY
   }
 
   /**
-   * Where a part begins: callers hand it from one answer to the next request, whichever node takes that.
+   * The export cursor, which callers pass from each response to the next request on any node.
    *
-   * @param number of the part
-   * @param sequence of the entry that all parts are as of
-   * @param version up to which that secret was given out, 0 for none of it; of the history up to which entry
-   * @param name the SPIKE path or the policy that was reached; empty for none
+   * @param number the chunk number
+   * @param sequence the entry as of which all chunks are taken
+   * @param version the last exported version of that secret, 0 for none; for the history, the last exported entry
+   * @param name the SPIKE path or policy reached; empty for none
    */
   private record Place(byte[] file, long number, long sequence, Stage stage, long version, String name) {
 
@@ -167,13 +167,13 @@ public final class TenantExport {
     static Place parse(String text) throws Failure {
       Matcher parts = TEXT.matcher(text);
       if (!parts.matches()) {
-        throw Failure.badRequest("after must be the 'next' of an answer");
+        throw Failure.badRequest("after must be the 'next' value from a previous response");
       }
       Place place = new Place(HexFormat.of().parseHex(parts.group(1)), Long.parseLong(parts.group(2)),
           Long.parseLong(parts.group(3)), Stage.valueOf(parts.group(4)), Long.parseLong(parts.group(5)),
           parts.group(6));
       if (place.stage == Stage.HISTORY && place.version >= place.sequence) {
-        throw Failure.badRequest("after must be the 'next' of an answer");
+        throw Failure.badRequest("after must be the 'next' value from a previous response");
       }
       return place;
     }
@@ -184,7 +184,7 @@ public final class TenantExport {
     }
   }
 
-  /** One part, on one thread. */
+  /** Builds one chunk; not thread-safe. */
   private final class GrowingPart {
 
     private final Origin origin;
@@ -207,7 +207,7 @@ public final class TenantExport {
       this.past = store.asOf(place.sequence);
     }
 
-    /** Where the next part begins; empty where nothing is left. */
+    /** Fills the chunk and returns the next cursor; empty if nothing is left. */
     Optional<Place> fill() {
       if (place.stage == Stage.HISTORY) {
         AuditHistory page = prover.history(tenant, origin.checkpoint(), place.sequence, place.version + 1,
@@ -240,7 +240,7 @@ public final class TenantExport {
       return at(Stage.HISTORY, 0, "");
     }
 
-    /** The secret that comes next: the same one again where it has versions left. */
+    /** The next secret, or the same one if it has versions left. */
     private Optional<String> behind(String last, long version) {
       return past.firstPath(root, last.isEmpty() ? root : version > 0 ? last : last + "\0");
     }
@@ -253,14 +253,14 @@ public final class TenantExport {
       return bytes >= FULL || versions >= MAX_VERSIONS;
     }
 
-    /** Adds the versions behind {@code from}, one at least; up to which it came where there are more, else 0. */
+    /** Adds at least one version after {@code from}. Returns the last one added if more remain, otherwise 0. */
     private long secret(String full, long from) {
       String path = TenantPath.parse(full).path();
       Secret secret = past.secret(tenant, path).orElseThrow();
-      byte[] terms = from == 0 ? terms(tenant, MetadataFields.name(path)) : new byte[0];
-      bytes += full.length() + terms.length;
+      byte[] metadata = from == 0 ? metadata(tenant, MetadataFields.name(path)) : new byte[0];
+      bytes += full.length() + metadata.length;
       List<MovedSecret.Version> moved = new ArrayList<>();
-      secrets.add(new MovedSecret(path, secret.created(), secret.maxVersions(), terms, moved));
+      secrets.add(new MovedSecret(path, secret.created(), secret.maxVersions(), metadata, moved));
       begun += from == 0 ? 1 : 0;
       for (Secret.Version version : secret.versions()) {
         if (version.number() > from) {

@@ -60,8 +60,8 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * Takes over a tenant of another cluster, part by part. What is here already stays as it is, so that any part can come again, and what broke
- * off is gone on with from the beginning. Thread-safe.
+ * Imports a tenant from another cluster, chunk by chunk. Existing data is never changed, so any chunk can be repeated,
+ * and an interrupted import is resumed by starting over. Thread-safe.
  */
 public final class TenantImport {
 
@@ -88,39 +88,40 @@ public final class TenantImport {
     this.isValues = isValues;
   }
 
-  /** Something that is not here as it is there, and why. */
+  /** Something that was not imported unchanged, and why. */
   public record Loss(String what, String why) {}
 
   /**
-   * What became of a part.
+   * The result of importing a chunk.
    *
-   * @param number of the part, from 0
-   * @param last whether no other follows
-   * @param history a page of the tenant's history there, empty for none; not copied
+   * @param number the chunk number, from 0
+   * @param last whether it is the last chunk
+   * @param history a page of the tenant's history in the source cluster, empty for none; not copied
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Taken(Origin origin, long number, boolean last, Count versions, Count policies, List<Loss> losses,
       byte[] history) {}
 
-  /** How many are new here, and how many were here before. */
+  /** How many items were imported, and how many already existed. */
   public record Count(long carried, long there) {}
 
   /**
-   * Takes a part.
+   * Imports one chunk.
    *
    * @param logKey the key that must have signed it; empty for any
-   * @param dryRun whether to change nothing, and say what would be done
+   * @param dryRun whether to report what would be done without changing anything
    */
   public Result<Taken> take(Call call, byte[] encrypted, String logKey, boolean dryRun) throws Exception {
     try (TenantPart part = open(encrypted)) {
       if (!logKey.isEmpty() && !logKey.equals(part.origin().logKey())) {
-        throw Failure.of(ErrorCode.ENTITY_EXISTS, "the part is signed by " + part.origin().logKey());
+        throw Failure.of(ErrorCode.ENTITY_EXISTS,
+            "the export chunk is signed by a different log key than expected: " + part.origin().logKey());
       }
       reader.confirm(call.deadline());
       String name = part.origin().tenant();
-      if (!call.rights().allow(Operation.SECRET_IMPORT, TenantRestore.example("tenants/" + name + "/"),
+      if (!call.permissions().allow(Operation.SECRET_IMPORT, TenantRestore.example("tenants/" + name + "/"),
           store.state())) {
-        call.rights().deny("the tenant is closed to operators, and there is no grant");
+        call.permissions().deny("the tenant is closed to operators, and there is no grant");
       }
       Taking taking = new Taking(call, part, dryRun);
       taking.run();
@@ -134,11 +135,11 @@ public final class TenantImport {
       TenantPart part = store.tenantParts().decrypt(encrypted);
       if (!TenantPath.NAME.matcher(part.origin().tenant()).matches()) {
         part.close();
-        throw Failure.badRequest("the part is of a tenant with no possible name");
+        throw Failure.badRequest("the export chunk has an invalid tenant name");
       }
       return part;
     } catch (UnopenableException e) {
-      throw Failure.badRequest("the part is damaged, or encrypted for another cluster: " + e.getMessage());
+      throw Failure.badRequest("the export chunk is corrupt or was encrypted for another cluster: " + e.getMessage());
     }
   }
 
@@ -156,7 +157,7 @@ public final class TenantImport {
     }
   }
 
-  /** One part, on one thread. */
+  /** Imports one chunk; not thread-safe. */
   private final class Taking {
 
     private final Call call;
@@ -191,7 +192,7 @@ public final class TenantImport {
       if (record != null) {
         TenantClosedException.requireKeys(record.state());
       }
-      terms(known, MetadataFields.ALL, part.terms(), "what holds for all secrets");
+      metadata(known, MetadataFields.ALL, part.metadata(), "tenant-wide secret settings");
       for (MovedSecret secret : part.secrets()) {
         secret(known, secret);
       }
@@ -212,10 +213,10 @@ public final class TenantImport {
     private void secret(Optional<Integer> tenant, MovedSecret secret) throws Exception {
       String full = root + secret.path();
       if (secret.path().isEmpty() || SecretPaths.fault(full) != null) {
-        losses.add(new Loss("a secret", "its path is none that a secret can have"));
+        losses.add(new Loss("a secret", "its path is invalid"));
         return;
       }
-      terms(tenant, MetadataFields.name(secret.path()), secret.terms(), "labels and lifetimes of " + full);
+      metadata(tenant, MetadataFields.name(secret.path()), secret.metadata(), "metadata of " + full);
       for (MovedSecret.Version version : secret.versions()) {
         try {
           versionCount.add(version(tenant, secret, full, version));
@@ -224,7 +225,7 @@ public final class TenantImport {
             throw e;
           }
           // Later ones would be refused for the same reason, or leave a gap that this one could never fill.
-          losses.add(new Loss("secret " + full + " from version " + version.number() + " on",
+          losses.add(new Loss("secret " + full + ", version " + version.number() + " and later",
               String.valueOf(e.getMessage())));
           return;
         }
@@ -235,7 +236,7 @@ public final class TenantImport {
         throws Exception {
       byte[] json = version.value().orElse(NO_VALUES);
       if (json.length > Limits.MAX_VALUE_BYTES || !isValues.test(json)) {
-        throw Failure.badRequest("its values are none that a secret can have");
+        throw Failure.badRequest("its values are invalid");
       }
       Origin origin = part.origin();
       ImportedVersion wanted = new ImportedVersion(TenantPath.parse(full), version.number(), json,
@@ -252,7 +253,8 @@ public final class TenantImport {
         return taken.value();
       } catch (RefusedException e) {
         if (e.refusal() instanceof Refusal.VersionConflict(long highest)) {
-          throw Failure.of(ErrorCode.ENTITY_EXISTS, "version " + highest + " was written here meanwhile");
+          throw Failure.of(ErrorCode.ENTITY_EXISTS,
+              "version " + highest + " was written in this cluster during the import");
         }
         throw e;
       }
@@ -262,26 +264,26 @@ public final class TenantImport {
       return call.requestId() + "/" + what;
     }
 
-    /** What is said here stays. */
-    private void terms(Optional<Integer> tenant, String name, byte[] terms, String what) throws Exception {
-      if (terms.length == 0 || tenant.isEmpty() || dryRun) {
+    /** Existing metadata is kept. */
+    private void metadata(Optional<Integer> tenant, String name, byte[] metadata, String what) throws Exception {
+      if (metadata.length == 0 || tenant.isEmpty() || dryRun) {
         return;
       }
       if (store.notes().sequence(tenant.get(), name) == 0) {
         try {
           reached = writer.write(call, step("terms/" + name), tenant.get(),
-              List.of(Mutation.of(name, new MetadataCommand.WriteNote(0), terms))).position();
+              List.of(Mutation.of(name, new MetadataCommand.WriteNote(0), metadata))).position();
           return;
         } catch (RefusedException e) {
           if (!(e.refusal() instanceof Refusal.VersionConflict)) {
             throw e;
           }
         }
-      } else if (Arrays.equals(terms,
+      } else if (Arrays.equals(metadata,
           store.notes().text(store.notes().sequence(tenant.get(), name)))) {
         return;
       }
-      losses.add(new Loss(what, "something else is said here"));
+      losses.add(new Loss(what, "this cluster already has different settings, which are kept"));
     }
 
     private void policy(Optional<Integer> tenant, MovedPolicy policy) throws Exception {
@@ -295,7 +297,7 @@ public final class TenantImport {
         policyCount.add(false);
       } else if (here.isPresent() || fault != null) {
         losses.add(new Loss("policy " + policy.name(),
-            fault != null ? fault : "another policy of this name is in force here"));
+            fault != null ? fault : "a different policy with this name already exists in this cluster"));
       } else {
         if (!dryRun) {
           reached = policies.give(call, part.origin().tenant(), draft, OptionalLong.of(0));
@@ -338,12 +340,13 @@ public final class TenantImport {
         return;
       }
       if (here.last() != 0) {
-        losses.add(conflict("audit retention in days (answers/denials)", here.answers() + "/" + here.denials(),
+        losses.add(conflict("audit retention in days (access records/denials)", here.answers() + "/" + here.denials(),
             wanted.answerDays() + "/" + wanted.denialDays()));
       } else if (wouldExpireRecords(record, wanted)) {
         losses.add(
-            new Loss("audit retention", "it would remove older audit records that the tenant has here; to do that, run"
-                + " 'spike audit retention'"));
+            new Loss("audit retention",
+                "it would remove older audit records of the tenant in this cluster; to apply it, run 'spike "
+                    + "audit retention'"));
       } else if (!dryRun) {
         reached = writer.write(call, step("retention"), tenant, List.of(Mutation.of(part.origin().tenant(),
             new AuditEvent.RetentionChanged(wanted.answerDays(), wanted.denialDays())))).position();
@@ -357,10 +360,10 @@ public final class TenantImport {
     }
 
     private static Loss conflict(String what, Object here, Object exported) {
-      return new Loss(what, "the file has " + exported + ", but " + here + " is set here and stays");
+      return new Loss(what, "the file has " + exported + ", but the existing value " + here + " is kept");
     }
 
-    /** What was set here stays. */
+    /** Existing settings are kept. */
     private void settings(int tenant) throws Exception {
       Tenant record = store.state().tenants().get(tenant);
       TenantSettings missing = missing(record == null ? part.settings() : record.settings(), part.settings(), "");
@@ -370,7 +373,7 @@ public final class TenantImport {
       }
     }
 
-    /** The same of parts of the tenant. */
+    /** Likewise for the tenant's scopes. */
     private void scopes(Optional<Integer> tenant) throws Exception {
       if (part.scopes().isEmpty()) {
         return;
@@ -379,15 +382,15 @@ public final class TenantImport {
       for (Map.Entry<String, TenantSettings> scope : part.scopes().entrySet()) {
         String folder = scope.getKey();
         TenantSettings old = here.getOrDefault(folder, TenantSettings.NONE);
-        TenantSettings missing = missing(old, scope.getValue(), " of part " + folder);
+        TenantSettings missing = missing(old, scope.getValue(), " of scope " + folder);
         if (missing.values().isEmpty()) {
           continue;
         }
         String fault = ("/" + folder + "/").contains("//") || SecretPaths.fault(root + folder + "/-") != null
-            ? "it is no folder that secrets can be in"
+            ? "it is not a valid secret path prefix"
             : old.values().isEmpty() ? PartLimits.full(here.keySet(), "") : null;
         if (fault != null) {
-          losses.add(new Loss("limits of part " + folder, fault));
+          losses.add(new Loss("limits of scope " + folder, fault));
           continue;
         }
         here.put(folder, missing);

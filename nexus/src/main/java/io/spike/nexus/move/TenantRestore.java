@@ -39,15 +39,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Has secrets go back to what readers got of them at an earlier moment, by new entries: what the log has stays. Each secret goes by itself,
- * so what was broken off is gone on with by the same request. Thread-safe.
+ * Restores secrets to the state that readers saw at an earlier time by appending new entries; history is unchanged.
+ * Each secret is restored separately, so repeating the request resumes an interrupted restore. Thread-safe.
  */
 public final class TenantRestore {
 
-  /** One page looks at no more, so that none takes long, however few differ. */
+  /** Secrets scanned per page, so that a page stays quick even if few differ. */
   private static final int MAX_SCANNED = 20_000;
   private static final int MAX_CHANGES = 500;
-  /** Left of a call's time when no further secret is begun. */
+  /** No further secret is started once this little of the call's time is left. */
   private static final Duration REST = Duration.ofSeconds(4);
 
   private final EventStore store;
@@ -56,7 +56,6 @@ public final class TenantRestore {
   private final InstantSource clock;
   private final MetadataReader metadata;
 
-  /** Of this store. */
   public TenantRestore(EventStore store, Reader reader, Writer writer, MetadataReader metadata, InstantSource clock) {
     this.store = store;
     this.reader = reader;
@@ -66,12 +65,12 @@ public final class TenantRestore {
   }
 
   /**
-   * What is wanted.
+   * A restore request.
    *
-   * @param path of a secret, or, ending with a slash, what paths of secrets begin with; of one tenant, or outside of all
-   * @param to the moment
-   * @param seen what was changed behind it stays as it is; empty for now
-   * @param after the last path of the page before; empty for the first page
+   * @param path a secret's path, or a prefix ending with a slash; within one tenant or outside all
+   * @param to the point in time to restore
+   * @param seen secrets changed after this position are left alone; empty for now
+   * @param after the last path of the previous page; empty for the first page
    * @param dryRun whether to change nothing
    */
   public record Wanted(String path, AsOf to, Optional<Position> seen, String after, boolean dryRun) {
@@ -81,14 +80,14 @@ public final class TenantRestore {
     }
   }
 
-  /** Some of the secrets that differ, in order; {@code next} is what the next page begins after, empty where this is the last. */
+  /** A page of the secrets that differ, in order. {@code next} is the cursor for the next page; empty for the last. */
   public record Page(LogPosition to, LogPosition seen, List<Change> changes, String next) {}
 
-  /** Restores a page of secrets, or says what that would do. */
+  /** Restores a page of secrets, or previews the changes. */
   public Result<Page> restore(Call call, Wanted wanted) throws Exception {
     reader.confirm(call.deadline());
     LogState view = store.state();
-    call.rights().on(view);
+    call.permissions().on(view);
     int tenant = store.tenant(TenantPath.parse(example(wanted.path)).tenant()).orElseThrow(Tenants::unknown);
     Tenant record = view.tenants().get(tenant);
     if (record != null) {
@@ -100,7 +99,7 @@ public final class TenantRestore {
     List<Change> changes = new ArrayList<>();
     String last = wanted.after;
     int looked = 0;
-    // One at least, so that there is always a place to go on from.
+    // Process at least one, so that the cursor always advances.
     while (looked == 0 || changes.size() < MAX_CHANGES && looked < MAX_SCANNED
         && clock.instant().isBefore(call.deadline().minus(REST))) {
       Optional<String> next = next(view, wanted, last);
@@ -118,7 +117,7 @@ public final class TenantRestore {
         changes, last), store.state().position());
   }
 
-  /** The path of a secret that the caller must have the right to who restores {@code path}. */
+  /** A representative secret path for authorizing a restore of {@code path}. */
   public static String example(String path) {
     return path.endsWith("/") ? path + "-" : path;
   }
@@ -132,7 +131,7 @@ public final class TenantRestore {
         : Optional.empty();
   }
 
-  /** One request, on one thread. */
+  /** One restore request; not thread-safe. */
   private final class Restoring {
 
     private final Call call;
@@ -142,7 +141,7 @@ public final class TenantRestore {
     private final boolean dryRun;
     private final String reason;
     private final MetadataReader.Snapshot metadataThen;
-    /** Sequence of the last entry that this made. */
+    /** The sequence number of the last entry written. */
     private long written;
 
     Restoring(Call call, int tenant, Past then, AsOf to, Past seen, boolean dryRun) {
@@ -155,7 +154,7 @@ public final class TenantRestore {
       this.metadataThen = metadata.asOf(then, to);
     }
 
-    /** What becomes of the secret at a SPIKE path; empty where readers get what they got. */
+    /** The change to the secret at a SPIKE path; empty if readers already see the earlier state. */
     Optional<Change> secret(String full) throws Exception {
       String path = TenantPath.parse(full).path();
       SecretState state = metadata.latest().secret(tenant, path);
@@ -183,7 +182,7 @@ public final class TenantRestore {
       }
     }
 
-    /** All live versions, else readers would get the one before the current. */
+    /** Deletes all live versions; otherwise readers would get the previous one. */
     private Mutation delete(String path, Secret head) {
       List<Long> live = head.versions().stream().filter(Secret.Version::live).map(Secret.Version::number).toList();
       return Mutation.because(reason, path,
@@ -222,14 +221,14 @@ public final class TenantRestore {
     }
 
     private static Change conflict(String full, Optional<Secret.Version> now, Optional<Secret.Version> was) {
-      return new Change(full, number(now), number(was), Becomes.CONFLICT, 0, "somebody has changed it meanwhile");
+      return new Change(full, number(now), number(was), Becomes.CONFLICT, 0, "it was modified concurrently");
     }
 
     private static long number(Optional<Secret.Version> version) {
       return version.map(Secret.Version::number).orElse(0L);
     }
 
-    /** Looks for the entry that removed the value, among those behind the moment. */
+    /** Looks for the entry after the restore point that removed the value. */
     private String whyGone(Secret head, Secret.Version version) {
       for (long at = head.last(); at > then.sequence();) {
         var entry = store.log().requireEntry(at);
@@ -237,12 +236,12 @@ public final class TenantRestore {
         if (entry.event() instanceof SecretEvent.ValuesRemoved removed
             && (removed.versions().contains(version.number()) || removed.entries().contains(version.sequence()))) {
           return (removed instanceof SecretEvent.SecretPruned
-              ? "its values were removed 30 days after readers lost them, "
-              : "its values were destroyed, ") + Clocks.instant(header.logTime()).truncatedTo(ChronoUnit.SECONDS);
+              ? "its values were pruned 30 days after they became unreadable, at "
+              : "its values were destroyed at ") + Clocks.instant(header.logTime()).truncatedTo(ChronoUnit.SECONDS);
         }
         at = header.previous();
       }
-      return "its values are gone";
+      return "its values no longer exist";
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Tenants that go back to an earlier moment, or to another cluster. */
+/** Point-in-time restore, export and import of tenants. */
 @NullMarked
 package io.spike.nexus.move;
 

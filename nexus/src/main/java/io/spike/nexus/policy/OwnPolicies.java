@@ -11,27 +11,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which of a tenant's policies are a caller's: those that are about nothing outside of its scope. So a scope below a tenant can only
- * narrow what the tenant's pilot has.
+ * Determines which of a tenant's policies belong to a caller: those that match nothing outside its scope. A scope
+ * within a tenant can therefore only narrow what the tenant's pilot has.
  */
 final class OwnPolicies {
 
   private OwnPolicies() {}
 
-  /** Whether the caller, who is of the policy's tenant, may know and change it. */
+  /** Whether the caller, who belongs to the policy's tenant, may read and change it. */
   static boolean has(Call call, PolicyText text) {
     Optional<Scope> scope = call.principal().scope();
     return scope.isEmpty() || !scope.get().isPart() || reach(scope.get(), text) instanceof PatternReach.Inside;
   }
 
-  /** Those of {@code all} that are the caller's. */
+  /** The policies in {@code all} that belong to the caller. */
   static List<ActivePolicy> of(Call call, List<ActivePolicy> all) {
     return call.principal().scope().filter(Scope::isPart).isEmpty()
         ? all
         : all.stream().filter(policy -> has(call, policy.text())).toList();
   }
 
-  /** Throws where a new policy could be about a path outside of the caller's scope. */
+  /** Throws if a new policy could match a path outside the caller's scope. */
   static void requireInside(Call call, PolicyText text) throws Failure {
     Optional<Scope> confined = call.principal().scope();
     if (confined.isEmpty()) {
@@ -43,9 +43,9 @@ final class OwnPolicies {
       }
       case PatternReach.Outside(String path) -> throw Failure.badRequest("pathPattern can match "
           + (text.form() == PatternForm.FULL ? "" : "tenants/" + scope.tenant() + "/") + printable(path)
-          + ", which is outside of " + scope.path());
+          + ", which is outside " + scope.path());
       case PatternReach.Unclear(String why) -> throw Failure.badRequest("pathPattern " + why
-          + ", so it may match what is outside of " + scope.path() + ": begin it with ^" + scope.root());
+          + ", so it may match paths outside " + scope.path() + "; start it with ^" + scope.root());
     }
   }
 

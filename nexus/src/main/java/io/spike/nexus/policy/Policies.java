@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Writes, reads, lists and ends policies. A policy belongs to its writer's scope: a scoped pilot's to its tenant, and it sees those
- * alone, or what {@link OwnPolicies} leaves of them; everybody else's to the system tenant. Thread-safe.
+ * Writes, reads, lists and deletes policies. A scoped pilot's policies belong to its tenant, and it sees only those,
+ * filtered by {@link OwnPolicies}. All other policies belong to the system tenant. Thread-safe.
  */
 public final class Policies {
 
@@ -38,7 +38,6 @@ public final class Policies {
   private final Reader reader;
   private final Writer writer;
 
-  /** Of this store. */
   public Policies(EventStore store, Tenants tenants, Reader reader, Writer writer) {
     this.store = store;
     this.tenants = tenants;
@@ -46,7 +45,7 @@ public final class Policies {
     this.writer = writer;
   }
 
-  /** Name of the tenant whose policies are the caller's. */
+  /** The name of the tenant that owns the caller's policies. */
   static String tenantOf(Call call) {
     return call.principal().scope().map(Scope::tenant).orElse(SYSTEM);
   }
@@ -63,14 +62,14 @@ public final class Policies {
     OwnPolicies.requireInside(call, text);
     return write(call, tenants.existingOrNew(call, tenant),
         Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
-        Failure.of(ErrorCode.ENTITY_EXISTS, "a policy that is not of your scope has this name"));
+        Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope"));
   }
 
   /**
-   * Gives a tenant a policy of its own, as part of what {@code call} may do with the whole tenant. Takes effect once for the call and the
-   * policy's name. Refused if the tenant is closed to operators.
+   * Writes a tenant's own policy as part of a {@code call} on the whole tenant. Idempotent per call and policy name.
+   * Rejected if the tenant is closed to operators.
    *
-   * @param tenant by name; it exists
+   * @param tenant the name of an existing tenant
    * @param draft without a {@linkplain PolicyDraft#fault fault}
    * @param cas the version that must be current, 0 for none at all
    */
@@ -80,7 +79,7 @@ public final class Policies {
         List.of(Mutation.of(draft.name(),
             new PolicyCommand.WritePolicy(cas), draft.text(tenant).encode())),
         view -> {
-          Caller caller = call.rights().on(view);
+          Caller caller = call.permissions().on(view);
           if (OperatorClosure.isClosed(view, number)) {
             throw Failure.badRequest(OperatorClosure.NO_POLICIES);
           }
@@ -90,7 +89,7 @@ public final class Policies {
   }
 
   /**
-   * Ends a policy.
+   * Deletes a policy.
    *
    * @param cas the version that must be current
    */
@@ -99,11 +98,11 @@ public final class Policies {
         unknown());
   }
 
-  /** @param foreign what the caller is told where a policy of that name is there and not the caller's */
+  /** @param foreign the failure if a policy of that name exists but is not the caller's */
   private LogPosition write(Call call, int tenant, Mutation mutation, Failure foreign) throws Exception {
     Outcome.Accepted written = writer.write(call, call.requestId(), List.of(mutation), view -> {
-      Caller caller = call.rights().on(view);
-      // The log takes nothing that was judged before the newest change of a policy.
+      Caller caller = call.permissions().on(view);
+      // The log rejects proposals authorized before the latest policy change, so this check cannot go stale.
       Optional<ActivePolicy> there = store.policies(tenant).policy(mutation.path());
       if (there.isPresent() && !OwnPolicies.has(call, there.get().text())) {
         throw foreign;
@@ -120,7 +119,7 @@ public final class Policies {
   /**
    * Reads a policy.
    *
-   * @param version in force or not; 0 for the one in force
+   * @param version any version; 0 for the active one
    */
   public Result<ActivePolicy> get(Call call, String name, long version) throws Exception {
     return reader.read(call, view -> find(view, tenant(call, view), name, version)
@@ -133,7 +132,7 @@ public final class Policies {
         : store.policyVersion(tenant, name, version, view.position().sequence());
   }
 
-  /** All that are in force, by name. */
+  /** All active policies, sorted by name. */
   public Result<List<ActivePolicy>> list(Call call) throws Exception {
     return reader.read(call, view -> OwnPolicies.of(call, view.policies(tenant(call, view))));
   }
@@ -150,7 +149,7 @@ public final class Policies {
    */
   public record History(List<Change> changes, long next) {}
 
-  /** One version that was written or deleted, and by whom: a SPIFFE ID, empty where that is not known. */
+  /** A write or deletion of a version, with the actor's SPIFFE ID; empty if unknown. */
   public record Change(PolicyHistory.Change what, String actor) {}
 
   /** @param from sequence of the entry to begin with, 0 for the newest */
@@ -159,8 +158,8 @@ public final class Policies {
       int tenant = tenants.known(tenantOf(call));
       PolicyHistory page = store.policyHistory(tenant, name, from, Limits.MAX_POLICY_CHANGES)
           .orElseThrow(() -> Failure.notFound(from == 0
-              ? "there was never such a policy"
-              : "entry " + from + " is not about such a policy"));
+              ? "no policy with this name has ever existed"
+              : "entry " + from + " does not belong to this policy"));
       List<Change> changes = page.changes().stream()
           .filter(change -> call.principal().scope().filter(Scope::isPart).isEmpty()
               || find(view, tenant, name, change.version()).filter(was -> OwnPolicies.has(call, was.text()))

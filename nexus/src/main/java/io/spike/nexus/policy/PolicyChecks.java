@@ -25,10 +25,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Says what policies decide, and what about them is probably not meant. Thread-safe. */
+/** Explains policy decisions and checks policies for likely mistakes. Thread-safe. */
 public final class PolicyChecks {
 
-  /** Paths matched for one request, so that many policies and many secrets together do not make it long. */
+  /** The maximum path matches per request, so that it stays short with many policies and secrets. */
   private static final int MAX_LOOKED_AT = 2_000_000;
 
   private final EventStore store;
@@ -36,7 +36,6 @@ public final class PolicyChecks {
   private final Reader reader;
   private final Authorizer authorizer;
 
-  /** Of this store. */
   public PolicyChecks(EventStore store, Tenants tenants, Reader reader, Authorizer authorizer) {
     this.store = store;
     this.tenants = tenants;
@@ -45,16 +44,16 @@ public final class PolicyChecks {
   }
 
   /**
-   * Whether somebody may do something.
+   * The result of an explain request.
    *
-   * @param decision what a call would be told
-   * @param explanation of the policies that were asked, as far as the caller may know them
+   * @param decision the decision that a real call would get
+   * @param explanation the policies consulted, limited to those that the caller may see
    */
   public record Explained(AuthorizationDecision decision, Explanation explanation) {}
 
-  /** Asks for {@code who}; the caller must have {@code path} in its scope. */
+  /** Explains an access by {@code who}; {@code path} must be in the caller's scope. */
   public Result<Explained> explain(Call call, SpiffeId who, String path, Permission wanted) throws Exception {
-    call.rights().requireWithin(path);
+    call.permissions().requireWithin(path);
     return reader.read(call, view -> {
       Explanation explanation = within(call, view.explain(who.toString(), path, wanted));
       return new Explained(
@@ -63,7 +62,7 @@ public final class PolicyChecks {
     });
   }
 
-  /** Who is confined to a tenant learns of the policy that decides, and of what its own tenant's policies lack, of no other's. */
+  /** A caller confined to a tenant sees the deciding policy and its own tenant's near misses, but no other tenant's. */
   private Explanation within(Call call, Explanation explanation) {
     Optional<Scope> scope = call.principal().scope();
     if (scope.isEmpty()) {
@@ -78,17 +77,17 @@ public final class PolicyChecks {
   }
 
   /**
-   * What is probably not meant.
+   * The likely mistakes.
    *
-   * @param unchecked policies that were not held against all paths, since there are too many
+   * @param unchecked the number of policies not checked against all paths because there are too many
    */
   public record Findings(List<PolicyLint.Finding> findings, long unchecked) {}
 
   /**
-   * Looks over the policies of a tenant.
+   * Lints a tenant's policies.
    *
-   * @param name of the tenant; empty for the caller's own
-   * @param drafts to be looked at as if they were in force, each without a fault; none for those that are
+   * @param name the tenant's name; empty for the caller's own
+   * @param drafts valid drafts to check as if they were active; empty to check the active policies
    */
   public Result<Findings> lint(Call call, String name, List<PolicyDraft> drafts) throws Exception {
     String tenant = name.isEmpty() ? Policies.tenantOf(call) : name;
@@ -111,15 +110,15 @@ public final class PolicyChecks {
     if (asked.isEmpty() && OperatorClosure.isClosed(view, tenants.known(tenant))) {
       these.stream().filter(policy -> OperatorClosure.isByOperator(store, policy))
           .forEach(policy -> findings.add(new PolicyLint.Finding(policy.name(), PolicyLint.Rule.OPERATOR_WRITTEN,
-              "an operator wrote it, and it grants access although the tenant is closed to operators:"
-                  + " the tenant's pilot should delete it, and create it again if it is wanted")));
+              "an operator wrote this policy, and it grants access although the tenant is closed to "
+                  + "operators; the tenant's pilot should delete it, and recreate it if it is needed")));
     }
     return new Findings(findings, use.unchecked);
   }
 
-  /** Whether a policy is about any secret that it can reach, or about an operation. */
+  /** Whether a policy matches any secret within its reach, or an operation. */
   private final class Use implements Predicate<ActivePolicy> {
-    /** What the paths of the tenant's secrets begin with. */
+    /** The path prefix of the tenant's secrets. */
     private final String root;
     private int lookedAt;
     private long unchecked;

@@ -15,20 +15,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A policy as somebody wants it, perhaps not acceptable.
+ * A submitted policy, not yet validated.
  *
- * @param permissions their words
+ * @param permissions permission names
  */
 public record PolicyDraft(String name, String spiffeIdPattern, String pathPattern, List<String> permissions) {
 
-  /** What a policy can permit. */
+  /** The valid permission names. */
   public static final String PERMISSIONS = Arrays.stream(Permission.values()).map(Permission::word)
       .collect(Collectors.joining(", "));
 
   /**
-   * What a policy must be like before it may enter the log: SPIKE's rules, and limits on what RE2 makes of its patterns.
+   * Validates the policy against SPIKE's rules and limits on the compiled RE2 patterns.
    *
-   * @return null when acceptable, else one sentence that names the field, as SPIKE calls it, and the limit
+   * @return null if valid; otherwise a message with the field's SPIKE name and the limit
    */
   public @Nullable String fault() {
     return Stream.<Check>of(() -> Validation.policyName(name), () -> Validation.spiffeIdPattern(spiffeIdPattern),
@@ -46,17 +46,17 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
 
   private @Nullable String permissionFault() {
     if (permissions.isEmpty()) {
-      return "permissions must name at least one of " + PERMISSIONS;
+      return "permissions must include at least one of " + PERMISSIONS;
     }
     return permissions.stream().allMatch(word -> Permission.ofWord(word).isPresent())
         ? null
-        : "permissions must be of " + PERMISSIONS;
+        : "each permission must be one of " + PERMISSIONS;
   }
 
   /**
-   * The text of an acceptable one; permissions said twice are kept once.
+   * The text of a valid draft, without duplicate permissions.
    *
-   * @param tenant name of the policy's tenant, "" for the system tenant
+   * @param tenant the policy's tenant; "" for the system tenant
    */
   public PolicyText text(String tenant) {
     return new PolicyText(spiffeIdPattern, pathPattern,

@@ -1,4 +1,4 @@
-/** Policies, for any face: written, read, listed, ended, explained and looked over. */
+/** The policy services: write, read, list, delete, explain and lint. */
 @NullMarked
 package io.spike.nexus.policy;
 

@@ -22,19 +22,18 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Proves entries, and that the log only grew. The signed head and its key are told from this node's state as it is, sealed or not; a
- * sealed node opens nothing of an entry. Thread-safe.
+ * Serves inclusion and consistency proofs. The signed tree head and its key come from this node's local state, even
+ * when sealed; a sealed node decrypts nothing in an entry. Thread-safe.
  */
 public final class LogProofs {
 
-  /** A checkpoint is due a second after the one before. */
+  /** Checkpoints are a second apart. */
   private static final Duration UNTIL_SIGNED = Duration.ofSeconds(3);
 
   private final EventStore store;
   private final Reader reader;
   private final Prover prover;
 
-  /** Of this store. */
   public LogProofs(EventStore store, Reader reader) {
     this.store = store;
     this.reader = reader;
@@ -51,7 +50,7 @@ public final class LogProofs {
     return new Result<>(checkpoint, state.position());
   }
 
-  /** The key that signs it, as verifiers take it. */
+  /** The log's public key, in the verifiers' format. */
   public Result<String> key() throws Failure {
     LogState state = store.state();
     return new Result<>(Prover.key(Optional.ofNullable(state.cluster())).orElseThrow(LogProofs::uninitialized),
@@ -59,10 +58,10 @@ public final class LogProofs {
   }
 
   /**
-   * Proves that the log only grew; linearizable, so that a node that lags shows no log that was cut back.
+   * Returns a consistency proof. Linearizable, so that a lagging node does not appear to have a truncated log.
    *
-   * @param size of the tree that is known, from 1
-   * @param to of the newer one, not below; 0 for that of the newest signed head
+   * @param size the size of the known tree, at least 1
+   * @param to the size of the newer tree, at least {@code size}; 0 for the latest signed head
    */
   public Result<ConsistencyProof> consistency(Call call, long size, long to) throws Exception {
     return reader.read(call, view -> {
@@ -76,16 +75,16 @@ public final class LogProofs {
   private static Failure unsigned(LogState state) {
     return state.cluster() == null
         ? uninitialized()
-        : Failure.notReady(Reason.LAGGING, "no head of the log is signed yet");
+        : Failure.notReady(Reason.LAGGING, "no signed checkpoint exists yet; retry later");
   }
 
   private static Failure uninitialized() {
-    return Failure.notReady(Reason.UNINITIALIZED, "the cluster was never bootstrapped");
+    return Failure.notReady(Reason.UNINITIALIZED, "the cluster is not initialized; run 'spike bootstrap'");
   }
 
   /**
-   * Proves the entry at {@code sequence}, from 1; waits a moment for a checkpoint that covers it. Who is confined to a tenant gets
-   * proofs of that one's entries alone.
+   * Proves the entry at {@code sequence} (from 1), waiting briefly for a checkpoint that covers it. A caller confined
+   * to a tenant can prove only that tenant's entries.
    */
   public Result<AuditBundle> prove(Call call, long sequence) throws Exception {
     Result<AuditBundle> bundle = reader.read(call, view -> {
@@ -93,7 +92,7 @@ public final class LogProofs {
         throw Failure.notFound("there is no such entry");
       }
       if (!OwnEntries.of(call.principal(), store).test(store.log().requireEntry(sequence))) {
-        call.rights().deny("entry " + sequence + " is outside of the caller's scope");
+        call.permissions().deny("entry " + sequence + " is outside of the caller's scope");
       }
       awaitSigned(sequence, call.deadline());
       return prover.prove(sequence);
@@ -105,15 +104,15 @@ public final class LogProofs {
   }
 
   /**
-   * Proves all entries of a span, for those who may see every one: who is confined to a tenant is denied.
+   * Proves all entries of a span. Denied to callers confined to a tenant.
    *
-   * @param first sequence of the first entry, from 1
-   * @param last sequence of the last one, not below
+   * @param first the first sequence number, from 1
+   * @param last the last sequence number, at least {@code first}
    * @param withSupport whether the caller can read {@link AuditSpan#support()}
    */
   public Result<AuditSpan> span(Call call, long first, long last, boolean withSupport) throws Exception {
     if (call.principal().scope().isPresent()) {
-      call.rights().deny("a span has entries of all tenants");
+      call.permissions().deny("a span has entries of all tenants");
     }
     Result<AuditSpan> span = reader.read(call, view -> {
       if (view.state().sequence() < last) {
@@ -128,30 +127,30 @@ public final class LogProofs {
     return span;
   }
 
-  /** A span tells all that its entries do, or proves nothing. */
+  /** A span must disclose the content of all its entries, or it proves nothing. */
   private void requireNoneSealed(long first, long last, LogState state) throws Failure {
     for (long at = first; at <= last; at++) {
       Tenant tenant = state.tenants().get(store.log().requireEntry(at).header().tenant());
       if (tenant != null && tenant.state() == Tenant.State.SEALED) {
-        throw Failure.of(ErrorCode.TENANT_SEALED, "entry " + at + " is of tenant "
+        throw Failure.of(ErrorCode.TENANT_SEALED, "entry " + at + " belongs to tenant "
             + store.tenantName(tenant.number()).orElse("")
-            + ", which is sealed: it must be unsealed before this is proven");
+            + ", which is sealed; unseal the tenant to create this proof");
       }
     }
   }
 
-  /** A new checkpoint is an entry, so there is nothing to see before the log goes on. */
+  /** A checkpoint is itself an entry, so wait for the log to grow. */
   private void awaitSigned(long sequence, Instant deadline) throws Exception {
-    Instant patience = Instant.now().plus(UNTIL_SIGNED);
+    Instant timeout = Instant.now().plus(UNTIL_SIGNED);
     while (true) {
       long end = store.state().sequence();
       if (prover.covers(sequence)) {
         return;
       }
       try {
-        Await.on(store.await(end + 1), patience.isBefore(deadline) ? patience : deadline);
+        Await.on(store.await(end + 1), timeout.isBefore(deadline) ? timeout : deadline);
       } catch (TimeoutException _) {
-        throw Failure.notReady(Reason.LAGGING, "no signed head of the log covers this entry yet");
+        throw Failure.notReady(Reason.LAGGING, "no signed checkpoint covers this entry yet; retry later");
       }
     }
   }

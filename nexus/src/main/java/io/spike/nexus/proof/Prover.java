@@ -37,17 +37,19 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Makes what proves entries, and that the log only grew. Stateless but for it; thread-safe. */
+/** Builds inclusion and consistency proofs from the store. Thread-safe. */
 public final class Prover {
 
-  /** Bytes of entries in a page of a history: with the answers of one more, 256 KiB, it fits into a request, in base64 twice. */
+  /**
+   * Bytes of entries per history page. With one more entry's access records (256 KiB), base64-encoded twice, it still
+   * fits in a request.
+   */
   private static final int FULL = 384 * 1024;
-  /** What an entry takes besides: salts, and hashes of what lies between it and the next. */
+  /** The overhead per entry: salts, and hashes of the subtrees up to the next entry. */
   private static final int AROUND = 1000;
 
   private final EventStore store;
 
-  /** Of this store. */
   public Prover(EventStore store) {
     this.store = store;
   }
@@ -63,10 +65,10 @@ public final class Prover {
   }
 
   /**
-   * Proves the entry at {@code sequence} under the newest checkpoint, its descriptor opened where this node has the keys for it, its
-   * value not.
+   * Proves the entry at {@code sequence} under the newest checkpoint. Discloses its descriptor if this node has the
+   * keys, but never its value.
    *
-   * @throws IllegalArgumentException when there is no such entry, or no checkpoint covers it
+   * @throws IllegalArgumentException if there is no such entry, or no checkpoint covers it
    */
   public AuditBundle prove(long sequence) {
     LogHead head = store.log().head();
@@ -94,11 +96,11 @@ public final class Prover {
   }
 
   /**
-   * The newest checkpoint and what proves that the tree of {@code size} leaves is the beginning of that of {@code to}; no hashes where
-   * this is no larger. Empty where there is no checkpoint yet.
+   * The newest checkpoint and a proof that the tree of {@code size} leaves is a prefix of the tree of {@code to}; no
+   * hashes unless the latter is larger. Empty if there is no checkpoint yet.
    *
-   * @param size from 1
-   * @param to 0 for that of the checkpoint
+   * @param size at least 1
+   * @param to 0 for the checkpoint's size
    */
   public Optional<ConsistencyProof> consistency(long size, long to) {
     LogHead head = store.log().head();
@@ -111,11 +113,11 @@ public final class Prover {
   }
 
   /**
-   * Proves all entries from {@code first} to {@code last}, which the newest checkpoint covers, with the answers that they tell of, but
-   * for those of tenants without keys. The store must be unsealed.
+   * Proves all entries from {@code first} to {@code last}, which the newest checkpoint must cover, with their access
+   * records except for tenants without keys. The store must be unsealed.
    *
-   * @param support further entries to prove, which the checkpoint covers too
-   * @throws SealedException where the keys of another tenant are not here yet
+   * @param support further entries to prove, also covered by the checkpoint
+   * @throws SealedException if another tenant's keys have not arrived yet
    */
   public AuditSpan span(long first, long last, SortedSet<Long> support) {
     LogHead head = store.log().head();
@@ -168,20 +170,20 @@ public final class Prover {
   }
 
   /**
-   * Proves all entries of and about a tenant from {@code first} on, as many as go into a page: it says up to where. The store must be
-   * unsealed, with the tenant's keys.
+   * Proves one page of the entries of and about a tenant, starting at {@code first}; the page says where it ends. The
+   * store and the tenant must be unsealed.
    *
    * @param checkpoint a signed head
-   * @param size of it, not below {@code first}
-   * @param most entries of the log that are looked at, so that a quiet tenant does not make a request long
+   * @param size its size, at least {@code first}
+   * @param max the maximum log entries to scan, so that a request for a quiet tenant stays short
    */
-  public AuditHistory history(int tenant, String checkpoint, long size, long first, int most) {
+  public AuditHistory history(int tenant, String checkpoint, long size, long first, int max) {
     Cluster cluster = store.state().initialized();
     List<AuditSpan.Entry> entries = new ArrayList<>();
     SortedSet<Long> leaves = new TreeSet<>();
     long bytes = 0;
     long next = first;
-    while (next <= size && next - first < most && bytes < FULL) {
+    while (next <= size && next - first < max && bytes < FULL) {
       Entry entry = EntryCodec.decode(stored(next));
       if (OwnEntries.isOf(tenant, entry)) {
         entries.add(entry(entry, true));

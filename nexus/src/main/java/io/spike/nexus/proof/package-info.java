@@ -1,4 +1,4 @@
-/** What proves the log to others: its signed head, the key that signs it, and bundles that prove one entry. */
+/** Proofs of the log: its signed head, its public key, and bundles that prove entries. */
 @NullMarked
 package io.spike.nexus.proof;
 

@@ -33,9 +33,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys that holders of tenants have: in the memory of nodes alone. The leader collects shards; once a key is back the entry that opens
- * the tenant follows. A node that lacks a key, since it was started again or has just joined, gets it from another one. What no node has any
- * more the leader seals, so that everybody is told the same. Thread-safe; one shard at a time.
+ * Manages tenant-held keys, which exist only in the nodes' memory. The leader collects shards and, once a key is
+ * reconstructed, writes the entry that unseals the tenant. A node that restarted or just joined fetches the key from a
+ * peer. If no node has it, the leader seals the tenant so that all nodes respond alike. Thread-safe; processes one
+ * shard at a time.
  */
 public final class HoldersShards implements AutoCloseable {
 
@@ -43,7 +44,7 @@ public final class HoldersShards implements AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(250);
   private static final Duration ASK = Duration.ofSeconds(1);
   private static final Duration WRITE = Duration.ofSeconds(5);
-  /** So long a member that does not answer may be one that has the key and was cut off. */
+  /** How long to assume that an unresponsive member may be partitioned and still have the key. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int SYSTEM = 0;
 
@@ -53,16 +54,20 @@ public final class HoldersShards implements AutoCloseable {
   private final Writer writer;
   private final Caller self;
   private final RunningTask running;
-  /** By tenant; of this term of this leader. */
+  /** By tenant; valid for this leader's current term. */
   private final Map<Integer, Collected> collections = new HashMap<>();
-  /** Since when this node lacks the key of a tenant's holders, as {@link System#nanoTime} counts; the duty's alone. */
+  /**
+   * The {@link System#nanoTime} since which this node has lacked each tenant-held key. Confined to the periodic task.
+   */
   private final Map<Integer, Long> lacking = new HashMap<>();
 
-  /** @param last newest entry about the tenant when the first shard came: what came before a seal does not count after it */
+  /**
+   * @param last the tenant's latest entry when the first shard arrived; shards from before a seal do not count after it
+   */
   private record Collected(long term, long last, ShardCollection shards) {}
 
   /**
-   * Starts at once.
+   * Starts immediately.
    *
    * @param self this node's SPIFFE ID
    */
@@ -72,10 +77,10 @@ public final class HoldersShards implements AutoCloseable {
     this.reader = reader;
     this.writer = writer;
     this.self = new Caller(self, "keys of tenants' holders", "");
-    this.running = PeriodicTask.every("holders' keys", TICK, this::look).start();
+    this.running = PeriodicTask.every("tenant-held-keys", TICK, this::look).start();
   }
 
-  /** For another node; no bytes where this one lacks it. The caller wipes them. */
+  /** The key for a peer; empty if this node lacks it. The caller must wipe it. */
   byte[] key(int tenant) {
     Optional<SecretBytes> key = store.tenantHolders().key(tenant);
     if (key.isEmpty()) {
@@ -86,7 +91,7 @@ public final class HoldersShards implements AutoCloseable {
     }
   }
 
-  /** Takes a shard where this node leads. */
+  /** Accepts a shard if this node is the leader. */
   synchronized ShardReceipt collect(int number, Caller caller, int index, SecretBytes shard, Instant deadline)
       throws Exception {
     RaftStatus status = raft.status();
@@ -95,16 +100,18 @@ public final class HoldersShards implements AutoCloseable {
     }
     reader.confirm(deadline);
     if (!store.isUnsealed()) {
-      return ShardReceipt.of(ShardReceipt.Status.NOT_READY, "the leader is sealed: the cluster's own key comes first");
+      return ShardReceipt.of(ShardReceipt.Status.NOT_READY,
+          "the leader is sealed; unseal the cluster before the tenant");
     }
     Tenant tenant = store.state().tenants().get(number);
     Optional<ShareCommitments> shareSet = tenant == null ? Optional.empty() : store.tenantHolders().shareSet(tenant);
     if (tenant == null || shareSet.isEmpty()) {
-      return ShardReceipt.of(ShardReceipt.Status.REFUSED, "the holders of this tenant have no key: it takes no shards");
+      return ShardReceipt.of(ShardReceipt.Status.REFUSED,
+          "this tenant does not use a tenant-held key, so it accepts no shards");
     }
     String fault = fault(shareSet.get(), index, shard);
     if (fault != null) {
-      LOG.warn("{} gave a shard of tenant {} that is refused: {}", caller.spiffeId(), number, fault);
+      LOG.warn("{} submitted an invalid shard for tenant {}: {}", caller.spiffeId(), number, fault);
       return ShardReceipt.of(ShardReceipt.Status.REFUSED, fault);
     }
     if (tenant.state() != Tenant.State.SEALED && store.tenantHolders().isHere(number)) {
@@ -112,10 +119,11 @@ public final class HoldersShards implements AutoCloseable {
     }
     ShardCollection current = collection(tenant, shareSet.get(), status.term());
     boolean added = current.add(index, shard, caller.spiffeId());
-    LOG.info("{} gave shard {} of tenant {}: {} more needed", caller.spiffeId(), index, number, current.remaining());
+    LOG.info("{} submitted shard {} for tenant {}: {} more needed", caller.spiffeId(), index, number,
+        current.remaining());
     if (current.remaining() > 0) {
       return new ShardReceipt(ShardReceipt.Status.TAKEN, current.collected(), current.remaining(), false,
-          added ? "" : "shard " + index + " was given before");
+          added ? "" : "shard " + index + " was already submitted");
     }
     open(tenant, current, caller, deadline);
     forget(number);
@@ -125,9 +133,12 @@ public final class HoldersShards implements AutoCloseable {
   private static @Nullable String fault(ShareCommitments shareSet, int index, SecretBytes shard) {
     OptionalInt match = shareSet.indexOf(shard);
     if (match.isEmpty()) {
-      return "shard " + index + " is not one of this tenant's: it is mistyped, of an older key or of another tenant";
+      return "shard " + index
+          + " is not valid for this tenant: it is mistyped, or belongs to an older key or another tenant";
     }
-    return match.getAsInt() == index ? null : "shard " + match.getAsInt() + " is given as shard " + index;
+    return match.getAsInt() == index
+        ? null
+        : "shard " + match.getAsInt() + " was submitted with the wrong index " + index;
   }
 
   private ShardCollection collection(Tenant tenant, ShareCommitments shareSet, long term) {
@@ -147,16 +158,20 @@ public final class HoldersShards implements AutoCloseable {
     }
   }
 
-  /** The key comes before the entry, as with the cluster's own: so none says that the tenant is open while nobody can open it. */
+  /**
+   * Installs the key before writing the entry, as for the root key, so that no entry unseals a tenant whose key no node
+   * has.
+   */
   private void open(Tenant tenant, ShardCollection complete, Caller caller, Instant deadline) throws Exception {
     try (SecretBytes key = complete.key()) {
       if (!store.tenantHolders().take(tenant.number(), key)) {
-        throw new IllegalStateException("shards that match their commitments do not give the key of the holders");
+        throw new IllegalStateException(
+            "the shards match their commitments but do not reconstruct the tenant-held key");
       }
       set(tenant, false, complete.givers(), caller, deadline);
-      LOG.warn("tenant {} is unsealed by its holders: {}", tenant.number(), complete.givers());
+      LOG.warn("tenant {} was unsealed by its key holders: {}", tenant.number(), complete.givers());
     } finally {
-      // Where that failed, nobody shall have it.
+      // If that failed, no node may keep the key.
       store.tenantHolders().forget(tenant.number());
     }
   }
@@ -185,7 +200,7 @@ public final class HoldersShards implements AutoCloseable {
     forgetWhenOver();
   }
 
-  /** Whether it was found, or may be with a member that did not answer. */
+  /** Whether the key was found, or an unresponsive member may have it. */
   private boolean find(int tenant, List<PeerReport> others) throws InterruptedException {
     boolean silent = false;
     for (PeerReport peer : others) {
@@ -207,7 +222,7 @@ public final class HoldersShards implements AutoCloseable {
       } catch (SealedException _) {
         return true;
       } catch (Exception e) {
-        LOG.debug("node {} was not asked for the key of the holders of tenant {}", peer.id(), tenant, e);
+        LOG.debug("cannot query node {} for the tenant-held key of tenant {}", peer.id(), tenant, e);
         silent = true;
       }
     }
@@ -221,11 +236,12 @@ public final class HoldersShards implements AutoCloseable {
       return;
     }
     reader.confirm(deadline);
-    // Its holders may have been quicker.
+    // The key holders may have supplied it meanwhile.
     for (Tenant tenant : store.tenantHolders().lacking()) {
       if (tenant.number() == number) {
         set(tenant, true, "no node has the key of its holders any more", self, deadline);
-        LOG.warn("tenant {} is sealed until {} of its holders give their shards: no node has their key any more",
+        LOG.warn("tenant {} is sealed until {} of its key holders submit their shards: no node has the "
+            + "tenant-held key any more",
             number,
             tenant.life().holders().threshold());
       }
@@ -237,13 +253,13 @@ public final class HoldersShards implements AutoCloseable {
     List.copyOf(collections.entrySet()).stream()
         .filter(each -> status.role() != Role.LEADER || status.term() != each.getValue().term)
         .forEach(each -> {
-          LOG.warn("this node leads no more, so the shards of tenant {} that were given are to be given again",
+          LOG.warn("this node lost leadership; the shards submitted for tenant {} must be submitted again",
               each.getKey());
           forget(each.getKey());
         });
   }
 
-  /** Zeroes what was collected. */
+  /** Wipes the collected shards. */
   @Override
   public void close() {
     running.stop();

@@ -27,10 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives an uninitialized cluster its identity, with a root key that Keepers hold shards of and that somebody proves to
- * know. Thread-safe; any node may do it, and the first proposal in the log wins.
+ * Initializes a cluster with a root key whose shards the Keepers hold and that the caller proves to know. Thread-safe;
+ * any node may try, and the first proposal in the log wins.
  *
- * <p>The shards that Bootstrap dealt are only the way by which the key arrives: the cluster deals anew, at random.
+ * <p>Bootstrap's shards only deliver the key: the cluster then generates a new random share set.
  */
 final class Initialization {
 
@@ -56,11 +56,11 @@ final class Initialization {
   }
 
   /**
-   * Returns once the cluster is initialized in this node's view, by this call or by another.
+   * Returns once the cluster is initialized in this node's view, by this call or another.
    *
-   * @param proof whether a candidate is the key that the caller knows
+   * @param proof tests whether a candidate is the key that the caller knows
    * @param caller this node, with the reason
-   * @throws Failure when no shards that Keepers hold give such a key
+   * @throws Failure if the Keepers' shards yield no such key
    */
   void with(Predicate<SecretBytes> proof, Caller caller, Instant deadline) throws Exception {
     reader.confirm(deadline);
@@ -69,23 +69,24 @@ final class Initialization {
     }
     Optional<SecretBytes> candidate = collector.attempt(proof);
     if (candidate.isEmpty()) {
-      throw Failure.notReady(Reason.UNINITIALIZED, "the Keepers do not hold " + threshold
-          + " shards of the root key that this call was made with");
+      throw Failure.notReady(Reason.UNINITIALIZED,
+          "the Keepers do not hold the required " + threshold + " shards of the root key used for this request");
     }
     try (SecretBytes key = candidate.get()) {
       Outcome outcome = Outcome.decode(Await.on(raft.submit(proposal(key, caller), deadline), deadline));
       long sequence = switch (outcome) {
         case Outcome.Accepted a -> a.sequence();
         case Outcome.Refused(Refusal.AlreadyInitialized _, long seen, long _) -> seen;
-        case Outcome.Refused r -> throw new IllegalStateException("initialization was refused: " + r.refusal());
+        case Outcome.Refused r -> throw new IllegalStateException("initialization was rejected: " + r.refusal());
       };
       Await.on(store.await(sequence), deadline);
-      // Another key may have won: then this one opens nothing and is wiped.
+      // Another key may have won; this one then decrypts nothing and is wiped.
       if (store.unseal(key.duplicate())) {
-        LOG.info("the cluster is initialized, {} of {} shards give its root key; this node is unsealed", threshold,
+        LOG.info("initialized the cluster with a root key threshold of {} of {} shards; this node is unsealed",
+            threshold,
             shares);
       } else {
-        LOG.warn("another root key was adopted; the one of this call is dropped");
+        LOG.warn("the cluster was initialized with a different root key; discarding the key from this request");
       }
     }
   }

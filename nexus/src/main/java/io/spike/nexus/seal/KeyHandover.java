@@ -15,14 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes the root key from the node that restored it to those that are sealed, over the node-to-node stream, on which both
- * sides are Nexus nodes of this cluster by their certificates; the receiver checks the key-check value. Thread-safe.
+ * Passes the root key from the node that restored it to sealed nodes, over the peer stream, where both sides
+ * authenticate as Nexus nodes of this cluster. The receiver verifies the key-check value. Thread-safe.
  */
 final class KeyHandover {
 
   private static final Logger LOG = LoggerFactory.getLogger(KeyHandover.class);
   private static final Duration ASK_PEERS = Duration.ofMillis(500);
-  /** A million names are learned in less. */
+  /** Long enough to load a million secret names. */
   private static final Duration TAKE = Duration.ofSeconds(20);
   private static final Duration APPLY = Duration.ofSeconds(10);
 
@@ -34,7 +34,10 @@ final class KeyHandover {
     this.raft = raft;
   }
 
-  /** Gives the key to every node that answers and has none; true when all members hold it, or this one no longer does. */
+  /**
+   * Sends the key to every responding node that lacks it. Returns true if all members hold it, or this node no longer
+   * does.
+   */
   boolean pass() throws InterruptedException {
     try {
       List<PeerReport> peers = Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS));
@@ -50,12 +53,12 @@ final class KeyHandover {
     } catch (SealedException _) {
       return true;
     } catch (Exception e) {
-      LOG.warn("the root key is not yet with all nodes: {}", e.getMessage());
+      LOG.warn("not all nodes have the root key yet: {}", e.getMessage());
       return false;
     }
   }
 
-  /** Another node's trouble is no reason to pass over the rest. */
+  /** A failure on one node does not stop the others. */
   private boolean give(String peer) throws InterruptedException {
     byte[] task;
     try (SecretBytes key = store.rootKey().duplicate()) {
@@ -64,7 +67,7 @@ final class KeyHandover {
     try {
       byte[] answer = Await.on(raft.ask(peer, task, TAKE), Instant.now().plus(TAKE).plus(ASK_PEERS));
       boolean taken = answer.length == 1 && answer[0] == 1;
-      LOG.info("node {} {} the root key", peer, taken ? "has" : "did not take");
+      LOG.info("node {} {} the root key", peer, taken ? "has" : "did not accept");
       return taken;
     } catch (InterruptedException e) {
       throw e;
@@ -76,7 +79,7 @@ final class KeyHandover {
     }
   }
 
-  /** Unseals this node with a key that another passes on; the key is closed here. */
+  /** Unseals this node with a key from a peer, and closes the key. */
   byte[] take(SealTask.TakeKey task) {
     try (SecretBytes key = task.key()) {
       Await.on(store.await(task.sequence()), Instant.now().plus(APPLY));
@@ -86,7 +89,7 @@ final class KeyHandover {
       Thread.currentThread().interrupt();
       return new byte[1];
     } catch (Exception e) {
-      LOG.warn("a root key that was passed on was not taken: {}", e.getMessage());
+      LOG.warn("rejected a root key sent by another node: {}", e.getMessage());
       return new byte[1];
     }
   }

@@ -12,7 +12,10 @@ import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces keys when somebody asks: each call returns once the new key is current, the rest goes on behind. Thread-safe. */
+/**
+ * Rotates keys on request. Each call returns once the new key is current; the remaining work continues in the
+ * background. Thread-safe.
+ */
 public final class KeyRotations {
 
   private final EventStore store;
@@ -29,9 +32,9 @@ public final class KeyRotations {
   }
 
   /**
-   * Makes another key of a tenant current; its epoch.
+   * Rotates a tenant's key and returns the new epoch.
    *
-   * @param tenant name, empty for the system tenant
+   * @param tenant the tenant's name; empty for the system tenant
    */
   public Result<Long> rotateTenantKey(Call call, String tenant) throws Exception {
     reader.confirm(call.deadline());
@@ -41,9 +44,9 @@ public final class KeyRotations {
   }
 
   /**
-   * Makes another cipher key of a tenant current; its epoch.
+   * Rotates a tenant's cipher key and returns the new epoch.
    *
-   * @param tenant name, empty for the system tenant
+   * @param tenant the tenant's name; empty for the system tenant
    */
   public Result<Long> rotateCipherKey(Call call, String tenant) throws Exception {
     reader.confirm(call.deadline());
@@ -53,27 +56,28 @@ public final class KeyRotations {
   }
 
   /**
-   * What the root key is afterwards.
+   * The root key's state after the call.
    *
-   * @param epoch of the current one
-   * @param progress what the rotation waits for, one clause; null when it has come to its end
+   * @param epoch the current epoch
+   * @param progress what the rotation is waiting for, as a clause; null if it is complete
    */
   public record RootKey(long epoch, @Nullable String progress) {}
 
   /**
-   * Makes another root key current, or has the rotation under way come to its end.
+   * Rotates the root key, or completes the rotation in progress.
    *
-   * @param dropsOldRecovery whether the old one is forgotten although nobody was given recovery shards of the new one
+   * @param dropsOldRecovery whether to discard the old key even though no recovery shards of the new one have been
+   *     retrieved
    */
   public Result<RootKey> rotateRootKey(Call call, boolean dropsOldRecovery) throws Exception {
     reader.confirm(call.deadline());
     LogState before = store.state();
-    Caller caller = call.rights().on(before);
+    Caller caller = call.permissions().on(before);
     if (!isDone(call, caller, dropsOldRecovery)) {
       try {
         rotateRoot(call, caller, dropsOldRecovery, before.initialized());
       } catch (Failure | IllegalStateException e) {
-        // Two attempts of one request at a time: the other one was quicker.
+        // A concurrent attempt of the same request may have won.
         if (!isDone(call, caller, dropsOldRecovery)) {
           throw e;
         }
@@ -90,7 +94,8 @@ public final class KeyRotations {
     return switch (store.rootRotation().earlier(caller, call.requestId(), drops)) {
       case NONE -> false;
       case THE_SAME -> true;
-      case ANOTHER -> throw Failure.of(ErrorCode.ENTITY_EXISTS, "the request id was used for another request");
+      case ANOTHER ->
+        throw Failure.of(ErrorCode.ENTITY_EXISTS, "the request ID was already used for a different request");
     };
   }
 

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What only the leader does: give each Keeper its shard after initialization, look after the Keepers from then on, take the
- * steps of rotations of keys, and hand leadership over while this node is sealed and another is not. Runs from construction to
+ * The leader's key management: distributes shards to the Keepers after initialization, reconciles them from then on,
+ * advances key rotations, and transfers leadership if this node is sealed and another is not. Runs from construction to
  * {@link #close()}.
  */
 public final class LeaderTask implements AutoCloseable {
@@ -52,11 +52,11 @@ public final class LeaderTask implements AutoCloseable {
   private volatile @Nullable ShardReconciler care;
 
   /**
-   * What a care is bound to.
+   * The state that a reconciler is bound to.
    *
-   * @param rootEpoch the current one
-   * @param rotating whether another opens the cluster beside it
-   * @param distributed whether all Keepers held their shard of the current deal
+   * @param rootEpoch the current epoch
+   * @param rotating whether a second root key is also valid
+   * @param distributed whether all Keepers have held their shard of the current share set
    */
   private record CaredFor(int rootEpoch, boolean rotating, boolean distributed) {
 
@@ -68,10 +68,10 @@ public final class LeaderTask implements AutoCloseable {
   }
 
   /**
-   * Starts at once.
+   * Starts immediately.
    *
-   * @param keepers stays with the caller
-   * @param again how often every Keeper is given its shard whatever it holds
+   * @param keepers still owned by the caller
+   * @param again how often every Keeper is sent its shard unconditionally
    * @param self this node's SPIFFE ID
    */
   public LeaderTask(EventStore store, RaftNode raft, KeeperClient keepers, RootRotations rotations,
@@ -83,15 +83,15 @@ public final class LeaderTask implements AutoCloseable {
     this.tenantRotations = tenantRotations;
     this.again = again;
     this.self = new Caller(self, "all Keepers gave their shard back", "");
-    this.running = PeriodicTask.of("leader-duty", TICK, this::look).afterFailure(HAND_OUT_AGAIN).start();
+    this.running = PeriodicTask.of("leader-task", TICK, this::look).afterFailure(HAND_OUT_AGAIN).start();
   }
 
-  /** What this node knows of the Keepers as their keeper; empty while it does not look after them. Never blocks. */
+  /** The Keepers' state as this node's reconciler sees it; empty while it is not reconciling. Never blocks. */
   public Optional<List<KeeperReport>> keepers() {
     return Optional.ofNullable(care).map(ShardReconciler::status);
   }
 
-  /** Which Keepers returned a wrong shard while this node looked after them, one clause; empty for none. Never blocks. */
+  /** Describes the Keepers that returned an invalid shard to this node; empty for none. Never blocks. */
   public Optional<String> wrongShards() {
     return Optional.ofNullable(care).map(ShardReconciler::wrongShards).filter(told -> !told.isEmpty())
         .map(told -> String.join("; ", told));
@@ -106,13 +106,13 @@ public final class LeaderTask implements AutoCloseable {
     }
     if (!store.isUnsealed()) {
       retire();
-      // Sealed by an operator, nobody is any better off, and a restore would start over with each leader.
+      // After an operator's seal no node is better off, and a restore would start over with each new leader.
       if (!cluster.sealed()) {
         transferLeadership(status);
       }
       return TICK;
     }
-    if (rotations.dealsAnew(cluster)) {
+    if (rotations.reshares(cluster)) {
       return TICK;
     }
     ShardReconciler now = careFor(cluster);
@@ -124,7 +124,7 @@ public final class LeaderTask implements AutoCloseable {
       rotations.step(cluster);
       return TICK;
     }
-    // Pushed even where it is right already: a Keeper that has its shard from Nexus refuses a forced bootstrap.
+    // Push even correct shards: a Keeper that got its shard from Nexus rejects a forced bootstrap.
     if (!now.distribute()) {
       return HAND_OUT_AGAIN;
     }
@@ -132,7 +132,7 @@ public final class LeaderTask implements AutoCloseable {
     return TICK;
   }
 
-  /** Shards are bound to the deal: another deal, another care. */
+  /** Each share set needs its own reconciler. */
   private ShardReconciler careFor(Cluster cluster) throws InterruptedException {
     CaredFor now = CaredFor.of(cluster);
     CaredFor before = caredFor;
@@ -142,25 +142,26 @@ public final class LeaderTask implements AutoCloseable {
     }
     retire();
     Rotation rotation = cluster.rotation();
-    ShardReconciler.Dealt newest = dealt(cluster, cluster.root());
-    // Restored from a backup, a cluster may have other Keepers than the old deal was for.
+    ShardReconciler.Distribution newest = distribution(cluster, cluster.root());
+    // A cluster restored from a backup may have different Keepers than the old share set was made for.
     ShardReconciler fresh = rotation == null || now.distributed() || rotation.from().shares() != keepers.size()
         ? new ShardReconciler(keepers, List.of(newest), rotation == null ? 0 : rotation.from().number(), again)
-        : new ShardReconciler(keepers, List.of(dealt(cluster, rotation.from()), newest), 0, again);
+        : new ShardReconciler(keepers, List.of(distribution(cluster, rotation.from()), newest), 0, again);
     if (current != null) {
       fresh.countOnFrom(current);
     }
     caredFor = now;
     care = fresh;
     if (before != null && before.rotating && !now.rotating) {
-      // Has the Keepers drop their old shard now instead of the next time that all are given theirs.
+      // Make the Keepers drop their old shard now instead of at the next periodic update.
       fresh.distribute();
     }
     return fresh;
   }
 
-  private ShardReconciler.Dealt dealt(Cluster cluster, RootEpoch epoch) {
-    return new ShardReconciler.Dealt(ShareSets.commitments(cluster, epoch), () -> ShareSets.shards(store, epoch));
+  private ShardReconciler.Distribution distribution(Cluster cluster, RootEpoch epoch) {
+    return new ShardReconciler.Distribution(ShareSets.commitments(cluster, epoch),
+        () -> ShareSets.shards(store, epoch));
   }
 
   private void retire() {
@@ -179,15 +180,15 @@ public final class LeaderTask implements AutoCloseable {
           .decode(Await.on(raft.submit(store.control().distributed(self, rootEpoch), deadline), deadline));
       switch (outcome) {
         case Outcome.Accepted accepted -> {
-          LOG.info("all Keepers hold their shard, position {}.{}", accepted.clusterEpoch(), accepted.sequence());
+          LOG.info("all Keepers hold their shard as of position {}.{}", accepted.clusterEpoch(), accepted.sequence());
           Await.on(store.await(accepted.sequence()), deadline);
         }
-        case Outcome.Refused refused -> LOG.debug("not recorded again: {}", refused.refusal());
+        case Outcome.Refused refused -> LOG.debug("shard distribution was already recorded: {}", refused.refusal());
       }
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      LOG.warn("that all Keepers hold their shard is not on record yet: {}", e.getMessage());
+      LOG.warn("cannot record the completed shard distribution yet: {}", e.getMessage());
     }
   }
 
@@ -196,17 +197,17 @@ public final class LeaderTask implements AutoCloseable {
       Optional<PeerReport> candidate = Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS))
           .stream()
           .filter(peer -> peer.reachable() && !peer.id().equals(status.self()))
-          // Not "unsealed", which no node is before a leader with the key has given the Keepers their shards.
+          // Not "unsealed": no node is until a leader with the key has distributed the shards.
           .filter(peer -> NodeStatus.decode(peer.facts()).holdsKey())
           .max(Comparator.comparingLong(PeerReport::applied));
       if (candidate.isPresent()) {
-        LOG.info("sealed, so {} shall lead", candidate.get().id());
+        LOG.info("this leader is sealed; transferring leadership to {}", candidate.get().id());
         Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER), Instant.now().plus(TRANSFER).plus(TICK));
       }
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      LOG.warn("leadership could not be handed over: {}", e.getMessage());
+      LOG.warn("leadership transfer failed: {}", e.getMessage());
     }
   }
 

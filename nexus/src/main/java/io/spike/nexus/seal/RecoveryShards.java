@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives recovery shards out and takes them back. That they were handed out is in the log before they are; that they brought the key
- * back is in the log before the caller learns it. Thread-safe.
+ * Hands out recovery shards and accepts them for a restore. Retrieval is logged before the shards are returned, and a
+ * completed restore before the caller learns of it. Thread-safe.
  */
 public final class RecoveryShards {
 
@@ -35,10 +35,8 @@ public final class RecoveryShards {
   private final int maxIndex;
 
   /**
-   * Of this store.
-   *
-   * @param restoration stays with the caller
-   * @param maxIndex the largest index of a shard that is looked at, at most 65535
+   * @param restoration still owned by the caller
+   * @param maxIndex the largest accepted shard index, at most 65535
    */
   public RecoveryShards(EventStore store, Reader reader, Writer writer, Restoration restoration, int maxIndex) {
     this.store = store;
@@ -48,7 +46,7 @@ public final class RecoveryShards {
     this.maxIndex = maxIndex;
   }
 
-  /** The largest index of a shard that is looked at; the first is 1. */
+  /** The largest accepted shard index; indexes start at 1. */
   public int maxIndex() {
     return maxIndex;
   }
@@ -61,30 +59,30 @@ public final class RecoveryShards {
     }
   }
 
-  /** Gives all recovery shards, and so the root key; the caller closes them. */
+  /** Returns all recovery shards, and so the root key; the caller must close them. */
   public Result<Shards> recover(Call call) throws Exception {
     reader.confirm(call.deadline());
-    Caller caller = call.rights().on(store.state());
+    Caller caller = call.permissions().on(store.state());
     Cluster cluster = store.state().cluster();
     if (cluster == null || !cluster.distributed()) {
       throw Failure.notReady(Reason.UNINITIALIZED, "the cluster is not initialized");
     }
     Outcome outcome = writer.control(() -> store.control().recoveryShardsGiven(caller), call.deadline());
     if (!(outcome instanceof Outcome.Accepted accepted)) {
-      throw new IllegalStateException("recovery shards were not recorded: " + outcome);
+      throw new IllegalStateException("cannot record the export of recovery shards: " + outcome);
     }
     call.isDoneByEntry();
     RootEpoch recorded = recorded(accepted.sequence());
-    LOG.warn("all recovery shards of root epoch {} are given to {}", Integer.toUnsignedString(recorded.number()),
+    LOG.warn("issued all recovery shards of root epoch {} to {}", Integer.toUnsignedString(recorded.number()),
         caller.spiffeId());
     List<Shard> shards = ShareSets.shards(store, recorded);
     if (shards.isEmpty()) {
-      throw new SealedException("the store was sealed meanwhile");
+      throw new SealedException("the store was sealed during the request");
     }
     return new Result<>(new Shards(shards), store.state().position());
   }
 
-  /** What is on record is what is given, though a rotation of the root key may have begun since this call was judged. */
+  /** Returns the epoch that was recorded, even if a root key rotation began after this call was authorized. */
   private RootEpoch recorded(long sequence) throws Failure {
     Event event = store.log().entry(sequence).orElseThrow().event();
     Cluster cluster = store.state().cluster();
@@ -92,26 +90,26 @@ public final class RecoveryShards {
     return open.stream()
         .filter(epoch -> event instanceof ClusterEvent.RecoveryShardsGiven given && given.rootEpoch() == epoch.number())
         .findFirst()
-        .orElseThrow(() -> Failure.notReady(Reason.LAGGING, "the root key was rotated meanwhile: ask again"));
+        .orElseThrow(() -> Failure.notReady(Reason.LAGGING, "the root key was rotated during the request; retry"));
   }
 
   /**
-   * Takes a recovery shard.
+   * Accepts a recovery shard.
    *
    * @param index from 1 to {@link #maxIndex}
-   * @param sent stays with the caller
-   * @throws Failure 400 where it is a wrong one, or there is nothing to restore
+   * @param sent still owned by the caller
+   * @throws Failure 400 if the shard is invalid or there is nothing to restore
    */
   public Result<ShardReceipt> restore(Call call, int index, byte[] sent) throws Exception {
-    // Who gave a shard is recorded by this node, which must know for that what the log has of it.
+    // This node records who submitted the shard, so it must first catch up with the log.
     reader.confirm(call.deadline());
-    Caller caller = call.rights().on(store.state());
+    Caller caller = call.permissions().on(store.state());
     try (SecretBytes shard = SecretBytes.copyOf(sent)) {
       ShardReceipt receipt = restoration.give(0, caller, index, shard, call.deadline());
       return switch (receipt.status()) {
         case TAKEN -> new Result<>(receipt, store.state().position());
-        case REFUSED -> throw Failure.badRequest(receipt.sentence());
-        case NOT_READY, NOT_LEADER -> throw Failure.notReady(Reason.UNINITIALIZED, receipt.sentence());
+        case REFUSED -> throw Failure.badRequest(receipt.message());
+        case NOT_READY, NOT_LEADER -> throw Failure.notReady(Reason.UNINITIALIZED, receipt.message());
       };
     }
   }

@@ -2,7 +2,7 @@ package io.spike.nexus.seal;
 
 import org.slf4j.Logger;
 
-/** A warning that comes again with each attempt: the log has it once, until it is another. Thread-safe. */
+/** Logs a recurring warning once, until its text changes. Thread-safe. */
 final class RepeatedWarning {
 
   private final Logger log;

@@ -30,20 +30,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the root key back from recovery shards: any node takes one, the leader, sealed or not, collects them. Each is judged
- * at once by its commitment, the key by the key-check value. Once it is back that is recorded; then the key goes to the nodes
- * that have none, and the leader's care gives every Keeper its shard.
+ * Restores the root key from recovery shards. Any node accepts a shard; the leader, sealed or not, collects them. Each
+ * shard is verified against its commitment, and the key against the key-check value. The restore is then logged, the
+ * key is passed to nodes that lack it, and the leader sends every Keeper its shard.
  *
- * <p>Shards live in the memory of one leader for as long as it leads: another starts over, and says so. A cluster that holds its
- * root key takes none. Thread-safe; one shard at a time.
+ * <p>Shards stay in the leader's memory only for its term; a new leader starts over and reports that. A cluster that
+ * has its root key accepts no shards. Thread-safe; processes one shard at a time.
  */
 public final class Restoration implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Restoration.class);
   private static final Duration TICK = Duration.ofMillis(200);
   private static final Duration AGAIN = Duration.ofMillis(100);
-  /** Who comes later finds the shards with the Keepers again. */
-  private static final Duration HAND_OVER = Duration.ofMinutes(1);
+  /** A node that returns later gets the shards from the Keepers. */
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(1);
 
   private final EventStore store;
   private final RaftNode raft;
@@ -53,17 +53,20 @@ public final class Restoration implements AutoCloseable {
   private final RestoreShardCount news;
   private final HoldersShards holders;
   private final RunningTask running;
-  /** By root epoch: during a rotation of the root key shards of two deals may come. */
+  /** By root epoch: during a root key rotation, shards of two share sets may arrive. */
   private final Map<Integer, ShardCollection> collections = new HashMap<>();
   private volatile String progress = "";
   private long term;
-  /** Newest entry about the cluster when the first shard came: shards of before an unseal do not count after the next seal. */
+  /**
+   * The latest cluster entry when the first shard arrived; shards from before an unseal do not count after the next
+   * seal.
+   */
   private long since;
   private boolean restored;
-  /** As {@link System#nanoTime} counts. */
+  /** A {@link System#nanoTime} value. */
   private long transferUntil = System.nanoTime();
 
-  /** Starts at once; {@code holders} stays with the caller. */
+  /** Starts immediately; {@code holders} is still owned by the caller. */
   public Restoration(EventStore store, RaftNode raft, Reader reader, Writer writer, HoldersShards holders) {
     this.store = store;
     this.raft = raft;
@@ -76,17 +79,17 @@ public final class Restoration implements AutoCloseable {
     raft.doTasks(this::doTask);
   }
 
-  /** How far the collection of this node is, one clause; empty when it holds no shard. Never blocks. */
+  /** This node's collection progress, as a clause; empty if it holds no shard. Never blocks. */
   public Optional<String> progress() {
     String told = progress;
     return told.isEmpty() ? Optional.empty() : Optional.of(told);
   }
 
   /**
-   * Has the leader take a shard, whichever node that is.
+   * Forwards a shard to the leader.
    *
-   * @param tenant whose holders' key it is of; 0 for the root key
-   * @param shard stays with the caller
+   * @param tenant the tenant whose tenant-held key it belongs to; 0 for the root key
+   * @param shard still owned by the caller
    */
   ShardReceipt give(int tenant, Caller caller, int index, SecretBytes shard, Instant deadline) throws Exception {
     while (true) {
@@ -95,7 +98,7 @@ public final class Restoration implements AutoCloseable {
         return given;
       }
       if (!Instant.now().plus(AGAIN).isBefore(deadline)) {
-        throw Failure.notReady(Reason.NO_LEADER, "no leader took the shard");
+        throw Failure.notReady(Reason.NO_LEADER, "no leader accepted the shard; submit it again");
       }
       Thread.sleep(AGAIN);
     }
@@ -116,15 +119,15 @@ public final class Restoration implements AutoCloseable {
     try {
       return ShardReceipt.decode(Await.on(raft.ask(leader, task, left), deadline));
     } catch (UnavailableException e) {
-      // A shard may be given twice.
-      LOG.info("the leader {} did not take a shard: {}", leader, e.getMessage());
+      // Retrying is safe: a shard may be submitted twice.
+      LOG.info("leader {} did not accept a shard: {}", leader, e.getMessage());
       return ShardReceipt.of(ShardReceipt.Status.NOT_LEADER, "");
     } finally {
       Arrays.fill(task, (byte) 0);
     }
   }
 
-  /** What other nodes bring. */
+  /** Handles a request from a peer. */
   private byte[] doTask(byte[] bytes) {
     SealTask task;
     try {
@@ -140,10 +143,10 @@ public final class Restoration implements AutoCloseable {
         try (SecretBytes shard = t.shard()) {
           yield collect(t.tenant(), t.caller(), t.index(), shard, Instant.now().plusMillis(t.millis())).encode();
         } catch (UnavailableException e) {
-          LOG.info("a shard was not taken: {}", e.getMessage());
+          LOG.info("a shard was not accepted: {}", e.getMessage());
           yield ShardReceipt.of(ShardReceipt.Status.NOT_LEADER, "").encode();
         } catch (Exception e) {
-          throw new IllegalStateException("a shard could not be taken: " + e.getMessage(), e);
+          throw new IllegalStateException("cannot process the shard: " + e.getMessage(), e);
         }
       }
     };
@@ -172,26 +175,27 @@ public final class Restoration implements AutoCloseable {
         .orElse(open.getFirst());
     String fault = fault(cluster, shareSet, index, shard);
     if (fault != null) {
-      LOG.warn("{} gave a recovery shard that is refused: {}", caller.spiffeId(), fault);
+      LOG.warn("{} submitted an invalid recovery shard: {}", caller.spiffeId(), fault);
       return ShardReceipt.of(ShardReceipt.Status.REFUSED, fault);
     }
     if (store.isUnsealed() && !cluster.sealed()) {
       return restored
           ? new ShardReceipt(ShardReceipt.Status.TAKEN, shareSet.threshold(), 0, true, "")
-          : ShardReceipt.of(ShardReceipt.Status.REFUSED, "the cluster holds its root key: there is nothing to restore");
+          : ShardReceipt.of(ShardReceipt.Status.REFUSED,
+              "the cluster already has its root key; there is nothing to restore");
     }
     ShardCollection current = collection(shareSet, status.term(), cluster);
     boolean begins = progress.isEmpty();
     boolean added = current.add(index, shard, caller.spiffeId());
-    LOG.info("{} gave recovery shard {}: {} more needed", caller.spiffeId(), index, current.remaining());
+    LOG.info("{} submitted recovery shard {}: {} more needed", caller.spiffeId(), index, current.remaining());
     if (current.remaining() > 0) {
-      progress = "restoring: " + current.collected() + " recovery shards given, " + current.remaining()
-          + " still needed";
+      progress = "restoring: " + current.collected() + " recovery shards submitted, " + current.remaining()
+          + " more needed";
       boolean startsOver = news.tell(term, current.collected()) && begins;
       String note = !added
-          ? "shard " + index + " was given before"
+          ? "shard " + index + " was already submitted"
           : startsOver
-              ? "the leader has changed, so the restore has started over: shards given before do not count"
+              ? "the leader changed, so the restore started over; submit the earlier shards again"
               : "";
       return new ShardReceipt(ShardReceipt.Status.TAKEN, current.collected(), current.remaining(), false, note);
     }
@@ -200,7 +204,7 @@ public final class Restoration implements AutoCloseable {
     return new ShardReceipt(ShardReceipt.Status.TAKEN, shareSet.threshold(), 0, true, "");
   }
 
-  /** A shard of an epoch that is closed is told apart from one that never was of this cluster. */
+  /** Distinguishes a shard of a closed epoch from one that never belonged to this cluster. */
   private @Nullable String fault(Cluster cluster, ShareCommitments shareSet, int index, SecretBytes shard) {
     String fault = ShardCollection.fault(shareSet, index, shard);
     if (fault == null || shareSet.indexOf(shard).isPresent()) {
@@ -208,32 +212,31 @@ public final class Restoration implements AutoCloseable {
     }
     return store.rootRotation().epochs().stream()
         .filter(epoch -> ShareSets.commitments(cluster, epoch).indexOf(shard).isPresent()).findFirst()
-        .map(epoch -> "shard " + index + " is of root epoch " + Integer.toUnsignedString(epoch.number())
-            + ", which is closed: the shards of root epoch " + Integer.toUnsignedString(cluster.rootEpoch())
-            + " are needed")
+        .map(epoch -> "shard " + index + " belongs to closed root epoch " + Integer.toUnsignedString(epoch.number())
+            + "; use the shards of root epoch " + Integer.toUnsignedString(cluster.rootEpoch()))
         .orElse(fault);
   }
 
   private void restore(ShardCollection complete, Caller caller, Instant deadline) throws Exception {
     try (SecretBytes key = complete.key()) {
       if (!store.isRootKey(key)) {
-        throw new IllegalStateException("shards that match their commitments do not give the root key");
+        throw new IllegalStateException("the shards match their commitments but do not reconstruct the root key");
       }
       Outcome outcome = writer.control(
           () -> store.control().unseal(key, caller, KeySource.RECOVERY_SHARDS, complete.givers()), deadline);
       if (outcome instanceof Outcome.Refused refused) {
-        throw new IllegalStateException("the restore was refused: " + refused.refusal());
+        throw new IllegalStateException("the restore was rejected: " + refused.refusal());
       }
       if (!store.unseal(key.duplicate())) {
-        throw Failure.notReady(Reason.SEALED, "an operator sealed the cluster again meanwhile");
+        throw Failure.notReady(Reason.SEALED, "an operator sealed the cluster again during the restore");
       }
     }
     LOG.warn("the root key was restored from {}", complete.givers());
     restored = true;
-    transferUntil = System.nanoTime() + HAND_OVER.toNanos();
+    transferUntil = System.nanoTime() + TRANSFER_TIMEOUT.toNanos();
   }
 
-  /** An unseal that is in the log already, but whose answer was lost, costs no shard; another seal does. */
+  /** Collected shards survive an unseal that committed but whose response was lost; a new seal discards them. */
   private ShardCollection collection(ShareCommitments shareSet, long now, Cluster cluster) {
     if (term != now || since != cluster.last() && cluster.sealed()) {
       forget();
@@ -263,7 +266,7 @@ public final class Restoration implements AutoCloseable {
     }
     RaftStatus status = raft.status();
     if (!collections.isEmpty() && (status.role() != Role.LEADER || status.term() != term)) {
-      LOG.warn("this node leads no more, so a restore that has begun starts over with the next leader");
+      LOG.warn("this node lost leadership; the restore in progress must start over on the next leader");
       forget();
     }
   }
@@ -276,7 +279,7 @@ public final class Restoration implements AutoCloseable {
     transferUntil = System.nanoTime();
   }
 
-  /** Zeroes what was collected. */
+  /** Wipes the collected shards. */
   @Override
   public void close() {
     running.stop();

@@ -10,13 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How many recovery shards the leader of which term holds, as all nodes know it: whoever leads next can say that what was given
- * before is gone. Counts alone, no shard. Thread-safe.
+ * Shares with all nodes how many recovery shards the leader of a term holds, so that the next leader can report that
+ * they were lost. Holds only counts. Thread-safe.
  */
 final class RestoreShardCount {
 
   private static final Logger LOG = LoggerFactory.getLogger(RestoreShardCount.class);
-  /** For each of two rounds; somebody waits for the answer to a shard. */
+  /** The timeout for each of two rounds; a caller is waiting for the response to its shard. */
   private static final Duration ASK = Duration.ofMillis(500);
   private static final SealTask.ShardsHeld NONE = new SealTask.ShardsHeld(0, 0);
 
@@ -28,9 +28,9 @@ final class RestoreShardCount {
   }
 
   /**
-   * The leader tells the nodes that it reaches what it holds.
+   * Sends the leader's count to all reachable nodes.
    *
-   * @return whether one of them, or this one, knew of shards that a leader of another term held
+   * @return whether any of them, or this node, knew of shards held by the leader of another term
    */
   boolean tell(long term, int shards) throws InterruptedException {
     SealTask.ShardsHeld now = new SealTask.ShardsHeld(term, shards);
@@ -44,7 +44,7 @@ final class RestoreShardCount {
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      LOG.debug("not all nodes know of the restore under way: {}", e.getMessage());
+      LOG.debug("cannot notify all nodes of the restore in progress: {}", e.getMessage());
     }
     return another;
   }
@@ -56,7 +56,7 @@ final class RestoreShardCount {
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      LOG.debug("node {} does not know of the restore under way: {}", peer, e.getMessage());
+      LOG.debug("cannot notify node {} of the restore in progress: {}", peer, e.getMessage());
       return NONE;
     }
   }
@@ -65,12 +65,12 @@ final class RestoreShardCount {
     return known.shards() > 0 && known.term() != term;
   }
 
-  /** What a leader tells; the answer is what was known before. */
+  /** Records a leader's count and returns the previous one. */
   byte[] hear(SealTask.ShardsHeld told) {
     return heard.getAndSet(told).encode();
   }
 
-  /** Nothing is being restored any more. */
+  /** Resets the count when no restore is in progress. */
   void forget() {
     heard.set(NONE);
   }

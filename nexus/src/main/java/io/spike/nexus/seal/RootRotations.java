@@ -28,17 +28,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rotates the root key, one entry of the log after the other: whoever leads takes the next step from what the log says, so
- * nothing is lost with a leader. Thread-safe.
+ * Rotates the root key, one log entry at a time. Any leader derives the next step from the log, so a leader change
+ * loses nothing. Thread-safe.
  *
- * <p>Steps: a new root key with its deal (*RootRotationStarted*), all Keepers hold their new shard beside the old one
- * (*ShardsDistributed*), all keys wrapped anew (*KeysRewrapped*, some each), the old root key forgotten
- * (*RootRotationClosed*). The last waits until recovery shards of the new deal are handed out, unless told otherwise.
+ * <p>Steps: create a new root key and share set (*RootRotationStarted*), give all Keepers their new shard alongside the
+ * old one (*ShardsDistributed*), rewrap all keys in batches (*KeysRewrapped*), and discard the old root key
+ * (*RootRotationClosed*). Unless overridden, the last step waits until the new recovery shards have been retrieved.
  */
 public final class RootRotations {
 
   private static final Logger LOG = LoggerFactory.getLogger(RootRotations.class);
-  /** Of which keys are wrapped anew by one entry of the log. */
+  /** Rows whose keys are rewrapped per log entry. */
   private static final int ROWS = 64;
   private static final Duration STEP = Duration.ofSeconds(5);
 
@@ -53,9 +53,9 @@ public final class RootRotations {
   private final RepeatedWarning warning = new RepeatedWarning(LOG);
 
   /**
-   * @param keepers stays with the caller
-   * @param threshold k of the deal that takes the place of one from before the cluster was restored
-   * @param every how old a root key may become before the leader rotates it; zero: it never does by itself
+   * @param keepers still owned by the caller
+   * @param threshold the threshold k of the share set that replaces one from before a restore
+   * @param every the age at which the leader rotates the root key; zero disables automatic rotation
    * @param self this node's SPIFFE ID
    */
   public RootRotations(EventStore store, Writer writer, KeeperClient keepers, int threshold, InstantSource clock,
@@ -70,10 +70,11 @@ public final class RootRotations {
   }
 
   /**
-   * Makes another root key current; returns once it is, in this node's view.
+   * Starts a rotation; returns once the new root key is current in this node's view.
    *
-   * @param dropsOldRecovery whether the old one is forgotten although nobody was given recovery shards of the new one
-   * @throws Failure when a rotation is under way, or Keepers cannot hold shards of two root keys
+   * @param dropsOldRecovery whether to discard the old key even though no recovery shards of the new one have been
+   *     retrieved
+   * @throws Failure if a rotation is in progress, or the Keepers cannot hold shards of two root keys
    */
   void start(Caller caller, boolean dropsOldRecovery, String requestId, Instant deadline) throws Exception {
     Cluster cluster = store.state().initialized();
@@ -88,11 +89,12 @@ public final class RootRotations {
   }
 
   /**
-   * After a restore the Keepers may be others than those that the root key was dealt to: then it is rotated, to a deal for these.
+   * After a restore, the Keepers may differ from those that the share set was made for; the root key is then rotated to
+   * a share set for the current ones.
    *
-   * @return whether the deal is none for the Keepers of now
+   * @return whether the share set does not fit the current Keepers
    */
-  boolean dealsAnew(Cluster cluster) throws InterruptedException {
+  boolean reshares(Cluster cluster) throws InterruptedException {
     boolean fits = cluster.shares() == keepers.size() && cluster.threshold() == threshold;
     if (fits || cluster.rotation() != null || cluster.kept().isEmpty()
         || cluster.root().since() > cluster.kept().getLast()) {
@@ -103,7 +105,7 @@ public final class RootRotations {
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      warning.tell("the root key is not dealt to the Keepers of this cluster yet: " + e.getMessage());
+      warning.tell("cannot distribute root key shards to this cluster's Keepers yet: " + e.getMessage());
     }
     return true;
   }
@@ -128,37 +130,40 @@ public final class RootRotations {
       Cluster now = store.state().initialized();
       throw now.rotation() == null ? new IllegalStateException("refused: " + refusal) : underWay(now);
     }
-    LOG.warn("{} started a rotation of the root key to epoch {}; recovery shards of epoch {} work until it is closed",
+    LOG.warn("{} started a root key rotation to epoch {}; recovery shards of epoch {} remain valid until "
+        + "that epoch is closed",
         caller.spiffeId(), name(next), name(cluster.rootEpoch()));
   }
 
   private static Failure underWay(Cluster cluster) {
-    return Failure.of(ErrorCode.ENTITY_EXISTS, "the root key is being rotated to epoch "
-        + name(cluster.rootEpoch()) + " already; 'spike status' tells how far that is");
+    return Failure.of(ErrorCode.ENTITY_EXISTS, "a root key rotation to epoch " + name(cluster.rootEpoch())
+        + " is already in progress; check its progress with 'spike status'");
   }
 
   /**
-   * Ends the rotation under way although nobody was given recovery shards of the new deal.
+   * Completes the rotation in progress even though the new recovery shards have not been retrieved.
    *
-   * @throws Failure when it has not come to its end yet
+   * @throws Failure if its other steps are not finished
    */
   void closeWithoutRecovery(Caller caller, String requestId, Instant deadline) throws Exception {
     Cluster cluster = store.state().initialized();
     Rotation rotation = cluster.rotation();
     if (rotation == null || !rotation.distributed() || rotation.remaining() > 0) {
-      throw Failure.of(ErrorCode.ENTITY_EXISTS, "the rotation of the root key to epoch "
-          + name(cluster.rootEpoch()) + " has not come to its end yet; 'spike status' tells how far it is");
+      throw Failure.of(ErrorCode.ENTITY_EXISTS, "the root key rotation to epoch " + name(cluster.rootEpoch())
+          + " has not finished yet; check its progress with 'spike status'");
     }
     Outcome outcome = writer.control(() -> store.rootRotation().proposeClose(caller, true, requestId), deadline);
     if (outcome instanceof Outcome.Refused(Refusal refusal, long _, long _)
         && !(refusal instanceof Refusal.NothingNew)) {
       throw new IllegalStateException("refused: " + refusal);
     }
-    LOG.warn("{} ended root epoch {} without recovery shards of epoch {}", caller.spiffeId(),
+    LOG.warn("{} closed root epoch {} without saving recovery shards of epoch {}", caller.spiffeId(),
         name(rotation.from().number()), name(cluster.rootEpoch()));
   }
 
-  /** The leader's next step after all Keepers hold their new shard, if there is one; also to start what is due. */
+  /**
+   * Takes the leader's next step, if any, once all Keepers hold their new shard; also starts a rotation that is due.
+   */
   void step(Cluster cluster) throws InterruptedException {
     try {
       Rotation rotation = cluster.rotation();
@@ -171,14 +176,14 @@ public final class RootRotations {
             () -> store.rootRotation().proposeClose(self, false, UUID.randomUUID().toString()),
             Instant.now().plus(STEP));
         if (outcome instanceof Outcome.Accepted) {
-          LOG.warn("root epoch {} is closed: its recovery shards open nothing any more",
+          LOG.warn("root epoch {} is closed: its recovery shards are no longer valid",
               name(rotation.from().number()));
         }
       }
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      warning.tell("a step of the rotation of the root key failed and is tried again: " + e.getMessage());
+      warning.tell("a root key rotation step failed and will be retried: " + e.getMessage());
     }
   }
 

@@ -9,39 +9,49 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** What one node asks another to do with key material, or tells it of some. Bytes with a secret are wiped by who encodes them. */
+/** A peer request about key material. The code that encodes one must wipe bytes that contain a secret. */
 sealed interface SealTask {
 
   /**
-   * A shard for the leader; answered by a {@link ShardReceipt}. {@code shard} is the receiver's to close.
+   * A shard for the leader; the response is a {@link ShardReceipt}. The receiver must close {@code shard}.
    *
-   * @param tenant whose holders' key it is of; 0 for the root key
+   * @param tenant the tenant whose tenant-held key it belongs to; 0 for the root key
    */
   record GiveShard(int tenant, int index, SecretBytes shard, Caller caller, long millis) implements SealTask {}
 
-  /** The root key for a sealed node, once its view holds {@code sequence}; answered by one byte, 1 when it is unsealed. */
+  /**
+   * The root key for a sealed node, to use once its view includes {@code sequence}. The response is one byte, 1 if it
+   * is unsealed.
+   */
   record TakeKey(long sequence, SecretBytes key) implements SealTask {}
 
-  /** How many recovery shards the leader of {@code term} holds; answered by the same of what was known before. No secret. */
+  /**
+   * How many recovery shards the leader of {@code term} holds; the response is the previously known count. Not secret.
+   */
   record ShardsHeld(long term, int shards) implements SealTask {}
 
-  /** Asks for the key of a tenant's holders; answered by its bytes, or by none where the node lacks it. No secret. */
+  /**
+   * Requests a tenant-held key; the response is its bytes, or empty if the node lacks it. The request is not secret.
+   */
   record AskHoldersKey(int tenant) implements SealTask {}
 
-  /** Bytes of a shard and of a root key. */
+  /** The length of a shard and of a root key, in bytes. */
   int SECRET = 32;
-  /** First byte of a shard that is given. */
+  /** The type byte of {@link GiveShard} for the root key. */
   int GIVE_SHARD = 1;
-  /** First byte of a key that is passed on. */
+  /** The type byte of {@link TakeKey}. */
   int TAKE_KEY = 2;
-  /** First byte of how many shards are held. */
+  /** The type byte of {@link ShardsHeld}. */
   int SHARDS_HELD = 3;
-  /** First byte of a shard of a tenant's holders; then the tenant, and all as of another shard. */
+  /**
+   * The type byte of {@link GiveShard} for a tenant-held key; followed by the tenant, then the same fields as for the
+   * root key.
+   */
   int GIVE_HOLDERS_SHARD = 4;
-  /** First byte of a question for the key of a tenant's holders. */
+  /** The type byte of {@link AskHoldersKey}. */
   int ASK_HOLDERS_KEY = 5;
 
-  /** The bytes for the other node; the caller wipes them. */
+  /** The wire form; the caller must wipe it. */
   default byte[] encode() {
     return switch (this) {
       case GiveShard t -> {
@@ -99,20 +109,20 @@ sealed interface SealTask {
       if (kind == SHARDS_HELD) {
         return new ShardsHeld(in.readLong(), in.readUnsignedShort());
       }
-      throw new IllegalArgumentException("task " + kind + " is unknown");
+      throw new IllegalArgumentException("unknown seal task type " + kind);
     } catch (IOException _) {
-      throw new IllegalArgumentException("a task ends too early");
+      throw new IllegalArgumentException("truncated seal task message");
     }
   }
 
   private static SecretBytes secret(byte[] bytes) {
     if (bytes.length != SECRET) {
-      throw new IllegalArgumentException("a task ends too early");
+      throw new IllegalArgumentException("truncated seal task message");
     }
     return SecretBytes.take(bytes);
   }
 
-  /** SPIFFE IDs, roles and addresses are ASCII, in which Java's own form of UTF-8 is the plain one. */
+  /** SPIFFE IDs, roles and addresses are ASCII, for which Java's modified UTF-8 equals standard UTF-8. */
   private static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Seals and unseals the whole cluster: the seal is an entry of the log, which every node obeys as it applies it. Each may be repeated: a cluster that is sealed, or not, already is answered as one that
- * has just become so. Thread-safe.
+ * Seals and unseals the whole cluster. A seal is a log entry that every node obeys when it applies it. Both operations
+ * are idempotent. Thread-safe.
  */
 public final class Sealing {
 
@@ -31,7 +31,7 @@ public final class Sealing {
   private final Writer writer;
   private final ShardCollector collector;
 
-  /** Of this store; {@code collector} stays with the caller. */
+  /** {@code collector} is still owned by the caller. */
   public Sealing(EventStore store, Reader reader, Writer writer, ShardCollector collector) {
     this.store = store;
     this.reader = reader;
@@ -39,41 +39,41 @@ public final class Sealing {
     this.collector = collector;
   }
 
-  /** Has all nodes wipe their keys. */
+  /** Makes all nodes wipe their keys. */
   public LogPosition seal(Call call) throws Exception {
     if (!current(call).sealed()) {
-      Caller caller = call.rights().on(store.state());
+      Caller caller = call.permissions().on(store.state());
       recorded(writer.control(() -> store.control().seal(caller), call.deadline()));
       call.isDoneByEntry();
-      LOG.warn("the cluster is sealed by {}", caller.spiffeId());
+      LOG.warn("the cluster was sealed by {}", caller.spiffeId());
     }
     return store.state().position();
   }
 
   /**
-   * Lets nodes take the root key from the Keepers again. The key comes before the entry: so the entry names who unsealed, and none
-   * says so while no Keeper can give the key.
+   * Lets nodes fetch the root key from the Keepers again. The key is fetched before the entry is written, so the entry
+   * can name who unsealed, and is never written while the Keepers cannot provide the key.
    */
   public LogPosition unseal(Call call) throws Exception {
     if (current(call).sealed()) {
-      Caller caller = call.rights().on(store.state());
+      Caller caller = call.permissions().on(store.state());
       Optional<SecretBytes> found = collector.attempt(store::isRootKey);
       if (found.isEmpty()) {
         throw Failure.notReady(Reason.SEALED,
-            "the Keepers do not give the root key; 'spike operator restore' takes"
-                + " recovery shards");
+            "cannot reconstruct the root key from the Keepers; run 'spike operator restore' with the "
+                + "recovery shards");
       }
       try (SecretBytes key = found.get()) {
         recorded(writer.control(() -> store.control().unseal(key, caller, KeySource.KEEPERS, ""), call.deadline()));
         call.isDoneByEntry();
-        LOG.warn("the cluster is unsealed by {}", caller.spiffeId());
+        LOG.warn("the cluster was unsealed by {}", caller.spiffeId());
         store.unseal(key.duplicate());
       }
     }
     return store.state().position();
   }
 
-  /** The cluster as a leader confirms it. */
+  /** The cluster's state, confirmed by the leader. */
   private Cluster current(Call call) throws Exception {
     reader.confirm(call.deadline());
     Cluster cluster = store.state().cluster();

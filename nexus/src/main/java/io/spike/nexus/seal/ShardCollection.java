@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Right shards of one deal on their way to its root key. One thread at a time; closing zeroes them. */
+/** Collects verified shards of one share set to reconstruct its root key. Not thread-safe; closing wipes them. */
 final class ShardCollection implements AutoCloseable {
 
   private final ShareCommitments shareSet;
@@ -24,20 +24,22 @@ final class ShardCollection implements AutoCloseable {
     this.shareSet = shareSet;
   }
 
-  /** What is wrong with a shard, one sentence that names it; null when it is the one it is said to be. */
+  /** Validates a shard; returns a message that names it, or null if it is valid. */
   static @Nullable String fault(ShareCommitments shareSet, int index, SecretBytes shard) {
     OptionalInt match = shareSet.indexOf(shard);
     if (match.isEmpty()) {
-      return "shard " + index + " is not of the deal of root epoch " + Integer.toUnsignedString(shareSet.rootEpoch())
-          + ": it is mistyped, of an older deal or of another cluster";
+      return "shard " + index + " is not valid for root epoch " + Integer.toUnsignedString(shareSet.rootEpoch())
+          + ": it is mistyped, or belongs to an older share set or another cluster";
     }
-    return match.getAsInt() == index ? null : "shard " + match.getAsInt() + " is given as shard " + index;
+    return match.getAsInt() == index
+        ? null
+        : "shard " + match.getAsInt() + " was submitted with the wrong index " + index;
   }
 
   /**
-   * Takes a copy of a shard that {@link #fault} finds nothing wrong with; false when it is there already.
+   * Copies a shard that passed {@link #fault}; returns false for a duplicate.
    *
-   * @param giver SPIFFE ID of who gave it
+   * @param giver the submitter's SPIFFE ID
    */
   boolean add(int index, SecretBytes shard, String giver) {
     if (held.containsKey(index)) {
@@ -55,13 +57,13 @@ final class ShardCollection implements AutoCloseable {
     return Math.max(0, shareSet.threshold() - held.size());
   }
 
-  /** Who gave which shard, for the record. */
+  /** Who submitted which shard, for the audit record. */
   String givers() {
     return held.entrySet().stream().map(each -> "shard " + each.getKey() + " by " + each.getValue().giver)
         .collect(Collectors.joining(", "));
   }
 
-  /** The root key, for the caller to check and close; only when none remains. */
+  /** The root key, for the caller to check and close. Requires that no more shards are needed. */
   SecretBytes key() {
     List<Shard> shards = new ArrayList<>();
     held.forEach((index, each) -> shards.add(new Shard(index, each.value)));

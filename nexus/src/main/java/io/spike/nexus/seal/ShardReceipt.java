@@ -8,30 +8,29 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * What became of a recovery shard, as one node tells another. Holds nothing secret.
+ * The outcome of submitting a recovery shard, as sent between nodes. Holds nothing secret.
  *
- * @param status what became of it
- * @param collected right shards that the leader holds now
+ * @param collected the number of valid shards that the leader holds
  * @param remaining how many more it needs
- * @param restored whether the root key is back
- * @param sentence what there is to say, empty for nothing
+ * @param restored whether the root key is restored
+ * @param message a message; empty for none
  */
-public record ShardReceipt(Status status, int collected, int remaining, boolean restored, String sentence) {
+public record ShardReceipt(Status status, int collected, int remaining, boolean restored, String message) {
 
-  /** What became of a shard. */
+  /** The outcome. */
   public enum Status {
-    /** It counts, or did so already. */
+    /** Accepted, now or earlier. */
     TAKEN,
-    /** It is a wrong one, or there is nothing to restore. */
+    /** The shard is invalid, or there is nothing to restore. */
     REFUSED,
     /** The cluster is not initialized. */
     NOT_READY,
-    /** The node asked does not lead. */
+    /** The node is not the leader. */
     NOT_LEADER
   }
 
-  static ShardReceipt of(Status status, String sentence) {
-    return new ShardReceipt(status, 0, 0, false, sentence);
+  static ShardReceipt of(Status status, String message) {
+    return new ShardReceipt(status, 0, 0, false, message);
   }
 
   byte[] encode() {
@@ -41,7 +40,7 @@ public record ShardReceipt(Status status, int collected, int remaining, boolean 
       out.writeShort(collected);
       out.writeShort(remaining);
       out.writeBoolean(restored);
-      out.writeUTF(sentence);
+      out.writeUTF(message);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -53,12 +52,12 @@ public record ShardReceipt(Status status, int collected, int remaining, boolean 
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       int status = in.readUnsignedByte();
       if (status >= Status.values().length) {
-        throw new IllegalArgumentException("an answer about a shard has status " + status);
+        throw new IllegalArgumentException("shard response has unknown status " + status);
       }
       return new ShardReceipt(Status.values()[status], in.readUnsignedShort(), in.readUnsignedShort(), in.readBoolean(),
           in.readUTF());
     } catch (IOException _) {
-      throw new IllegalArgumentException("an answer about a shard ends too early");
+      throw new IllegalArgumentException("truncated shard response");
     }
   }
 }

@@ -10,22 +10,21 @@ import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
 import java.util.List;
 
-/** The deals of the applied state: their commitments, and their shards for who holds the root key. */
+/** The share sets in the applied state: their commitments and, given the root key, their shards. */
 final class ShareSets {
 
   private ShareSets() {}
 
   /**
-   * The commitments that shards are to be judged by, those of the current deal first; none until all Keepers are known to
-   * have held a shard of the first deal, for until then they may hold the shards that Bootstrap dealt, and only the key-check
-   * value tells the right key.
+   * The commitments for verifying shards, current share set first. Empty until all Keepers have held a shard of the
+   * first share set: until then they may hold Bootstrap's shards, and only the key-check value identifies the key.
    */
   static List<ShareCommitments> distributed(EventStore store) {
     Cluster cluster = store.state().cluster();
     return cluster == null || !cluster.distributed() ? List.of() : open(cluster);
   }
 
-  /** The commitments of the deals that open the cluster, the current one first. */
+  /** The commitments of the share sets that can unseal the cluster, current one first. */
   static List<ShareCommitments> open(Cluster cluster) {
     return cluster.openEpochs().stream().map(epoch -> commitments(cluster, epoch)).toList();
   }

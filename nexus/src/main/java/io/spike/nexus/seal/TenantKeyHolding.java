@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the keys of a tenant lie under a key that its own holders have in shards, or under the root key alone again, and takes such shards.
- * Whoever asks for it has made the key and keeps the shards: this looks at them and keeps none. Thread-safe.
+ * Switches a tenant to a tenant-held key and back, and accepts that key's shards. The caller generates the key and
+ * keeps the shards; this class verifies them and stores none. Thread-safe.
  */
 public final class TenantKeyHolding {
 
@@ -43,7 +43,7 @@ public final class TenantKeyHolding {
   private final Restoration restoration;
   private final TenantRotations rotations;
 
-  /** Of this store; {@code restoration} stays with the caller. */
+  /** {@code restoration} is still owned by the caller. */
   public TenantKeyHolding(EventStore store, Reader reader, Writer writer, Restoration restoration,
       TenantRotations rotations) {
     this.store = store;
@@ -53,17 +53,17 @@ public final class TenantKeyHolding {
     this.rotations = rotations;
   }
 
-  /** Makes the wish anew on what there is. */
+  /** Builds the mutation from the current state. */
   @FunctionalInterface
   private interface Move {
     Mutation now(int tenant);
   }
 
   /**
-   * Has a tenant's keys lie under a new key. What it writes from then on is under keys that were never anywhere else.
+   * Protects a tenant's keys with a new tenant-held key. Later writes use keys that were never protected any other way.
    *
-   * @param threshold how many shards give that key
-   * @param sent all shards, index 1 first; stay with the caller
+   * @param threshold the number of shards needed to reconstruct the key
+   * @param sent all shards, index 1 first; still owned by the caller
    */
   public void hold(Call call, String name, int threshold, List<byte[]> sent) throws Exception {
     int number = own(call, name);
@@ -83,18 +83,18 @@ public final class TenantKeyHolding {
       store.tenantHolders().expectNoMore(number);
       shards.forEach(SecretBytes::close);
     }
-    LOG.warn("the keys of tenant {} lie under one that its holders have, {} of {} shards", number, threshold,
+    LOG.warn("tenant {} now uses a tenant-held key with a threshold of {} of {} shards", number, threshold,
         sent.size());
     rotations.renewCipher(call, name);
   }
 
-  /** A request may come again after its answer was lost. */
+  /** A request may be retried after its response was lost. */
   private boolean isDone(int number, List<SecretBytes> shards) throws Failure {
     Optional<ShareCommitments> now = store.tenantHolders().shareSet(record(number));
     return now.isPresent() && now.get().indexOf(shards.getFirst()).isPresent();
   }
 
-  /** The key of a deal, of which every shard must be. */
+  /** Reconstructs the key; all shards must belong to the same share set. */
   private static SecretBytes key(List<SecretBytes> shards, int threshold) throws Failure {
     try {
       List<Shard> some = new ArrayList<>();
@@ -106,7 +106,7 @@ public final class TenantKeyHolding {
         try (SecretBytes same = combined(some, last, shards)) {
           if (!same.use(key::matches)) {
             key.close();
-            throw Failure.badRequest("shard " + last + " does not give the same key as those before it");
+            throw Failure.badRequest("shard " + last + " does not belong to the same key as the preceding shards");
           }
         }
       }
@@ -122,36 +122,37 @@ public final class TenantKeyHolding {
     return Shamir.combine(enough);
   }
 
-  /** Has a tenant's keys lie under the root key alone again. */
+  /** Protects a tenant's keys with only the root key again. */
   public void giveBack(Call call, String name) throws Exception {
     int number = own(call, name);
     if (record(number).isHeld()) {
       write(call, number, () -> !record(number).isHeld(), tenant -> store.tenantHolders().giveBack(tenant, name));
-      LOG.warn("the keys of tenant {} lie under the root key alone again", number);
+      LOG.warn("tenant {} no longer uses a tenant-held key; only the root key protects its keys", number);
     }
   }
 
   /**
-   * Takes a shard of a sealed tenant's holders.
+   * Accepts a shard of a sealed tenant's tenant-held key.
    *
-   * @param sent stays with the caller
-   * @throws Failure 400 where it is a wrong one
+   * @param sent still owned by the caller
+   * @throws Failure 400 if the shard is invalid
    */
   public Result<ShardReceipt> give(Call call, String name, int index, byte[] sent) throws Exception {
     int number = within(call, name);
     try (SecretBytes shard = SecretBytes.copyOf(sent)) {
-      ShardReceipt receipt = restoration.give(number, call.rights().on(store.state()), index, shard, call.deadline());
+      ShardReceipt receipt = restoration.give(number, call.permissions().on(store.state()), index, shard,
+          call.deadline());
       return switch (receipt.status()) {
         case TAKEN -> new Result<>(receipt, store.state().position());
-        case REFUSED -> throw Failure.badRequest(receipt.sentence());
-        case NOT_READY, NOT_LEADER -> throw Failure.notReady(Reason.SEALED, receipt.sentence());
+        case REFUSED -> throw Failure.badRequest(receipt.message());
+        case NOT_READY, NOT_LEADER -> throw Failure.notReady(Reason.SEALED, receipt.message());
       };
     }
   }
 
   private int within(Call call, String name) throws Exception {
-    // Whoever may see the whole tenant may see any secret in it.
-    call.rights().requireWithin("tenants/" + name + "/-");
+    // Check a placeholder path: a scope that covers the whole tenant covers any secret in it.
+    call.permissions().requireWithin("tenants/" + name + "/-");
     reader.confirm(call.deadline());
     return store.tenant(name).orElseThrow(Tenants::unknown);
   }
@@ -160,7 +161,8 @@ public final class TenantKeyHolding {
     int number = within(call, name);
     if (call.principal().scope().isEmpty()) {
       throw Failure
-          .badRequest("the pilot of a tenant alone decides who holds its key: whoever deals it has seen all shards");
+          .badRequest("only the tenant's pilot can change who holds its key, because whoever generates the key sees "
+              + "all its shards");
     }
     return number;
   }
@@ -173,11 +175,13 @@ public final class TenantKeyHolding {
     return tenant;
   }
 
-  /** Other keys of the tenant may come, or another request may be quicker with the same, while the wish is on its way. */
+  /**
+   * While the mutation is in flight, the tenant may get new keys, or another request may make the same change first.
+   */
   private void write(Call call, int number, Callable<Boolean> isDone, Move move) throws Exception {
     while (!isDone.call()) {
       if (store.state().initialized().rotation() != null) {
-        throw Failure.of(ErrorCode.ENTITY_EXISTS, "the root key is being rotated: try again once that has ended");
+        throw Failure.of(ErrorCode.ENTITY_EXISTS, "a root key rotation is in progress; retry when it has finished");
       }
       if (record(number).state() == Tenant.State.SEALED) {
         throw Failure.of(ErrorCode.TENANT_SEALED, "the tenant is sealed");
@@ -185,7 +189,7 @@ public final class TenantKeyHolding {
       Mutation mutation = move.now(number);
       try {
         Outcome.Accepted accepted = writer.write(call.requestId(), List.of(mutation), call.deadline(),
-            view -> new Writer.Authorized(SYSTEM, call.rights().on(view)));
+            view -> new Writer.Authorized(SYSTEM, call.permissions().on(view)));
         call.isDoneByEntry();
         Await.on(store.await(accepted.sequence()), call.deadline());
         return;

@@ -27,22 +27,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rotates the keys of tenants: another key is current with one entry of the log (*TenantKeyRotated*); what was written before
- * is encrypted anew behind that, in small steps (*PayloadsResealed*), by whoever leads, and the old key is removed
- * (*TenantKeyRetired*). Their cipher keys, only when somebody asks: another one is current (*CipherKeyRotated*), and all older
- * ones stay. Thread-safe but for {@link #step}.
+ * Rotates tenant keys. One log entry makes the new key current (*TenantKeyRotated*); the leader then re-encrypts older
+ * data in small steps (*PayloadsResealed*) and removes the old key (*TenantKeyRetired*). Cipher keys rotate only on
+ * request (*CipherKeyRotated*), and all older ones are kept. Thread-safe except for {@link #step}.
  */
 public final class TenantRotations {
 
   /**
-   * By so many entries the log may grow under one key of a tenant. Each entry encrypts two payloads at most, so that no key comes
-   * near the 2^32 that AES-GCM with random nonces allows.
+   * How many entries the log may grow by under one tenant key. Each entry encrypts at most two payloads, so no key
+   * approaches the 2^32 limit of AES-GCM with random nonces.
    */
   public static final long MAX_ENTRIES = 1L << 28;
 
   private static final Logger LOG = LoggerFactory.getLogger(TenantRotations.class);
   private static final int SYSTEM = 0;
-  /** Of one step, so that it holds nobody up. */
+  /** Bytes per step, kept small so as not to delay other writes. */
   private static final int BYTES = 256 * 1024;
   private static final Duration STEP = Duration.ofSeconds(5);
 
@@ -53,12 +52,12 @@ public final class TenantRotations {
   private final long entries;
   private final Caller self;
   private final RepeatedWarning warning = new RepeatedWarning(LOG);
-  /** The tenant whose key was looked at last: one is looked at with each step. */
+  /** The tenant whose key was checked last; each step checks one. */
   private int looked = -1;
 
   /**
-   * @param every how old a tenant key may become before the leader rotates it; zero: as old as it likes
-   * @param entries by how many entries the log may grow before the leader rotates it, whatever its age
+   * @param every the age at which the leader rotates a tenant key; zero for no age limit
+   * @param entries the log growth after which the leader rotates it regardless of age
    * @param self this node's SPIFFE ID
    */
   public TenantRotations(EventStore store, Writer writer, InstantSource clock, Duration every, long entries,
@@ -72,52 +71,52 @@ public final class TenantRotations {
   }
 
   /**
-   * Makes another key of a tenant current; returns its epoch once it is, in this node's view.
+   * Rotates a tenant's key; returns the new epoch once it is current in this node's view.
    *
-   * @param name of the tenant, empty for the system tenant
-   * @throws Failure when there is no such tenant, or what it wrote is still being encrypted anew
+   * @param name the tenant's name; empty for the system tenant
+   * @throws Failure if there is no such tenant, or its data is still being re-encrypted
    */
   long start(Call call, String name) throws Exception {
-    return start(name, call.requestId(), call.deadline(), call.rights()::on);
+    return start(name, call.requestId(), call.deadline(), call.permissions()::on);
   }
 
   /**
-   * Makes another cipher key of a tenant current, which is all there is to do: returns its epoch once it is, in this node's
-   * view.
+   * Rotates a tenant's cipher key, which needs no re-encryption; returns the new epoch once it is current in this
+   * node's view.
    *
-   * @param name of the tenant, empty for the system tenant
-   * @throws Failure when there is no such tenant, or another request made another key current at the same time
+   * @param name the tenant's name; empty for the system tenant
+   * @throws Failure if there is no such tenant, or another request rotated the key concurrently
    */
   long rotateCipher(Call call, String name) throws Exception {
     Tenant tenant = tenant(name);
     int epoch = tenant.cipherEpoch() + 1;
     try {
       return rotate(new TenantMutation.RotateCipherKey(tenant.number(), name, epoch), call.requestId(), call.deadline(),
-          call.rights()::on);
+          call.permissions()::on);
     } catch (RefusedException e) {
       throw e.refusal() instanceof Refusal.NothingNew ? overtaken(epoch) : e;
     }
   }
 
   /**
-   * Has a tenant's cipher encrypt under a key that was never wrapped otherwise than it is now, if that can be before the deadline;
-   * {@link #step} does it again, together with the tenant's other key.
+   * Tries before the deadline to give a tenant's cipher a key that has only ever had its current wrapping. {@link
+   * #step} repeats this when it rotates the tenant key.
    */
   void renewCipher(Call call, String name) throws InterruptedException {
-    attempt("another cipher key", () -> rotate(new TenantMutation.RotateCipherKey(tenant(name).number(), name,
-        tenant(name).cipherEpoch() + 1), UUID.randomUUID().toString(), call.deadline(), call.rights()::on));
+    attempt("cipher key rotation", () -> rotate(new TenantMutation.RotateCipherKey(tenant(name).number(), name,
+        tenant(name).cipherEpoch() + 1), UUID.randomUUID().toString(), call.deadline(), call.permissions()::on));
   }
 
   private static Failure overtaken(int epoch) {
     return Failure.of(ErrorCode.ENTITY_EXISTS,
-        "another request rotated this cipher key at the same time, to epoch " + Integer.toUnsignedString(epoch));
+        "a concurrent request already rotated this cipher key to epoch " + Integer.toUnsignedString(epoch));
   }
 
-  private long start(String name, String requestId, Instant deadline, Permissions rights) throws Exception {
+  private long start(String name, String requestId, Instant deadline, Permissions permissions) throws Exception {
     Tenant tenant = tenant(name);
     int epoch = tenant.keyEpoch() + 1;
     try {
-      return rotate(new TenantMutation.RotateTenantKey(tenant.number(), name, epoch), requestId, deadline, rights);
+      return rotate(new TenantMutation.RotateTenantKey(tenant.number(), name, epoch), requestId, deadline, permissions);
     } catch (RefusedException e) {
       throw e.refusal() instanceof Refusal.NothingNew ? underWay(tenant) : e;
     }
@@ -129,31 +128,32 @@ public final class TenantRotations {
     return Objects.requireNonNull(store.state().tenants().get(number));
   }
 
-  /** The epoch that is current by this wish, in this node's view; a request that is repeated gets that of the first time. */
-  private long rotate(Mutation mutation, String requestId, Instant deadline, Permissions rights) throws Exception {
+  /** The epoch that this mutation made current, in this node's view; a retried request gets the original epoch. */
+  private long rotate(Mutation mutation, String requestId, Instant deadline, Permissions permissions) throws Exception {
     long sequence = writer.write(requestId, List.of(mutation), deadline,
-        view -> new Writer.Authorized(SYSTEM, rights.on(view))).sequence();
+        view -> new Writer.Authorized(SYSTEM, permissions.on(view))).sequence();
     store.await(sequence).get();
     return Integer.toUnsignedLong(switch (store.log().requireEntry(sequence).event()) {
       case TenantEvent.TenantKeyRotated e -> e.epoch();
       case TenantEvent.CipherKeyRotated e -> e.epoch();
-      default -> throw new IllegalStateException("entry " + sequence + " rotates no key of a tenant");
+      default -> throw new IllegalStateException("entry " + sequence + " is not a tenant key rotation");
     });
   }
 
   private static Failure underWay(Tenant tenant) {
-    return Failure.of(ErrorCode.ENTITY_EXISTS, "what the tenant wrote is still being encrypted anew, under its key"
-        + " of epoch " + Integer.toUnsignedString(tenant.keyEpoch()));
+    return Failure.of(ErrorCode.ENTITY_EXISTS,
+        "the previous rotation has not finished: the tenant's data is still being re-encrypted with key epoch "
+            + Integer.toUnsignedString(tenant.keyEpoch()));
   }
 
   /**
-   * The leader's next step for each tenant that has one; also to start what is due, one tenant after the other. A tenant that
-   * does not get on holds up no other.
+   * Takes the leader's next step for each tenant that has one, and starts due rotations one tenant at a time. A stuck
+   * tenant does not block others.
    */
   public void step() throws InterruptedException {
     boolean advanced = false;
     for (Tenant tenant : store.tenantRotation().reencrypting()) {
-      advanced |= attempt("encrypting anew what tenant " + tenant.number() + " wrote",
+      advanced |= attempt("re-encrypting the data of tenant " + tenant.number(),
           () -> writer.control(
               () -> store.tenantRotation().proposeReencrypt(tenant.number(), self, BYTES).orElseThrow(),
               Instant.now().plus(STEP)));
@@ -164,7 +164,7 @@ public final class TenantRotations {
               Instant.now().plus(STEP)));
     }
     if (!advanced) {
-      attempt("a rotation of a tenant's key that is due", this::startWhenDue);
+      attempt("scheduled tenant key rotation", this::startWhenDue);
     }
   }
 
@@ -179,22 +179,22 @@ public final class TenantRotations {
     Optional<String> why = due(tenant);
     if (name.isPresent() && why.isPresent()) {
       if (isOlderThanHolders(tenant)) {
-        // Who had its keys moved may have gone before its cipher had another one, and one more does no harm.
+        // The request that moved the keys may have ended before rotating the cipher key; an extra rotation is harmless.
         rotate(new TenantMutation.RotateCipherKey(tenant.number(), name.get(), tenant.cipherEpoch() + 1),
             UUID.randomUUID().toString(), Instant.now().plus(STEP), _ -> self);
       }
       start(name.get(), UUID.randomUUID().toString(), Instant.now().plus(STEP), _ -> self);
-      LOG.warn("the key of tenant {} {} and is rotated", tenant.number(), why.get());
+      LOG.warn("rotating the key of tenant {} because it {}", tenant.number(), why.get());
     }
     return null;
   }
 
   private Optional<String> due(Tenant tenant) {
     if (isOlderThanHolders(tenant)) {
-      return Optional.of("lay under the root key alone before its holders had one");
+      return Optional.of("predates the tenant-held key and was protected only by the root key");
     }
     if (store.state().sequence() - Math.max(tenant.rotated(), tenant.named()) >= entries) {
-      return Optional.of("has been there for " + entries + " entries of the log");
+      return Optional.of("has been in use for " + entries + " log entries");
     }
     return !every.isZero() && Clocks.nanos(clock) - store.tenantRotation().since(tenant) >= every.toNanos()
         ? Optional.of("is older than " + every)
@@ -205,7 +205,7 @@ public final class TenantRotations {
     return tenant.isHeld() && tenant.rotated() < tenant.life().holders().since();
   }
 
-  /** Whether it went well. */
+  /** Returns whether the step succeeded. */
   private boolean attempt(String what, Callable<@Nullable Object> step) throws InterruptedException {
     try {
       step.call();
@@ -213,12 +213,12 @@ public final class TenantRotations {
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      warning.tell(what + " failed and is tried again: " + e.getMessage());
+      warning.tell(what + " failed and will be retried: " + e.getMessage());
       return false;
     }
   }
 
-  /** Judges anew on each view. */
+  /** Authorizes again on each view. */
   @FunctionalInterface
   private interface Permissions {
     Caller on(LogState view) throws Exception;

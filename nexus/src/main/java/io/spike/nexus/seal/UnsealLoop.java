@@ -20,12 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets this node the root key from the Keepers whenever it has none and the cluster has one. Asks for shards only after
- * the node has applied all that a leader confirms, since the state says what key and which shards are the right ones, and
- * whether an operator sealed the cluster: then never.
+ * Fetches the root key from the Keepers whenever the cluster has one and this node does not. It first applies
+ * everything that the leader confirms, because the state identifies the valid key and shards, and says whether an
+ * operator sealed the cluster, in which case it fetches nothing.
  *
- * <p>Runs from construction to {@link #close()}; pauses grow from 0.2 to 5 s while it does not work, which
- * {@link #reason()} shows.
+ * <p>Runs from construction to {@link #close()}. Backs off from 0.2 to 5 s on failure; {@link #reason()} gives the
+ * cause.
  */
 public final class UnsealLoop implements AutoCloseable {
 
@@ -42,7 +42,7 @@ public final class UnsealLoop implements AutoCloseable {
   private volatile boolean hurried;
   private long retries;
 
-  /** Starts at once; {@code collector} stays with the caller. */
+  /** Starts immediately; {@code collector} is still owned by the caller. */
   public UnsealLoop(EventStore store, Reader reader, ShardCollector collector) {
     this.store = store;
     this.reader = reader;
@@ -55,7 +55,7 @@ public final class UnsealLoop implements AutoCloseable {
     return obstacle.isEmpty() || store.isUnsealed() ? Optional.empty() : Optional.of(obstacle);
   }
 
-  /** Ends the present pause: something has changed. */
+  /** Ends the current pause because something has changed. */
   public void hurry() {
     hurried = true;
     running.wake();
@@ -73,7 +73,7 @@ public final class UnsealLoop implements AutoCloseable {
     return BACKOFF.delay(retries++);
   }
 
-  /** An operator's seal holds until another operator's word is in the log. */
+  /** An operator's seal holds until an unseal is in the log. */
   private boolean wanted() {
     Cluster cluster = store.state().cluster();
     return cluster != null && !cluster.sealed() && !store.isUnsealed();
@@ -104,7 +104,7 @@ public final class UnsealLoop implements AutoCloseable {
       LOG.error("unsealing failed", e);
       blocked("unsealing failed: " + e.getMessage());
     } catch (Exception e) {
-      blocked("the state of the cluster cannot be confirmed: " + e.getMessage());
+      blocked("cannot confirm the cluster state: " + e.getMessage());
     }
     return false;
   }

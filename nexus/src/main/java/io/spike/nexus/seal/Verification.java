@@ -23,14 +23,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Proves to Bootstrap, ours or SPIKE's, that the cluster holds its root key; the first such
- * call initializes the cluster. Answered only under the applied root key, and only after all Keepers hold their
- * shard; until then 503, which Bootstrap repeats. Thread-safe.
+ * Proves to Bootstrap, ours or SPIKE's, that the cluster holds its root key; the first such call initializes the
+ * cluster. Succeeds only with the applied root key and after all Keepers hold their shard; until then it returns 503,
+ * which Bootstrap retries. Thread-safe.
  */
 public final class Verification {
 
   private static final byte[] NO_AAD = {};
-  /** Handing out shards takes well under a second when all Keepers are there; Bootstrap calls again. */
+  /** Distributing shards takes well under a second if all Keepers are up; otherwise Bootstrap retries. */
   private static final Duration WAIT = Duration.ofSeconds(3);
 
   private final EventStore store;
@@ -39,11 +39,9 @@ public final class Verification {
   private final String self;
 
   /**
-   * What to verify with.
-   *
-   * @param collector stays with the caller
-   * @param threshold k of the deal that an initialization makes
-   * @param shares n of the same
+   * @param collector still owned by the caller
+   * @param threshold the threshold k of the share set created at initialization
+   * @param shares its number of shares, n
    * @param self this node's SPIFFE ID
    */
   public Verification(EventStore store, RaftNode raft, Reader reader, ShardCollector collector, UnsealLoop unsealing,
@@ -55,20 +53,20 @@ public final class Verification {
   }
 
   /**
-   * What collects shards for this and for the {@link UnsealLoop}.
+   * Creates the shard collector for this class and the {@link UnsealLoop}.
    *
-   * @param threshold k while the cluster has no deal
+   * @param threshold the threshold k while the cluster has no share set
    */
   public static ShardCollector collector(EventStore store, KeeperClient keepers, int threshold) {
     return new ShardCollector(keepers, threshold, () -> ShareSets.distributed(store));
   }
 
   /**
-   * Decrypts under the root key.
+   * Decrypts with the root key.
    *
-   * @param encrypted nonce, ciphertext and tag, one behind the other
-   * @return SHA-256 of the plaintext, hexadecimal
-   * @throws Failure where it does not open, or not all Keepers hold their shard yet
+   * @param encrypted nonce, ciphertext and tag, concatenated
+   * @return the plaintext's SHA-256 in hex
+   * @throws Failure if decryption fails, or not all Keepers hold their shard yet
    */
   public Result<String> verify(Call call, byte[] encrypted) throws Exception {
     if (store.state().cluster() == null) {
@@ -78,12 +76,12 @@ public final class Verification {
     awaitDistributed(Instant.now().plus(WAIT));
     if (!store.isUnsealed()) {
       unsealing.hurry();
-      throw Failure.notReady(Reason.SEALED, "this node is not yet unsealed");
+      throw Failure.notReady(Reason.SEALED, "this node is not unsealed yet");
     }
     byte[] text;
     try (SecretBytes root = store.rootKey().duplicate()) {
       text = open(root, encrypted).orElseThrow(() -> Failure.of(ErrorCode.API_INTERNAL_ERROR,
-          "the ciphertext does not open under the root key of this cluster"));
+          "the ciphertext cannot be decrypted with this cluster's root key"));
     }
     try {
       return new Result<>(HexFormat.of().formatHex(Crypto.sha256(text)), store.state().position());
@@ -98,7 +96,7 @@ public final class Verification {
         Await.on(store.await(store.state().sequence() + 1), deadline);
       }
     } catch (TimeoutException _) {
-      throw Failure.notReady(Reason.UNINITIALIZED, "not all Keepers hold their shard yet");
+      throw Failure.notReady(Reason.UNINITIALIZED, "not all Keepers have received their shard yet");
     }
   }
 

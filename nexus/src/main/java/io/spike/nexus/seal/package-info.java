@@ -1,4 +1,4 @@
-/** How a node comes by the root key: initialization, unsealing, and the care for the Keepers' shards. */
+/** Key management: initialization, sealing and unsealing, recovery, rotation, and the Keepers' shards. */
 @NullMarked
 package io.spike.nexus.seal;
 

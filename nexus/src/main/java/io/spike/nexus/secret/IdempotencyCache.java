@@ -16,9 +16,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Writes of which nobody could say whether they took effect. Vault's clients send such a request again and do not say that it is the same,
- * so both might become a version. Here the next equal writes of the same caller go on as the first, for which the log has one outcome, until
- * that is known. This node's memory alone; thread-safe.
+ * Remembers writes whose outcome is unknown. Vault's clients retry without a request ID, so both attempts could create
+ * a version. Until the outcome is known, an identical write by the same caller reuses the first attempt's request ID,
+ * which the log applies at most once. Held only in this node's memory; thread-safe.
  */
 final class IdempotencyCache {
 
@@ -34,10 +34,10 @@ final class IdempotencyCache {
   }
 
   /**
-   * What the log knows a write by.
+   * Identifies a write in the log.
    *
-   * @param requestId under which it takes effect once
-   * @param cas the newest version that it expects, 0 for none; empty: any
+   * @param requestId the idempotency key
+   * @param cas the expected newest version, 0 for none; empty for no check
    */
   record Attempt(String requestId, OptionalLong cas) {}
 
@@ -56,12 +56,12 @@ final class IdempotencyCache {
   }
 
   /**
-   * Does {@code write}.
+   * Runs {@code write}.
    *
-   * @param own what it is sent as unless it is a repetition
-   * @param stands whether what a repetition made is an answer to it; else it is sent as {@code own} after all, also where the log has
-   *     forgotten what the first was, since its values are gone
-   * @param parts who writes what and where: equal for equal requests
+   * @param own the attempt to use unless this is a retry
+   * @param stands whether the earlier attempt's result is valid for this request. If not, or if the log can no longer
+   *     match that attempt because its values were removed, the write is sent as {@code own}
+   * @param parts the caller, path and content; equal for identical requests
    */
   <T> T once(Attempt own, Write<T> write, Check<T> stands, byte[]... parts) throws Exception {
     String what = HexFormat.of().formatHex(digest(parts));
@@ -96,7 +96,7 @@ final class IdempotencyCache {
       keep(what, attempt);
       throw e;
     } catch (Failure e) {
-      // The log has decided, so the outcome is known: what comes now is another write.
+      // The outcome is now known, so the next identical request is a new write.
       forget(what, attempt);
       throw e;
     }
@@ -120,7 +120,7 @@ final class IdempotencyCache {
   }
 
   private synchronized void keep(String what, Attempt attempt) {
-    // What was kept last goes last.
+    // Reinsert, so that the most recent entry is evicted last.
     writes.remove(what);
     if (writes.size() >= MAX) {
       writes.remove(writes.keySet().iterator().next());

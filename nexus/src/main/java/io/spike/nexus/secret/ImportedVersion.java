@@ -9,22 +9,25 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A version of a secret as another deployment has it.
+ * A secret version from another deployment.
  *
- * @param place where it belongs here
- * @param number from 1
- * @param json its values in their stored form; stays with who made this
- * @param created when it was written there
- * @param secretCreated when the secret was
- * @param maxVersions how many versions the secret keeps; 0 for the number that a new one keeps here
- * @param state what readers get of it there
- * @param origin what the log says of where it comes from, empty for nothing
+ * @param place its location here
+ * @param number the version number, from 1
+ * @param json its values in stored form; still owned by the creator
+ * @param created when the version was written there
+ * @param secretCreated when the secret was created there
+ * @param maxVersions how many versions the secret keeps; 0 for this cluster's default
+ * @param state its state there
+ * @param origin its source, for the log; empty for none
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record ImportedVersion(TenantPath place, long number, byte[] json, Instant created, Instant secretCreated,
     int maxVersions, MovedSecret.State state, String origin) {
 
-  /** The version, and with it what takes it from readers where they do not get it there: none sees it in between. */
+  /**
+   * The mutations that write the version and, if it is unreadable at the source, remove it atomically so that no reader
+   * sees it.
+   */
   List<Mutation> mutations(int maxVersionsOfNew) {
     Mutation taken = Mutation.because(origin, place.path(),
         new SecretCommand.ImportSecret(number, Clocks.nanos(created),
@@ -39,7 +42,7 @@ public record ImportedVersion(TenantPath place, long number, byte[] json, Instan
     };
   }
 
-  /** The number alone. */
+  /** Shows only the version number. */
   @Override
   public String toString() {
     return "ImportedVersion[" + number + "]";

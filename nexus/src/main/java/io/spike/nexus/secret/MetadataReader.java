@@ -48,7 +48,7 @@ public final class MetadataReader {
     return new Snapshot(null, 0);
   }
 
-  /** The state that a read asks for. */
+  /** The state at the position that the read requests. */
   Snapshot of(Call call, ReadView view) {
     return view.isPast() ? asOf(store.asOf(view.position().sequence()), call.mode().asOf()) : latest();
   }

@@ -3,7 +3,7 @@ package io.spike.nexus.secret;
 import io.spike.nexus.call.Failure;
 import io.spike.store.metadata.MetadataFields;
 
-/** Derives new metadata from the existing one. Called again if another update gets in between. */
+/** Derives new metadata from the existing metadata. Called again after a concurrent update. */
 @FunctionalInterface
 public interface MetadataUpdate {
 

@@ -1,6 +1,6 @@
 package io.spike.nexus.secret;
 
-/** Derives a secret's new values from its existing ones. Called again if another write gets in between. */
+/** Derives a secret's new values from its existing ones. Called again after a concurrent write. */
 @FunctionalInterface
 public interface Patch {
 

@@ -19,8 +19,8 @@ import java.security.MessageDigest;
 import java.util.Optional;
 
 /**
- * Takes versions of secrets over from another deployment, one at a time: each is there afterwards, with its number, values
- * and time, or the caller learns why not. So it can be repeated and broken off anywhere. Thread-safe.
+ * Imports secret versions from another deployment, one at a time. Each keeps its number, values and time, or the caller
+ * is told why it cannot. An import can therefore be interrupted and repeated. Thread-safe.
  */
 public final class SecretImport {
 
@@ -31,11 +31,7 @@ public final class SecretImport {
   private final MetadataReader metadata;
   private final int maxVersions;
 
-  /**
-   * Writes through {@code writer}.
-   *
-   * @param maxVersions how many versions a new secret keeps that does not bring a number of its own
-   */
+  /** @param maxVersions how many versions a new secret keeps unless the import specifies it */
   public SecretImport(EventStore store, Tenants tenants, Reader reader, Writer writer, MetadataReader metadata,
       int maxVersions) {
     this.store = store;
@@ -46,27 +42,28 @@ public final class SecretImport {
     this.maxVersions = maxVersions;
   }
 
-  /** Whether {@link #take} would write anything; throws what that would. */
+  /** A dry run of {@link #take}: returns whether it would write anything, and throws the same exceptions. */
   public Result<Boolean> rehearse(Call call, ImportedVersion version) throws Exception {
-    call.rights().requireAuthorized(version.place());
+    call.permissions().requireAuthorized(version.place());
     reader.confirm(call.deadline());
     LogPosition now = store.state().position();
     Optional<Integer> tenant = tenants.possible(version.place().tenant());
     return new Result<>(tenant.isEmpty() || !isThere(tenant.get(), version), now);
   }
 
-  /** Has the version be there; whether it was not before. */
+  /** Imports the version and returns whether it was new. */
   public Result<Boolean> take(Call call, ImportedVersion version) throws Exception {
-    call.rights().requireAuthorized(version.place());
+    call.permissions().requireAuthorized(version.place());
     reader.confirm(call.deadline());
     return take(call, call.requestId(), tenants.existingOrNew(call, version.place().tenant()), version);
   }
 
   /**
-   * The same as one of several steps of {@code call}, which has judged and {@linkplain Reader#confirm confirmed}.
+   * Imports the version as one step of {@code call}, which is already authorized and {@linkplain Reader#confirm
+   * confirmed}.
    *
-   * @param requestId of this step alone
-   * @param tenant number of the one that the version belongs to
+   * @param requestId the ID of this step
+   * @param tenant the number of the version's tenant
    */
   public Result<Boolean> take(Call call, String requestId, int tenant, ImportedVersion version) throws Exception {
     LogPosition before = store.state().position();
@@ -81,7 +78,7 @@ public final class SecretImport {
       if (!(e.refusal() instanceof Refusal.VersionConflict)) {
         throw e;
       }
-      // Somebody was faster; what there is now says what to answer.
+      // A concurrent write won; respond from the current state.
       Await.on(store.await(e.sequence()), call.deadline());
       LogPosition now = store.state().position();
       if (isThere(tenant, version)) {
@@ -91,7 +88,7 @@ public final class SecretImport {
     }
   }
 
-  /** Whether the version is there; throws what the caller is told where it can never be. */
+  /** Whether the version already exists; throws if it can never be imported. */
   public boolean isThere(int tenant, ImportedVersion wanted) throws Failure {
     Optional<Secret> known = store.secret(tenant, wanted.place().path());
     if (known.isEmpty()) {
@@ -104,16 +101,17 @@ public final class SecretImport {
       return true;
     }
     if (wanted.number() < secret.highest()) {
-      throw conflict("version " + wanted.number() + " is not here, and the newest is " + secret.highest()
-          + ": numbers only rise");
+      throw conflict("cannot import version " + wanted.number() + ": the latest version is already " + secret.highest()
+          + ", and version numbers can only increase");
     }
     if (!store.isImported(secret.versions().getLast())) {
-      throw conflict("version " + secret.highest() + " was written here, and nothing is imported on top of that");
+      throw conflict(
+          "version " + secret.highest() + " was written in this cluster, so later versions cannot be imported");
     }
     return false;
   }
 
-  /** What was deleted here stays deleted, and what was destroyed has no value to compare. */
+  /** A version deleted here stays deleted, and a destroyed one has no value to compare. */
   private void requireSame(Secret.Version there, ImportedVersion wanted) throws Failure {
     Optional<byte[]> value = wanted.state() == MovedSecret.State.GONE ? Optional.empty() : store.value(there);
     if (value.isEmpty()) {
@@ -121,14 +119,14 @@ public final class SecretImport {
     }
     try {
       if (!MessageDigest.isEqual(value.get(), wanted.json())) {
-        throw conflict("version " + there.number() + " is here with other values");
+        throw conflict("version " + there.number() + " already exists with different values");
       }
     } finally {
       Crypto.wipe(value.get());
     }
   }
 
-  private static Failure conflict(String sentence) {
-    return Failure.of(ErrorCode.ENTITY_EXISTS, sentence);
+  private static Failure conflict(String message) {
+    return Failure.of(ErrorCode.ENTITY_EXISTS, message);
   }
 }

@@ -47,7 +47,8 @@ record SecretLog(EventStore store, Reader reader, Writer writer, MetadataReader 
    */
   Outcome.Accepted submit(String requestId, List<Mutation> mutations) throws Exception {
     try {
-      return writer.write(call, requestId, mutations, view -> new Writer.Authorized(tenant, call.rights().on(view)));
+      return writer.write(call, requestId, mutations,
+          view -> new Writer.Authorized(tenant, call.permissions().on(view)));
     } catch (RefusedException e) {
       if (e.refusal() instanceof Refusal.VersionConflict || isReused(e)) {
         await(e.sequence());

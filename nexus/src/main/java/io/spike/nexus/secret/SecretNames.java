@@ -23,23 +23,23 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds secrets by their paths, as far as the caller may see them: all where it may list all, else those that a policy lets it list
- * or read. Thread-safe.
+ * Lists the secret names that the caller may see: all if it may list all, otherwise those that a policy lets it list or
+ * read. Thread-safe.
  */
 public final class SecretNames {
 
   /** Bounds the time that one page takes, however few of the secrets are listed. */
   private static final int MAX_SCANNED = 20_000;
-  /** Vault's clients rarely ask for pages, so a folder may take longer. */
+  /** Vault's clients rarely paginate, so listing a folder may take longer. */
   private static final int FOLDER_FACTOR = 5;
   private static final String TENANTS = "tenants/";
-  /** Of slashes that follow each other. */
+  /** The maximum consecutive slashes. */
   private static final int MAX_SLASHES = 3;
   private static final int MAX_NEIGHBOURS = 5;
   private static final String SLASH = "/";
-  /** No path begins so. */
+  /** No path starts with this character. */
   private static final String CLOSED = "\u0001";
-  /** Behind everything that begins with the text before it. */
+  /** Appended to a prefix, sorts after every path with that prefix. */
   private static final String LAST = "\uffff";
 
   private final EventStore store;
@@ -62,24 +62,24 @@ public final class SecretNames {
   }
 
   /**
-   * Which names are wanted.
+   * A listing request.
    *
-   * @param prefix of their paths
-   * @param deep all below, instead of one level with its folders
-   * @param contains text that paths have, in any case
-   * @param withDeleted those without a live version as well
-   * @param after the last of the page before; empty for the first page
-   * @param limit of the page
+   * @param prefix the path prefix
+   * @param deep whether to list recursively, instead of one level with its folders
+   * @param contains text that paths must contain, ignoring case
+   * @param withDeleted whether to include secrets without a live version
+   * @param after the last name of the previous page; empty for the first page
+   * @param limit the page size
    */
   public record Wanted(String prefix, boolean deep, String contains, boolean withDeleted, String after, int limit) {}
 
-  /** A secret, or, its path ending with a slash, a folder of them. */
+  /** A secret, or a folder if the path ends with a slash. */
   public record Name(String path, boolean folder, boolean deleted) {}
 
   /**
-   * Some names, in order.
+   * A page of names, in order.
    *
-   * @param next what the next page begins after; empty where this is the last
+   * @param next the cursor for the next page; empty for the last
    */
   public record Page(List<Name> names, String next) {}
 
@@ -126,14 +126,14 @@ public final class SecretNames {
     return reader.read(call, view -> {
       Scan scan = new Scan(call, view, VersionSelection.NEWEST, new Wanted(root, deep, "", true, last, limit));
       if (!scan.run(folderScan) && !scan.isFull()) {
-        throw Failure.badRequest("there are more names than one answer holds: ask for pages with limit and after");
+        throw Failure.badRequest("too many names for one response: request pages with limit and after");
       }
       boolean isOwn = call.principal().scope().filter(scope -> !scope.auditor() && root.startsWith(scope.root()))
           .isPresent();
       if (scan.names.isEmpty() && !scan.omitted && !scan.seesAll && !isOwn
-          && !call.rights().allow(Operation.SECRET_LIST, root.isEmpty() ? SLASH : root, view.state())) {
+          && !call.permissions().allow(Operation.SECRET_LIST, root.isEmpty() ? SLASH : root, view.state())) {
         // Some clients delete their copy of whatever is reported as missing.
-        call.rights().deny("nothing below is visible");
+        call.permissions().deny("nothing below is visible");
       }
       return new Folder(scan.names.stream().map(name -> name.path.substring(root.length())).toList(), scan.omitted);
     });
@@ -163,7 +163,7 @@ public final class SecretNames {
       this.wanted = wanted;
       this.last = wanted.after;
       // A KV folder is not narrowed to the caller's scope beforehand.
-      this.seesAll = call.rights().allow(Operation.SECRET_LIST, ReservedPaths.SECRETS, view.state())
+      this.seesAll = call.permissions().allow(Operation.SECRET_LIST, ReservedPaths.SECRETS, view.state())
           && (!isKv || call.principal().scope().isEmpty());
     }
 
@@ -231,7 +231,7 @@ public final class SecretNames {
         .noneMatch(segment -> segment.isEmpty() || segment.equals(".") || segment.equals(".."));
   }
 
-  /** The next page may begin behind a secret that the caller must not learn of. */
+  /** Hides the cursor, which may name a secret that the caller must not see. */
   private String closed(String path) {
     return CLOSED
         + Base64.getUrlEncoder().withoutPadding().encodeToString(store.cipherKeys(0).encrypt(path.getBytes(UTF_8)));
@@ -245,16 +245,16 @@ public final class SecretNames {
       return store.cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(after.substring(CLOSED.length())), 0)
           .map(path -> new String(path, UTF_8)).orElseThrow(IllegalArgumentException::new);
     } catch (IllegalArgumentException _) {
-      throw Failure.badRequest("after must be the 'next' of an answer");
+      throw Failure.badRequest("after must be the 'next' value from a previous response");
     }
   }
 
-  /** What a caller is told where there is no secret: one that is there and that it probably meant is named. */
+  /** The failure for a missing secret; names an existing one that the caller probably meant. */
   public Failure noSecret(Call call, TenantPath place) {
     return Failure.noSecretBut(neighbours(call, place).stream().findFirst());
   }
 
-  /** SPIKE paths of live secrets that the caller may see and that differ from {@code place} by slashes alone, a few at most. */
+  /** Up to a few SPIKE paths of live, visible secrets that differ from {@code place} only in slashes. */
   public List<String> neighbours(Call call, TenantPath place) {
     List<String> segments = Arrays.stream(place.path().split(SLASH)).filter(part -> !part.isEmpty()).toList();
     LogState state = store.state();
@@ -267,8 +267,8 @@ public final class SecretNames {
   }
 
   /**
-   * Paths of secrets that go on from {@code begun} by {@code segments}, whatever slashes are between them. It walks only where there
-   * are secrets: each step asks whether any path begins so.
+   * The secret paths that continue {@code begun} with {@code segments}, with any slashes between them. Each step checks
+   * that some path has the prefix, so only existing branches are searched.
    */
   private Stream<String> spellings(LogState state, String begun, List<String> segments, boolean first) {
     return slashes(first ? 0 : 1).map(slashes -> begun + slashes + segments.getFirst())

@@ -4,12 +4,12 @@ import io.spike.api.Validation;
 import io.spike.store.tenant.TenantPath;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for paths of secrets: SPIKE's own, then ours for tenants. */
+/** Validates secret paths: SPIKE's rules, then ours for tenants. */
 public final class SecretPaths {
 
   private SecretPaths() {}
 
-  /** Null when acceptable, else one sentence that does not repeat the path. */
+  /** Null if valid; otherwise a message that does not quote the path. */
   public static @Nullable String fault(String path) {
     String fault = Validation.secretPath(path);
     if (fault != null) {
@@ -19,7 +19,8 @@ public final class SecretPaths {
       TenantPath.parse(path);
       return null;
     } catch (IllegalArgumentException _) {
-      return "path begins with 'tenants' and is not tenants/<name>/<path>, a name being [a-z0-9][a-z0-9-]{0,62}";
+      return "a path that starts with 'tenants' must have the form tenants/<name>/<path>, where <name> "
+          + "matches [a-z0-9][a-z0-9-]{0,62}";
     }
   }
 }

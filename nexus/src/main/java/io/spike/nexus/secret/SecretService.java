@@ -38,7 +38,7 @@ public final class SecretService {
       + " write it with 'spike secret put --cas N', or with 'cas' in POST /v1/secrets/write, where N is the current"
       + " version from 'spike secret metadata get', or 0 if there is none");
   /** The version does not exist or is not readable. */
-  public static final Failure NO_VERSION = Failure.notFound("there is no such version");
+  public static final Failure NO_VERSION = Failure.notFound("version not found");
 
   private final EventStore store;
   private final Tenants tenants;
@@ -105,7 +105,7 @@ public final class SecretService {
 
   /** A version, 0 meaning the selected one, with its values if it is readable. */
   public Result<Found> read(Call call, TenantPath path, VersionSelection selection, long version) throws Exception {
-    call.rights().requireAuthorized(path);
+    call.permissions().requireAuthorized(path);
     Result<Found> found = reader.read(call, view -> read(call, view, path, selection, version));
     if (found.value().value() != null) {
       call.reads(found.value().version().number());
@@ -133,12 +133,12 @@ public final class SecretService {
     if (view.isPast() && metadata.latest().secret(tenant, path.path()).version(CURRENT, version.number())
         .filter(SecretState.Version::readable).isEmpty()) {
       // Reading as of an earlier moment must not get around a later delete or expiry.
-      call.rights().requireSuper();
+      call.permissions().requireSuper();
     }
     Optional<SecretValue> value = SecretValue.read(store, version.stored());
     if (value.isEmpty() && view.isPast()) {
       throw Failure.of(ErrorCode.VALUE_ERASED,
-          "version " + version.number() + " was there then, its value was erased since");
+          "version " + version.number() + " existed at that time, but its value has been erased");
     }
     return new Found(secret.metadata(), version, value.orElse(null));
   }
@@ -150,7 +150,7 @@ public final class SecretService {
    */
   public Result<SecretDescription> describe(Call call, TenantPath path, VersionSelection selection, int detailed)
       throws Exception {
-    call.rights().requireAuthorized(path);
+    call.permissions().requireAuthorized(path);
     return reader.read(call, view -> {
       int tenant = view.tenant(path.tenant()).orElseThrow(Tenants::unknown);
       SecretState secret = metadata.of(call, view).secret(tenant, path.path());
@@ -221,7 +221,7 @@ public final class SecretService {
     SecretState secret = log.state();
     SecretState.Version unreadable = secret.version(selection, 0)
         .filter(version -> selection == NEWEST && !version.readable())
-        .orElseThrow(() -> Failure.notFound("no version is there to patch"));
+        .orElseThrow(() -> Failure.notFound("no version exists to patch"));
     return new Result<>(new Found(secret.metadata(), unreadable, null), store.state().position());
   }
 
@@ -298,7 +298,7 @@ public final class SecretService {
 
   /** For a write that may create the tenant. */
   private SecretLog creating(Call call, TenantPath path) throws Exception {
-    call.rights().requireAuthorized(path);
+    call.permissions().requireAuthorized(path);
     return log(call, tenants.existingOrNew(call, path.tenant()), path.path());
   }
 
@@ -308,7 +308,7 @@ public final class SecretService {
 
   /** For a change that is derived from the secret's state, so that this node must catch up first. */
   private Optional<SecretLog> confirmedIfTenantExists(Call call, TenantPath path) throws Exception {
-    call.rights().requireAuthorized(path);
+    call.permissions().requireAuthorized(path);
     reader.confirm(call.deadline());
     return store.tenant(path.tenant()).map(tenant -> log(call, tenant, path.path()));
   }
@@ -318,6 +318,6 @@ public final class SecretService {
   }
 
   private boolean mayRead(Call call, TenantPath path) {
-    return call.rights().allow(Operation.SECRET_GET, path.full(), store.state());
+    return call.permissions().allow(Operation.SECRET_GET, path.full(), store.state());
   }
 }

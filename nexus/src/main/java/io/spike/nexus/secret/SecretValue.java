@@ -6,10 +6,9 @@ import io.spike.store.secret.Secret;
 import java.util.Optional;
 
 /**
- * The values of one version, opened.
+ * The decrypted values of one version.
  *
- * @param version whose they are
- * @param json in their stored form, the JSON text of an object or null; wiped on close
+ * @param json the stored form, the JSON text of an object or null; wiped on close
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record SecretValue(Secret.Version version, byte[] json) implements AutoCloseable {
@@ -24,7 +23,7 @@ public record SecretValue(Secret.Version version, byte[] json) implements AutoCl
     Crypto.wipe(json);
   }
 
-  /** The number alone. */
+  /** Shows only the version number. */
   @Override
   public String toString() {
     return "SecretValue[version " + version.number() + "]";

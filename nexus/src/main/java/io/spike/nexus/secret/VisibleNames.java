@@ -11,9 +11,9 @@ import io.spike.store.tenant.TenantPath;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which names a list may tell its caller, each judged by itself. A list below one tenant is asked of that tenant, as a read is: it must
- * serve, and its limit of requests counts. Who would see nothing there is not told of its state, and uses up nothing of its limit. For
- * one read.
+ * Authorizes each name in a listing separately. A listing within one tenant counts as a request to that tenant, like a
+ * read: the tenant must be serving, and its rate limit applies. A caller who could see nothing there learns nothing of
+ * its state and uses none of its limit. For one read.
  */
 final class VisibleNames {
 
@@ -28,13 +28,13 @@ final class VisibleNames {
   }
 
   /**
-   * Those that begin with {@code prefix}.
+   * The filter for names that begin with {@code prefix}.
    *
-   * @throws io.spike.nexus.access.TenantClosedException where they are a tenant's that does not serve, and the caller may know
-   * @throws io.spike.nexus.call.Failure where that tenant's limit of requests is reached
+   * @throws io.spike.nexus.access.TenantClosedException if their tenant is not serving and the caller may know that
+   * @throws io.spike.nexus.call.Failure if that tenant's rate limit is reached
    */
   static VisibleNames below(String prefix, Call call, EventStore store, LogState state) throws Exception {
-    // One more character makes a path in the tenant of a prefix that has nothing behind the name.
+    // Append a character so that a prefix that ends at the tenant's name parses as a path in that tenant.
     @Nullable
     Tenant tenant = TenantPath.find(prefix + "-").map(TenantPath::tenant).filter(name -> !name.isEmpty())
         .flatMap(store::tenant).map(state.tenants()::get).orElse(null);
@@ -45,17 +45,20 @@ final class VisibleNames {
     return names;
   }
 
-  /** Whether the caller may see what is below {@code prefix}, if the tenant serves. A sealed one has no names to judge. */
+  /**
+   * Whether the caller could see names under {@code prefix} if the tenant were serving. A sealed tenant has no names to
+   * check.
+   */
   private boolean isOpen(String prefix) {
     return call.principal().scope().map(scope -> prefix.startsWith(scope.root()))
-        .orElseGet(() -> call.rights().wouldAllow(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
+        .orElseGet(() -> call.permissions().wouldAllow(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
             || wouldSee(prefix));
   }
 
   private boolean wouldSee(String path) {
-    Permissions rights = call.rights();
-    return rights.wouldAllow(Operation.SECRET_LIST, path, state)
-        || rights.wouldAllow(Operation.SECRET_METADATA, path, state);
+    Permissions permissions = call.permissions();
+    return permissions.wouldAllow(Operation.SECRET_LIST, path, state)
+        || permissions.wouldAllow(Operation.SECRET_METADATA, path, state);
   }
 
   /** Whether the caller may know of a secret at {@code path}; throws as {@link #below} does. */
@@ -70,21 +73,23 @@ final class VisibleNames {
     return seen;
   }
 
-  /** The caller is told of the secret at {@code path}: the record of the answer names what lets him know of the first one. */
+  /**
+   * Notes that the response includes {@code path}; the access record names the rule that allowed the first such path.
+   */
   void tells(String path) {
     if (call.givenBy().isEmpty()) {
-      Permissions rights = call.rights();
-      rights.allowing(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
+      Permissions permissions = call.permissions();
+      permissions.allowing(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
           .ifPresentOrElse(rule -> call.isGivenBy(rule, ""),
-              () -> rights.allowing(Operation.SECRET_LIST, path, state)
-                  .or(() -> rights.allowing(Operation.SECRET_METADATA, path, state))
+              () -> permissions.allowing(Operation.SECRET_LIST, path, state)
+                  .or(() -> permissions.allowing(Operation.SECRET_METADATA, path, state))
                   .ifPresent(rule -> call.isGivenBy(rule, TenantPath.parse(path).tenant())));
     }
   }
 
   /** Whether the caller may know of a secret at {@code path} now. */
   static boolean isVisible(Call call, String path, LogState state) {
-    return call.rights().allow(Operation.SECRET_LIST, path, state)
-        || call.rights().allow(Operation.SECRET_METADATA, path, state);
+    return call.permissions().allow(Operation.SECRET_LIST, path, state)
+        || call.permissions().allow(Operation.SECRET_METADATA, path, state);
   }
 }

@@ -1,4 +1,4 @@
-/** Secrets, for any face: written, read, listed, removed, and taken over from another deployment. */
+/** The secret services: write, read, list, remove and import. */
 @NullMarked
 package io.spike.nexus.secret;
 

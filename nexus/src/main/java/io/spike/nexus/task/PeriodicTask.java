@@ -3,15 +3,15 @@ package io.spike.nexus.task;
 import java.time.Duration;
 
 /**
- * Something that a node does by itself, again and again. {@link #start()} runs it.
+ * A task that a node runs periodically. {@link #start()} runs it.
  *
- * @param name of its thread, and of the duty in the log
- * @param interval the pause while it is not this node's turn, or keys are missing
- * @param look one look at what there is to do
- * @param turn when it is this node's
- * @param first the pause before the first look
- * @param afterFailure the pause after a look that failed
- * @param heavy whether a look keeps a processor or the disk busy for long: it gets a thread of the operating system then
+ * @param name the name of its thread, also used in log messages
+ * @param interval the pause while the run condition is false or keys are missing
+ * @param look one run
+ * @param turn the condition under which this node runs it
+ * @param first the pause before the first run
+ * @param afterFailure the pause after a failed run
+ * @param heavy whether a run keeps a processor or the disk busy for long, and so needs a platform thread
  */
 public record PeriodicTask(String name, Duration interval, Look look, RunCondition turn, Duration first,
     Duration afterFailure,
@@ -20,33 +20,35 @@ public record PeriodicTask(String name, Duration interval, Look look, RunConditi
   /** A pause that only {@link RunningTask#wake()} ends. */
   public static final Duration FOR_EVER = Duration.ofSeconds(Long.MAX_VALUE);
 
-  /** One look; each decides when the next is due. */
+  /** One run, which decides when the next is due. */
   @FunctionalInterface
   public interface Look {
 
     /**
      * Does what is due.
      *
-     * @return the pause until the next look
-     * @throws Exception when it did not work; the next look tries again
+     * @return the pause until the next run
+     * @throws Exception on failure; the next run retries
      */
     Duration look() throws Exception;
   }
 
-  /** One look of a duty with a fixed interval. */
+  /** One run of a task with a fixed interval. */
   @FunctionalInterface
   public interface Work {
 
-    /** Does what is due, or throws: the next look tries again. */
+    /** Does what is due. If it throws, the next run retries. */
     void run() throws Exception;
   }
 
-  /** Looks at once, and then whenever a look says. Every node's, unless {@link #when} says otherwise. */
+  /** A task that runs immediately and then schedules itself. Runs on every node unless restricted by {@link #when}. */
   public static PeriodicTask of(String name, Duration interval, Look look) {
     return new PeriodicTask(name, interval, look, RunCondition.ALWAYS, Duration.ZERO, interval, false);
   }
 
-  /** Works after each interval, the first one included. Every node's, unless {@link #when} says otherwise. */
+  /**
+   * A task that runs after each interval, including the first. Runs on every node unless restricted by {@link #when}.
+   */
   public static PeriodicTask every(String name, Duration interval, Work work) {
     return new PeriodicTask(name, interval, () -> {
       work.run();
@@ -54,17 +56,17 @@ public record PeriodicTask(String name, Duration interval, Look look, RunConditi
     }, RunCondition.ALWAYS, interval, interval, false);
   }
 
-  /** Looks only in this node's turn. */
+  /** Returns a copy that runs only while the condition holds. */
   public PeriodicTask when(RunCondition mine) {
     return new PeriodicTask(name, interval, look, mine, first, afterFailure, heavy);
   }
 
-  /** Looks again so long after a failure, instead of after the interval. */
+  /** Returns a copy that retries after this pause instead of the interval. */
   public PeriodicTask afterFailure(Duration pause) {
     return new PeriodicTask(name, interval, look, turn, first, pause, heavy);
   }
 
-  /** Has a thread of the operating system to itself. */
+  /** Returns a copy that runs on its own platform thread. */
   public PeriodicTask asHeavy() {
     return new PeriodicTask(name, interval, look, turn, first, afterFailure, true);
   }

@@ -7,24 +7,27 @@ import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 
 /**
- * Whether a duty is this node's at the moment. Only a hint, asked before each look: what a look proposes is decided by the log, so that
- * two nodes that both think they lead do no harm. Never blocks.
+ * Whether this node should run a periodic task now. Only a hint, checked before each run: the log decides what a run
+ * proposes, so two nodes that both think they lead do no harm. Never blocks.
  */
 @FunctionalInterface
 public interface RunCondition {
 
-  /** Every node's, sealed or not. */
+  /** Every node, sealed or not. */
   RunCondition ALWAYS = () -> true;
 
-  /** Whether to look now. */
+  /** Whether to run now. */
   boolean isMine();
 
-  /** A node's that has its keys. */
+  /** Any unsealed node. */
   static RunCondition withKeys(EventStore store) {
     return store::isUnsealed;
   }
 
-  /** The leader's, sealed or not, once it has applied what its predecessors left and the Keepers hold the cluster's root key. */
+  /**
+   * The leader, sealed or not, once it has applied its predecessors' entries and the Keepers hold the cluster's root
+   * key.
+   */
   static RunCondition ofLeader(EventStore store, RaftNode raft) {
     return () -> {
       RaftStatus status = raft.status();
@@ -33,7 +36,7 @@ public interface RunCondition {
     };
   }
 
-  /** As {@link #ofLeader}, while it has its keys. */
+  /** Like {@link #ofLeader}, but only while unsealed. */
   static RunCondition ofLeaderWithKeys(EventStore store, RaftNode raft) {
     RunCondition leads = ofLeader(store, raft);
     return () -> leads.isMine() && store.isUnsealed();

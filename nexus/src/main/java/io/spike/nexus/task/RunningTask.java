@@ -9,13 +9,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The loop of a {@link PeriodicTask}, on a thread of its own from {@link PeriodicTask#start()} to {@link #stop()}. No exception ends it; the log tells
- * of one when it comes, not each time that it comes again, and says when the duty works again. Thread-safe.
+ * The loop of a {@link PeriodicTask}, on its own thread from {@link PeriodicTask#start()} to {@link #stop()}. No
+ * exception ends it. A recurring failure is logged once, and so is the recovery. Thread-safe.
  */
 public final class RunningTask {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunningTask.class);
-  /** A look that does not heed its interruption must not keep the node from closing. */
+  /** A run that ignores interruption must not keep the node from closing. */
   private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
 
   private final PeriodicTask task;
@@ -23,10 +23,10 @@ public final class RunningTask {
   private final Semaphore woken = new Semaphore(0);
   private final Thread thread;
   private volatile boolean stopped;
-  /** What was told last; null when the last look worked. */
+  /** The last logged failure; null if the last run succeeded. */
   private @Nullable String trouble;
 
-  /** How it waits. */
+  /** Waits between runs. */
   @FunctionalInterface
   interface Pauses {
 
@@ -55,15 +55,15 @@ public final class RunningTask {
     return running;
   }
 
-  /** Ends the present pause, or the next one if it looks just now: something has changed. */
+  /** Ends the current pause, or skips the next one if a run is in progress. */
   public void wake() {
     woken.release();
   }
 
   /**
-   * Interrupts the look under way and waits for its end, at most ten seconds. Idempotent.
+   * Interrupts the current run and waits up to ten seconds for it to end. Idempotent.
    *
-   * @return whether it has ended, so that nothing of the duty runs any more
+   * @return whether the task has fully stopped
    */
   public boolean stop() {
     stopped = true;
@@ -72,7 +72,7 @@ public final class RunningTask {
       if (thread.join(STOP_WITHIN)) {
         return true;
       }
-      LOG.warn("{} did not end within {} s", task.name(), STOP_WITHIN.toSeconds());
+      LOG.warn("{} did not stop within {} s", task.name(), STOP_WITHIN.toSeconds());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -87,11 +87,11 @@ public final class RunningTask {
         pause = next();
       }
     } catch (InterruptedException _) {
-      LOG.debug("{}: the node closes", task.name());
+      LOG.debug("{}: the node is shutting down", task.name());
     }
   }
 
-  /** One look, if it is this node's turn; the pause until the next. */
+  /** Runs once if the condition holds; returns the pause until the next run. */
   private Duration next() throws InterruptedException {
     try {
       if (!task.turn().isMine()) {
@@ -99,14 +99,14 @@ public final class RunningTask {
       }
       Duration pause = task.look().look();
       if (trouble != null) {
-        LOG.info("{}: works again", task.name());
+        LOG.info("{}: recovered", task.name());
         trouble = null;
       }
       return pause;
     } catch (InterruptedException e) {
       throw e;
     } catch (SealedException e) {
-      LOG.debug("{}: waits for keys", task.name(), e);
+      LOG.debug("{}: waiting for unseal", task.name(), e);
       return task.interval();
     } catch (Exception e) {
       tell(e);
@@ -117,12 +117,12 @@ public final class RunningTask {
   private void tell(Exception failure) {
     String now = failure.getMessage() == null ? failure.toString() : failure.getMessage();
     if (now.equals(trouble) || stopped) {
-      LOG.debug("{}: still goes on later", task.name(), failure);
+      LOG.debug("{}: still failing, will retry", task.name(), failure);
     } else if (failure instanceof RuntimeException) {
-      // Perhaps a bug: where it came from matters.
-      LOG.warn("{}: goes on later: {}", task.name(), now, failure);
+      // Possibly a bug, so log the stack trace.
+      LOG.warn("{}: failed, will retry: {}", task.name(), now, failure);
     } else {
-      LOG.warn("{}: goes on later: {}", task.name(), now);
+      LOG.warn("{}: failed, will retry: {}", task.name(), now);
     }
     trouble = now;
   }

@@ -1,4 +1,4 @@
-/** What a node does by itself, again and again: what a duty says of itself, and the one loop that runs them all. */
+/** Periodic tasks: their declaration and the loop that runs them. */
 @NullMarked
 package io.spike.nexus.task;
 

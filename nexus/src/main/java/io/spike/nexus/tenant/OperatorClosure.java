@@ -14,8 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps operators from leaving themselves a way into a tenant that is closed to them. A tenant's own policies apply there, and an
- * operator can write those through a template or an import.
+ * Prevents operators from keeping access to a tenant that is closed to them. A tenant's own policies still apply there,
+ * and an operator can write those through a template or an import.
  */
 public final class OperatorClosure {
 

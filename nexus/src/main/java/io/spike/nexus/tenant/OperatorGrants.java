@@ -28,12 +28,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tenants that are closed to operators, and the grants by which these get in all the same: each has a reason and an end, and is an
- * entry. Thread-safe.
+ * Break-glass grants, which give operators access to a tenant that is closed to them. Each has a reason and an expiry,
+ * and is a log entry. Thread-safe.
  */
 public final class OperatorGrants implements Authorizer.TenantLookup {
 
-  /** The longest that one lasts. */
+  /** The maximum duration of a grant. */
   public static final Duration LONGEST = Duration.ofHours(24);
 
   private static final int SYSTEM = 0;
@@ -44,7 +44,6 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
   private final Writer writer;
   private final InstantSource clock;
 
-  /** Of this store. */
   public OperatorGrants(EventStore store, Reader reader, Writer writer, InstantSource clock) {
     this.store = store;
     this.reader = reader;
@@ -53,13 +52,13 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
   }
 
   /**
-   * One that was given.
+   * A grant.
    *
-   * @param position of its entry
-   * @param time when
-   * @param until when it ends by itself; not after {@code time} for one that ended the one before
-   * @param actor SPIFFE ID of who took it
-   * @param reason in their words
+   * @param position the position of its entry
+   * @param time when it was given
+   * @param until when it expires; not after {@code time} if it only ended the previous grant
+   * @param actor the requester's SPIFFE ID
+   * @param reason the requester's justification
    */
   public record Grant(LogPosition position, Instant time, Instant until, String actor, String reason) {}
 
@@ -68,7 +67,7 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
     return store.tenant(name);
   }
 
-  /** A grant ends by the later of the log's time and this node's clock, so that none of them prolongs it. */
+  /** A grant expires by the later of the log time and this node's clock, so that neither can extend it. */
   @Override
   public boolean isClosedToOperators(String path) {
     LogState state = store.state();
@@ -81,9 +80,9 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
   }
 
   /**
-   * Gives superusers the values of a tenant.
+   * Grants superusers access to a tenant's values.
    *
-   * @param time how long from now; none to end the grant that there is
+   * @param time the duration from now; zero ends the current grant
    */
   public Result<List<Grant>> give(Call call, String name, String reason, Duration time) throws Exception {
     reader.confirm(call.deadline());
@@ -92,17 +91,17 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
     Mutation mutation = Mutation.because(reason, name,
         new TenantEvent.TenantChanged(number, TenantSettings.of(TenantSetting.GRANTED_UNTIL, until)));
     Outcome.Accepted accepted = writer.write(call.requestId(), List.of(mutation), call.deadline(),
-        view -> new Writer.Authorized(SYSTEM, call.rights().on(view)));
+        view -> new Writer.Authorized(SYSTEM, call.permissions().on(view)));
     call.isDoneByEntry();
     Await.on(store.await(accepted.sequence()), call.deadline());
     return new Result<>(grant(store.log().requireEntry(accepted.sequence())).stream().toList(),
         new LogPosition(accepted.clusterEpoch(), accepted.sequence()));
   }
 
-  /** The newest that were given, newest first. */
+  /** The most recent grants, newest first. */
   public Result<List<Grant>> all(Call call, String name) throws Exception {
-    // Whoever may see the whole tenant may see any secret in it.
-    call.rights().requireWithin("tenants/" + name + "/-");
+    // Check a placeholder path: a scope that covers the whole tenant covers any secret in it.
+    call.permissions().requireWithin("tenants/" + name + "/-");
     return reader.read(call, view -> {
       Tenant tenant = view.state().tenants().get(store.tenant(name).orElseThrow(Tenants::unknown));
       if (tenant == null) {
@@ -131,11 +130,11 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
         said.map(OpenedDescriptor::reason).orElse("")));
   }
 
-  /** Throws where a superuser would open a tenant that is closed to him. */
+  /** Throws if a superuser tries to open a tenant that is closed to superusers. */
   static void requireOwn(Call call) throws Exception {
     if (call.principal().scope().isEmpty()) {
       throw Failure.badRequest(
-          "a tenant is opened to operators by its own pilot alone; 'spike tenant break-glass' asks for a time");
+          "only the tenant's pilot can open it to operators; use 'spike tenant break-glass' for temporary access");
     }
   }
 }

@@ -22,8 +22,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Has what was in parts of tenants before they had limits counted: at once for whoever sets the first, and while this node leads, what
- * was left by one that ended meanwhile. Runs from construction to {@link #close()}. Thread-safe.
+ * Counts the existing usage of scopes when they first get limits. The request that sets the first limit counts
+ * immediately; the leader finishes counts that were interrupted. Runs from construction to {@link #close()}.
+ * Thread-safe.
  */
 public final class PartCounting implements AutoCloseable {
 
@@ -37,7 +38,7 @@ public final class PartCounting implements AutoCloseable {
   private final RunningCounts counts;
 
   /**
-   * Starts at once.
+   * Starts immediately.
    *
    * @param self this node's SPIFFE ID
    */
@@ -51,9 +52,9 @@ public final class PartCounting implements AutoCloseable {
   }
 
   /**
-   * Returns once this node knows all that a part uses, which has limits.
+   * Returns once this node knows the full usage of a scope with limits.
    *
-   * @throws TimeoutException when the deadline passes first: the leader goes on
+   * @throws TimeoutException if the deadline passes first; the leader finishes the count
    */
   void count(int tenant, String folder, Instant deadline) throws Exception {
     Optional<TenantScopes.Place> place = store.scopes().place(tenant, folder)
@@ -63,7 +64,7 @@ public final class PartCounting implements AutoCloseable {
     }
   }
 
-  /** What is in the way of one keeps no other from being counted. */
+  /** A failure on one scope does not stop the others from being counted. */
   private void countAll() throws Exception {
     List<Exception> failures = new ArrayList<>();
     for (TenantScopes.Place place : store.scopes().uncounted()) {
@@ -89,14 +90,14 @@ public final class PartCounting implements AutoCloseable {
     }
   }
 
-  /** A sequence at which it is counted. */
+  /** Returns a sequence number at which the scope is counted. */
   private long write(TenantScopes.Place place, Mutation mutation, Instant deadline) throws Exception {
     try {
       return writer.write(UUID.randomUUID().toString(), List.of(mutation), deadline,
           _ -> new Writer.Authorized(place.tenant(), self)).sequence();
     } catch (RefusedException e) {
       if (e.refusal() instanceof Refusal.NothingNew) {
-        // Another node was quicker.
+        // Another node finished first.
         return e.sequence();
       }
       throw e;

@@ -21,12 +21,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Limits of parts of tenants, and what these use. Thread-safe. */
+/** The limits and usage of scopes within tenants. Thread-safe. */
 public final class PartLimits {
 
-  /** Of one tenant, with limits: all of them are in one answer. */
+  /** The maximum scopes with limits per tenant; one response lists them all. */
   static final int MAX = 10_000;
-  /** That the pilot of a part gives limits, so that it leaves the rest of the tenant some. */
+  /** The maximum that a scope's pilot may give limits to, leaving some for the rest of the tenant. */
   static final int MAX_IN_PART = 1000;
 
   private final EventStore store;
@@ -35,7 +35,6 @@ public final class PartLimits {
   private final Writer writer;
   private final PartCounting counting;
 
-  /** Of this store. */
   public PartLimits(EventStore store, Tenants tenants, Reader reader, Writer writer, PartCounting counting) {
     this.store = store;
     this.tenants = tenants;
@@ -45,15 +44,15 @@ public final class PartLimits {
   }
 
   /**
-   * Changes limits of a part; they hold once this returns. For whoever administers more than the part: its own pilot does not.
+   * Changes a scope's limits, which apply once this returns. Requires an administrator of a wider scope.
    *
-   * @param folder inside the tenant, such as {@code team-a}
+   * @param folder within the tenant, such as {@code team-a}
    */
   public Result<StoredScopes.Scope> change(Call call, String tenant, String folder, TenantSettings limits)
       throws Exception {
-    call.rights().requireWithin("tenants/" + tenant + "/" + folder);
+    call.permissions().requireWithin("tenants/" + tenant + "/" + folder);
     int number = tenants.existing(call, tenant);
-    call.rights().on(store.state());
+    call.permissions().on(store.state());
     requireKeys(store.state(), number);
     Set<String> limited = limited(store.scopes().of(number)).keySet();
     String full = limited.contains(folder)
@@ -69,7 +68,7 @@ public final class PartLimits {
     return new Result<>(store.scopes().find(number, folder).orElseThrow(), store.state().position());
   }
 
-  /** The limits of those that have any, by folder. */
+  /** The limits of the scopes that have any, by folder. */
   public static SortedMap<String, TenantSettings> limited(List<StoredScopes.Scope> parts) {
     SortedMap<String, TenantSettings> limited = new TreeMap<>();
     parts.stream().filter(part -> !part.limits().values().isEmpty())
@@ -78,17 +77,17 @@ public final class PartLimits {
   }
 
   /**
-   * Null when one more part of a tenant can have limits, else one sentence.
+   * Null if one more scope can have limits; otherwise an error message.
    *
-   * @param limited folders that have some
-   * @param own what the folders begin with that are the caller's; empty for the whole tenant
+   * @param limited the folders that have limits
+   * @param own the prefix of the caller's folders; empty for the whole tenant
    */
   public static @Nullable String full(Set<String> limited, String own) {
     if (limited.size() >= MAX) {
-      return "a tenant has at most " + MAX + " parts with limits";
+      return "a tenant can have at most " + MAX + " scopes with limits";
     }
     return !own.isEmpty() && limited.stream().filter(folder -> folder.startsWith(own)).count() >= MAX_IN_PART
-        ? "the pilot of a part gives limits to at most " + MAX_IN_PART + " parts in it"
+        ? "a scope's pilot can set limits on at most " + MAX_IN_PART + " nested scopes"
         : null;
   }
 
@@ -97,11 +96,11 @@ public final class PartLimits {
         .requireKeys(Optional.ofNullable(state.tenants().get(tenant)).orElseThrow(Tenants::unknown).state());
   }
 
-  /** The parts that have limits and are the caller's to see, by folder: all of the tenant, or those of the caller's own part. */
+  /** The scopes with limits that the caller may see, by folder: all of the tenant's, or those within its own scope. */
   public Result<List<StoredScopes.Scope>> all(Call call, String tenant) throws Exception {
     Optional<Scope> confined = call.principal().scope();
     if (confined.isPresent() && !confined.get().tenant().equals(tenant)) {
-      call.rights().deny("outside " + confined.get());
+      call.permissions().deny("outside " + confined.get());
     }
     return reader.read(call, view -> {
       int number = tenants.known(tenant);

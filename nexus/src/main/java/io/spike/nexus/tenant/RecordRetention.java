@@ -10,7 +10,7 @@ import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.RetentionHead;
 import io.spike.store.proposal.Mutation;
 
-/** How long the log tells of a tenant's answers and denials. Thread-safe. */
+/** How long a tenant's access records and denials are retained. Thread-safe. */
 public final class RecordRetention {
 
   private final EventStore store;
@@ -18,7 +18,6 @@ public final class RecordRetention {
   private final Reader reader;
   private final Writer writer;
 
-  /** Of this store. */
   public RecordRetention(EventStore store, Tenants tenants, Reader reader, Writer writer) {
     this.store = store;
     this.tenants = tenants;
@@ -26,17 +25,16 @@ public final class RecordRetention {
     this.writer = writer;
   }
 
-  /** How long it does. */
   public Result<RetentionHead> get(Call call, String tenant) throws Exception {
     return reader.read(call, _ -> store.log().retention(tenants.known(tenant)));
   }
 
   /**
-   * Changes it.
+   * Changes the retention periods.
    *
-   * @param tenant its name, empty for what belongs to none
-   * @param answers days that records of answers stay, 0 for ever
-   * @param denials the same of denials
+   * @param tenant the tenant's name; empty for records that belong to no tenant
+   * @param answers days to retain access records; 0 for no limit
+   * @param denials days to retain denials, likewise
    */
   public Result<RetentionHead> change(Call call, String tenant, int answers, int denials) throws Exception {
     int number = tenants.existing(call, tenant);

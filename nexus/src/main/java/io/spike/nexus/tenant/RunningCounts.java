@@ -11,14 +11,14 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 
 /**
- * Counts of parts of tenants that requests wait for. One may take longer than they do, so whoever asks for the same part meanwhile waits
- * for the count that runs. Thread-safe.
+ * Scope usage counts in progress. A count may outlast its request, so later requests for the same scope share it.
+ * Thread-safe.
  */
 final class RunningCounts implements AutoCloseable {
 
   private final Function<TenantScopes.Place, Optional<Mutation>> count;
   private final Map<TenantScopes.Place, CompletableFuture<Optional<Mutation>>> running = new ConcurrentHashMap<>();
-  /** Counting keeps a processor busy, and requests are to keep theirs. */
+  /** Counting is CPU-bound and must not starve requests. */
   private final ExecutorService counters = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors(),
       Thread.ofPlatform().daemon().name("part-counter").factory());
 
@@ -26,7 +26,7 @@ final class RunningCounts implements AutoCloseable {
     this.count = count;
   }
 
-  /** What the count gives that runs for this part, or else a new one. */
+  /** The result of this scope's running count, starting one if needed. */
   CompletableFuture<Optional<Mutation>> of(TenantScopes.Place place) {
     CompletableFuture<Optional<Mutation>> found = running.computeIfAbsent(place,
         _ -> CompletableFuture.supplyAsync(() -> count.apply(place), counters));

@@ -5,16 +5,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody wants to be different about a tenant.
+ * A requested change to a tenant.
  *
- * @param settings those that change
- * @param tenantClass null to leave it as it is
- * @param labels all of them; null to leave them as they are
+ * @param settings the settings to change
+ * @param tenantClass null to leave unchanged
+ * @param labels the complete set; null to leave unchanged
  */
 public record TenantChange(TenantSettings settings, @Nullable String tenantClass,
     @Nullable Map<String, String> labels) {
 
-  /** Settings alone. */
+  /** A change of settings only. */
   public static TenantChange of(TenantSettings settings) {
     return new TenantChange(settings, null, null);
   }

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * While this node leads and is unsealed: has erased tenants lose their keys, then their payloads, in small steps, and says in the log when no
- * node's files have anything of them any more. Runs from construction to {@link #close()}.
+ * On an unsealed leader, removes erased tenants' keys and then their payloads in small steps, and records in the log
+ * when no node's files contain them. Runs from construction to {@link #close()}.
  */
 public final class TenantErasing implements AutoCloseable {
 
@@ -33,9 +33,9 @@ public final class TenantErasing implements AutoCloseable {
   private final RunningTask running;
 
   /**
-   * Starts at once.
+   * Starts immediately.
    *
-   * @param members names of all nodes
+   * @param members the names of all nodes
    * @param self this node's SPIFFE ID
    */
   public TenantErasing(EventStore store, RaftNode raft, Writer writer, Supplier<Collection<String>> members,
@@ -51,7 +51,7 @@ public final class TenantErasing implements AutoCloseable {
   private void look() throws Exception {
     for (Tenant tenant : store.tenantErasure().unfinished()) {
       while (take(store.tenantErasure().next(now(tenant), self))) {
-        // The next one is made of what this one left.
+        // The next step depends on this one's result.
         Thread.onSpinWait();
       }
       take(store.tenantErasure().certificate(now(tenant), self, members.get()));
@@ -69,7 +69,7 @@ public final class TenantErasing implements AutoCloseable {
     }
     Outcome outcome = writer.control(step::get, Instant.now().plus(STEP));
     if (outcome instanceof Outcome.Refused refused) {
-      throw new IOException("a step of an erasure was refused: " + refused.refusal());
+      throw new IOException("a tenant erasure step was rejected: " + refused.refusal());
     }
     return true;
   }

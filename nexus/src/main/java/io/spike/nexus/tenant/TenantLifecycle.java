@@ -25,10 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Tenants from their first day to their last: each change is an entry of the log. Whatever sets a state may be repeated: a tenant that
- * has it already is answered as one that has just got it. Thread-safe.
- */
+/** The tenant lifecycle; each change is a log entry. Setting a state is idempotent. Thread-safe. */
 public final class TenantLifecycle {
 
   private static final int SYSTEM = 0;
@@ -38,7 +35,6 @@ public final class TenantLifecycle {
   private final Reader reader;
   private final Writer writer;
 
-  /** Of this store. */
   public TenantLifecycle(EventStore store, Tenants tenants, Reader reader, Writer writer) {
     this.store = store;
     this.tenants = tenants;
@@ -46,7 +42,7 @@ public final class TenantLifecycle {
     this.writer = writer;
   }
 
-  /** Creates a tenant, with what is said of it, in one step. */
+  /** Creates a tenant with its settings and description in one step. */
   public Result<TenantView> create(Call call, String name, TenantChange first) throws Exception {
     List<Mutation> mutations = new ArrayList<>();
     mutations.add(new TenantMutation.CreateTenant(name));
@@ -57,19 +53,20 @@ public final class TenantLifecycle {
       return written(call, name, mutations);
     } catch (RefusedException e) {
       throw e.refusal() instanceof Refusal.TenantNameTaken
-          ? Failure.of(ErrorCode.ENTITY_EXISTS, "there is a tenant of this name, or there was one")
+          ? Failure.of(ErrorCode.ENTITY_EXISTS,
+              "a tenant with this name already exists or was erased; choose another name")
           : e;
     }
   }
 
-  /** One tenant; 404 where there is none, and nobody is told of a tenant that is not in their scope. */
+  /** Returns a tenant; 404 if it does not exist. Tenants outside the caller's scope are not revealed. */
   public Result<TenantView> get(Call call, String name) throws Exception {
-    // Whoever may see the whole tenant may see any secret in it.
-    call.rights().requireWithin("tenants/" + name + "/-");
+    // Check a placeholder path: a scope that covers the whole tenant covers any secret in it.
+    call.permissions().requireWithin("tenants/" + name + "/-");
     return reader.read(call, view -> view(view.state(), name));
   }
 
-  /** All but the system tenant, by name. */
+  /** All tenants except the system tenant, sorted by name. */
   public Result<List<TenantView>> list(Call call) throws Exception {
     return reader.read(call, view -> {
       List<TenantView> all = new ArrayList<>();
@@ -84,7 +81,7 @@ public final class TenantLifecycle {
     });
   }
 
-  /** Changes what is set for a tenant and said of it. */
+  /** Changes a tenant's settings and description. */
   public Result<TenantView> change(Call call, String name, TenantChange change) throws Exception {
     reader.confirm(call.deadline());
     int number = tenants.known(name);
@@ -97,34 +94,36 @@ public final class TenantLifecycle {
     return written(call, name, List.of(mutation(number, name, store.describe(record(state, number)), allowed)));
   }
 
-  /** Closes the tenant's values to operators, or opens them, which its own pilot alone does. */
+  /** Closes the tenant's values to operators, or opens them; only its own pilot may open them. */
   public Result<TenantView> close(Call call, String name, boolean closed) throws Exception {
-    // Whoever may see the whole tenant may see any secret in it.
-    call.rights().requireWithin("tenants/" + name + "/-");
+    // Check a placeholder path: a scope that covers the whole tenant covers any secret in it.
+    call.permissions().requireWithin("tenants/" + name + "/-");
     if (!closed) {
       OperatorGrants.requireOwn(call);
     }
     return set(call, name, TenantSetting.CLOSED_TO_OPERATOR, closed);
   }
 
-  /** Has all nodes wipe the tenant's keys; its own pilot does it only where its holders can open it again. */
+  /** Makes all nodes wipe the tenant's keys. Its own pilot may do this only if it has a tenant-held key. */
   public Result<TenantView> seal(Call call, String name) throws Exception {
-    // Whoever may see the whole tenant may see any secret in it.
-    call.rights().requireWithin("tenants/" + name + "/-");
+    // Check a placeholder path: a scope that covers the whole tenant covers any secret in it.
+    call.permissions().requireWithin("tenants/" + name + "/-");
     if (call.principal().scope().isPresent() && !isHeld(call, name)) {
       throw Failure
-          .badRequest("an operator alone seals a tenant whose holders have no key: they could not open it again");
+          .badRequest("only an operator can seal a tenant that has no tenant-held key, because its pilot could not "
+              + "unseal it again");
     }
     return set(call, name, TenantSetting.SEALED, true);
   }
 
-  /** Has all nodes open them again, where that takes no shards. */
+  /** Unseals a tenant that needs no shards. */
   public Result<TenantView> unseal(Call call, String name) throws Exception {
     if (isHeld(call, name)) {
       Tenant tenant = record(store.state(), tenants.known(name));
       if (tenant.state() == Tenant.State.SEALED) {
-        throw Failure.of(ErrorCode.TENANT_SEALED, "it takes " + tenant.life().holders().threshold()
-            + " shards of the tenant's holders: 'spike tenant unseal' asks for them");
+        throw Failure.of(ErrorCode.TENANT_SEALED,
+            "unsealing this tenant requires " + tenant.life().holders().threshold()
+                + " shards from its key holders; submit them with 'spike tenant unseal'");
       }
     }
     return set(call, name, TenantSetting.SEALED, false);
@@ -138,7 +137,7 @@ public final class TenantLifecycle {
   /** Sets a state, unless the tenant has it. */
   public Result<TenantView> set(Call call, String name, TenantSetting state, boolean holds) throws Exception {
     reader.confirm(call.deadline());
-    call.rights().on(store.state());
+    call.permissions().on(store.state());
     Tenant now = record(store.state(), tenants.known(name));
     if (now.state() == Tenant.State.ERASED) {
       throw Failure.of(ErrorCode.TENANT_ERASED, "the tenant was erased");
@@ -149,16 +148,16 @@ public final class TenantLifecycle {
   }
 
   /**
-   * Ends a tenant for good, keys and values; its entries stay. What is in files of nodes goes behind this.
+   * Permanently erases a tenant's keys and values; its entries remain. The nodes' files are cleaned afterwards.
    *
    * @param confirm the name again
    */
   public Result<TenantView> erase(Call call, String name, String confirm) throws Exception {
     if (!name.equals(confirm)) {
-      throw Failure.badRequest("confirm must be the name of the tenant again: nothing brings it back");
+      throw Failure.badRequest("confirm must repeat the tenant name, because erasing a tenant is permanent");
     }
     reader.confirm(call.deadline());
-    call.rights().on(store.state());
+    call.permissions().on(store.state());
     TenantView now = view(store.state(), name);
     return now.record().state() == Tenant.State.ERASED
         ? new Result<>(now, store.state().position())
@@ -176,7 +175,7 @@ public final class TenantLifecycle {
 
   private Result<TenantView> written(Call call, String name, List<Mutation> mutations) throws Exception {
     Outcome.Accepted accepted = writer.write(call.requestId(), mutations, call.deadline(),
-        view -> new Writer.Authorized(SYSTEM, call.rights().on(view)));
+        view -> new Writer.Authorized(SYSTEM, call.permissions().on(view)));
     call.isDoneByEntry();
     long last = accepted.sequence() + mutations.size() - 1;
     Await.on(store.await(last), call.deadline());

@@ -17,10 +17,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** From a tenant's name to its number, creating it where that is on. Thread-safe. */
+/** Resolves tenant names to numbers, creating tenants if automatic creation is enabled. Thread-safe. */
 public final class Tenants {
 
-  /** What a caller is told of a tenant that is not there. */
+  /** The error message for an unknown tenant. */
   @SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
   public static final Failure UNKNOWN = Failure.notFound("there is no such tenant");
 
@@ -40,17 +40,17 @@ public final class Tenants {
     this.autoCreate = autoCreate;
   }
 
-  /** The number as far as this node knows; 404 where it knows none. For reads, once they are confirmed. */
+  /** The number in this node's view; 404 if unknown. For confirmed reads. */
   public int known(String name) throws Failure {
     return store.tenant(name).orElseThrow(Tenants::unknown);
   }
 
-  /** The failure that says {@link #UNKNOWN}. */
+  /** The failure with the message {@link #UNKNOWN}. */
   public static Failure unknown() {
     return UNKNOWN;
   }
 
-  /** The number; 404 only after this node is sure to know all tenants. For writes to what must exist. */
+  /** The number; 404 only after this node has caught up. For writes to a tenant that must exist. */
   public int existing(Call call, String name) throws Exception {
     Optional<Integer> number = store.tenant(name);
     if (number.isPresent()) {
@@ -60,7 +60,7 @@ public final class Tenants {
     return known(name);
   }
 
-  /** The number, of a tenant created for this call where there was none and that is on. */
+  /** The number, creating a missing tenant if automatic creation is enabled. */
   public int existingOrNew(Call call, String name) throws Exception {
     Optional<Integer> number = store.tenant(name);
     if (number.isPresent() || !autoCreate) {
@@ -70,7 +70,7 @@ public final class Tenants {
     return known(name);
   }
 
-  /** The number, or empty where a write would create the tenant; 404 where there is none and none would be. For rehearsals. */
+  /** The number; empty if a write would create the tenant, and 404 if it would not. For dry runs. */
   public Optional<Integer> possible(String name) throws Failure {
     Optional<Integer> number = store.tenant(name);
     if (number.isEmpty() && !autoCreate) {
@@ -79,14 +79,14 @@ public final class Tenants {
     return number;
   }
 
-  /** Creates it, or learns that another did; a sequence at which it exists. */
+  /** Creates the tenant unless another request did; returns a sequence number at which it exists. */
   private long create(Call call, String name) throws Exception {
     String requestId = HexFormat.of().formatHex(Crypto.random(REQUEST_ID_BYTES));
     try {
       Outcome.Accepted created = writer.write(requestId, List.of(new TenantMutation.CreateTenant(name)),
           call.deadline(),
-          view -> new Writer.Authorized(0, call.rights().on(view)));
-      LOG.info("a tenant was created, position {}.{}", created.clusterEpoch(), created.sequence());
+          view -> new Writer.Authorized(0, call.permissions().on(view)));
+      LOG.info("created a tenant at position {}.{}", created.clusterEpoch(), created.sequence());
       return created.sequence();
     } catch (RefusedException e) {
       if (e.refusal() instanceof Refusal.TenantNameTaken) {

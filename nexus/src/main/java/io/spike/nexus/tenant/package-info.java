@@ -1,3 +1,3 @@
-/** Tenants by name. */
+/** Tenant services: name resolution, lifecycle, limits, retention and break-glass grants. */
 @org.jspecify.annotations.NullMarked
 package io.spike.nexus.tenant;

@@ -8,30 +8,31 @@ import io.spike.nexus.call.Failure;
 import java.io.IOException;
 
 /**
- * Lets callers in by a JWT-SVID: of one audience, to the secrets of one tenant. Closed unless both are set. Thread-safe.
+ * Authenticates JWT-SVIDs of one audience, for the secrets of one tenant. Disabled unless both are set. Thread-safe.
  *
- * @param source whose Workload API judges them
- * @param audience empty while the door is closed
- * @param tenant whose secrets alone they get
+ * @param source its Workload API validates them
+ * @param audience empty if disabled
+ * @param tenant the tenant to which these callers are confined
  */
 public record JwtAuthenticator(SvidSource source, String audience, String tenant) {
 
-  /** Whether anybody can come in. */
+  /** Whether JWT authentication is enabled. */
   public boolean isOpen() {
     return !audience.isEmpty();
   }
 
-  /** Who a JWT-SVID says it is, verified now. May block. */
+  /** Validates a JWT-SVID and returns its SPIFFE ID. May block. */
   public SpiffeId verify(String svid) throws Failure {
     if (!isOpen()) {
-      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "logins by JWT are off here");
+      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "JWT login is not enabled");
     }
     try {
       return source.jwtPeer(svid, audience);
     } catch (PeerRefusedException e) {
       throw Failure.badRequest("error validating token: " + e.getMessage());
     } catch (IOException _) {
-      throw Failure.notReady(io.spike.api.Reason.TIMEOUT, "the Workload API, which judges tokens, does not answer");
+      throw Failure.notReady(io.spike.api.Reason.TIMEOUT,
+          "cannot validate the JWT: the Workload API is not responding");
     }
   }
 }

@@ -9,14 +9,14 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * What a token says. Times are nanoseconds since 1970.
+ * A token's claims. Times are nanoseconds since 1970.
  *
- * @param id who logged in
- * @param tenant whose secrets alone it is for; empty: no more than the identity says
- * @param issued when
- * @param until when it ends, unless it was renewed
- * @param latest beyond which it cannot be renewed
- * @param renewable whether a renewal could ever have it end later than it was given out for
+ * @param id the identity that logged in
+ * @param tenant the tenant to which it is confined; empty for no limit beyond the identity's
+ * @param issued when it was issued
+ * @param until when it expires unless renewed
+ * @param latest the limit for renewals
+ * @param renewable whether a renewal could ever extend it beyond its original expiry
  * @param type how it is renewed and revoked
  */
 public record Token(SpiffeId id, String tenant, long issued, long until, long latest, boolean renewable, Type type) {
@@ -40,7 +40,7 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
 
     private static Type of(byte format) {
       return Arrays.stream(values()).filter(type -> type.format == format).findFirst()
-          .orElseThrow(() -> new IllegalArgumentException("a token of a format that this version does not know"));
+          .orElseThrow(() -> new IllegalArgumentException("unsupported token format"));
     }
   }
 
@@ -49,12 +49,12 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
     this(id, tenant, issued, until, latest, renewable, Type.SERVICE);
   }
 
-  /** One that was not renewed yet. */
+  /** A token that has not been renewed. */
   Token(SpiffeId id, String tenant, long issued, long until, long latest, Type type) {
     this(id, tenant, issued, until, latest, until < latest, type);
   }
 
-  /** The same that ends at another time. */
+  /** Returns a copy with another expiry. */
   Token withUntil(long time) {
     return new Token(id, tenant, issued, time, latest, renewable, type);
   }
@@ -67,7 +67,7 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
         .array();
   }
 
-  /** Reads what {@link #encode} wrote, and was proven to be ours; throws {@link IllegalArgumentException} for another format. */
+  /** Parses authenticated claims from {@link #encode}; throws {@link IllegalArgumentException} for another format. */
   static Token decode(byte[] claims) {
     try {
       ByteBuffer in = ByteBuffer.wrap(claims);
@@ -83,7 +83,7 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
       return new Token(SpiffeId.parse(new String(identity, UTF_8)), new String(name, UTF_8), issued, until, latest,
           type);
     } catch (BufferUnderflowException e) {
-      throw new IllegalArgumentException("a token that is cut short", e);
+      throw new IllegalArgumentException("truncated token", e);
     }
   }
 }

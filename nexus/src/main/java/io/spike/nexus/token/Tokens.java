@@ -28,12 +28,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives tokens out and knows them again, on every node. A token proves itself, by a key that all nodes have: so a login writes nothing,
- * and the log holds a token's hash only once it was renewed or revoked. Thread-safe.
+ * Issues and validates tokens on every node. A token is authenticated by a key that all nodes share, so a login writes
+ * nothing, and the log holds a token's hash only once it is renewed or revoked. Thread-safe.
  */
 public final class Tokens {
 
-  /** However often it is renewed, a token ends then. */
+  /** The maximum TTL, including renewals. */
   public static final Duration LATEST = Duration.ofHours(24);
 
   private static final String PREFIX = "s.";
@@ -47,7 +47,7 @@ public final class Tokens {
   private final InstantSource clock;
   private final Duration life;
 
-  /** @param life from a login or a renewal on, {@link #LATEST} at most */
+  /** @param life the TTL from login or renewal, at most {@link #LATEST} */
   public Tokens(EventStore store, Reader reader, Writer writer, InstantSource clock, Duration life) {
     this.store = store;
     this.reader = reader;
@@ -56,15 +56,15 @@ public final class Tokens {
     this.life = life;
   }
 
-  /** Whether this could be a token, by its looks. */
+  /** Whether the text has the format of a token. */
   public static boolean isOne(String text) {
     return text.startsWith(PREFIX);
   }
 
-  /** A token with what it says; the text is a secret. */
+  /** A token and its claims; the text is a secret. */
   public record Issued(String text, Token token) {
 
-    /** Without the text. */
+    /** Omits the text. */
     @Override
     public String toString() {
       return "Issued[" + token.id() + "]";
@@ -72,11 +72,11 @@ public final class Tokens {
   }
 
   /**
-   * A new token for {@code id}, who has proven to be that.
+   * Issues a token for the authenticated {@code id}.
    *
-   * @param tenant whose secrets alone it is for; empty: no more than the identity says
-   * @param wanted how long it is wanted, nanoseconds, 0 for the usual; never longer than that
-   * @param latest when it ends however often it is renewed, nanoseconds since 1970; {@link #LATEST} from now on at most
+   * @param tenant the tenant to confine it to; empty for no limit beyond the identity's
+   * @param wanted the TTL in nanoseconds; 0 for the default, which is also the maximum
+   * @param latest the limit for renewals, in nanoseconds since 1970; capped at {@link #LATEST} from now
    */
   public Issued issue(SpiffeId id, String tenant, long wanted, long latest) {
     return issue(id, tenant, new Lifetime(Token.Type.SERVICE, wanted, 0), latest);
@@ -103,7 +103,7 @@ public final class Tokens {
     return new Issued(text(whole), token);
   }
 
-  /** How long a token counts, unless it is renewed, that is wanted for so long; nanoseconds, 0 for the usual. */
+  /** The TTL granted for a requested TTL, in nanoseconds; 0 requests the default. */
   public long length(long wanted) {
     return wanted <= 0 ? life.toNanos() : Math.min(wanted, life.toNanos());
   }
@@ -112,7 +112,7 @@ public final class Tokens {
     return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(whole);
   }
 
-  /** What a token says that counts now; empty for any other text. A revocation counts once it was answered, on whatever node. */
+  /** The claims of a currently valid token; otherwise empty. Reflects every revocation acknowledged by any node. */
   public Optional<Token> find(String text) throws Exception {
     if (read(text).isEmpty()) {
       return Optional.empty();
@@ -121,7 +121,7 @@ public final class Tokens {
     return findHere(text);
   }
 
-  /** The same as far as this node knows: for who has it confirmed by what follows, and asks again then. */
+  /** Like {@link #find}, from this node's possibly stale state. The caller must check again after a confirmed read. */
   public Optional<Token> findHere(String text) {
     Optional<Token> read = read(text);
     if (read.isEmpty()) {
@@ -131,14 +131,14 @@ public final class Tokens {
     return until > Clocks.nanos(clock) ? Optional.of(read.get().withUntil(until)) : Optional.empty();
   }
 
-  /** What a token says that this cluster gave out, whether it counts or not; empty for any other spelling of the same bytes. */
+  /** The claims of a token that this cluster issued, valid or not; empty for a non-canonical encoding. */
   public Optional<Token> read(String text) {
     if (!isOne(text) || text.length() > LONGEST) {
       return Optional.empty();
     }
     try {
       byte[] whole = Base64.getUrlDecoder().decode(text.substring(PREFIX.length()).getBytes(US_ASCII));
-      // A revocation is known by the text: padding, or other last bits, would be a token that nobody revoked.
+      // Revocations are keyed by the text, so other padding or trailing bits would bypass them.
       if (whole.length <= MAC || !text(whole).equals(text)) {
         return Optional.empty();
       }
@@ -172,7 +172,7 @@ public final class Tokens {
     try {
       return TokenExpiry.decode(note.text()).until();
     } catch (UnopenableException e) {
-      throw new IllegalStateException("note of entry " + note.sequence() + ": " + e.getMessage(), e);
+      throw new IllegalStateException("metadata in entry " + note.sequence() + ": " + e.getMessage(), e);
     }
   }
 
@@ -198,7 +198,7 @@ public final class Tokens {
     return write(call, text, until) ? Optional.of(token.get().withUntil(until)) : Optional.empty();
   }
 
-  /** Ends a token on all nodes; one that counts no more stays so. */
+  /** Revokes a token on all nodes; an invalid token stays invalid. */
   public void revoke(Call call, String text) throws Exception {
     Optional<Token> token = find(text);
     if (token.isPresent()) {
@@ -209,7 +209,7 @@ public final class Tokens {
     }
   }
 
-  /** False where it was revoked meanwhile, which nothing takes back. */
+  /** Returns false if the token was revoked meanwhile, which is irreversible. */
   private boolean write(Call call, String text, long until) throws Exception {
     String name = TokenExpiry.name(hash(text));
     while (true) {

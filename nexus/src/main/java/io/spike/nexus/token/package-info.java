@@ -1,4 +1,4 @@
-/** Tokens: what stands for an identity where a client cannot show its certificate with each request. */
+/** Tokens, for clients that cannot present a certificate with each request. */
 @NullMarked
 package io.spike.nexus.token;
 

@@ -5,36 +5,37 @@ import io.spike.nexus.call.Failure;
 import java.util.HashMap;
 import java.util.Map;
 
-/** How many answers go on at a time, in all and of one caller, who may have many processes. Thread-safe. */
+/** Limits concurrent responses, in total and per caller, who may run many processes. Thread-safe. */
 public final class ConcurrencyLimiter {
 
   private final String what;
-  private final int most;
+  private final int max;
   private final int maxPerCaller;
   private final Map<String, Integer> callers = new HashMap<>();
   private int taken;
 
-  /** @param what is counted, in the plural */
-  public ConcurrencyLimiter(String what, int most, int maxPerCaller) {
+  /** @param what the limited resource, in the plural, for error messages */
+  public ConcurrencyLimiter(String what, int max, int maxPerCaller) {
     this.what = what;
-    this.most = most;
+    this.max = max;
     this.maxPerCaller = maxPerCaller;
   }
 
-  /** Takes one, or refuses at once. */
+  /** Takes a slot or rejects immediately. */
   public synchronized void take(String caller) throws Failure {
-    if (taken >= most) {
-      throw Failure.notReady(Reason.OVERLOADED, "this node has " + most + " " + what + " already, and takes no more");
+    if (taken >= max) {
+      throw Failure.notReady(Reason.OVERLOADED,
+          "this node has reached its limit of " + max + " " + what + "; retry, or use another node");
     }
     if (callers.getOrDefault(caller, 0) >= maxPerCaller) {
       throw Failure.notReady(Reason.OVERLOADED,
-          "this identity has " + maxPerCaller + " " + what + " on this node already, and gets no more");
+          "this identity has reached its limit of " + maxPerCaller + " " + what + " on this node");
     }
     taken++;
     callers.merge(caller, 1, Integer::sum);
   }
 
-  /** Gives one back. */
+  /** Releases a slot. */
   public synchronized void leave(String caller) {
     taken--;
     callers.computeIfPresent(caller, (_, count) -> count == 1 ? null : count - 1);

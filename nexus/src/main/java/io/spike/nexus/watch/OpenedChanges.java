@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Entries of the log as changes. The newest are opened once, however many callers watch. Thread-safe. */
+/** Converts log entries to changes. Recent entries are decrypted once for all watchers. Thread-safe. */
 final class OpenedChanges {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenedChanges.class);
@@ -36,14 +36,15 @@ final class OpenedChanges {
   private final AtomicReferenceArray<@Nullable Opened> kept = new AtomicReferenceArray<>(KEPT);
 
   /**
-   * An entry.
+   * A decrypted entry.
    *
-   * @param tenant number of the one that it is of
-   * @param closed whether it is about a secret or a policy of a tenant that is closed on this node, so that the rest is not known
-   * @param change what it says of a secret or a policy; empty where it is about something else
-   * @param ended the policy, as a set of one, that was in force until then; empty where it ended none
-   * @param changesTenant whether it may open or close a tenant
-   * @param mayExpire whether versions of the secret that it changes may have an expiry time
+   * @param tenant the tenant's number
+   * @param closed whether it concerns a secret or policy of a tenant whose keys this node lacks; the other fields are
+   *     then unknown
+   * @param change the change to a secret or policy; empty for other entries
+   * @param ended the policy that this entry replaced or deleted, as a set of one; empty for none
+   * @param changesTenant whether it may change a tenant's availability
+   * @param mayExpire whether versions of the changed secret may have an expiry time
    */
   record Opened(long sequence, long time, int tenant, boolean closed, Optional<Change> change,
       Optional<PolicySet> ended,
@@ -75,7 +76,7 @@ final class OpenedChanges {
     return there;
   }
 
-  /** Names are not kept for longer than keys. */
+  /** Clears the cache: names must not outlive the keys. */
   private void forget() {
     for (int i = 0; i < KEPT; i++) {
       kept.set(i, null);
@@ -104,7 +105,7 @@ final class OpenedChanges {
           return opened;
         }
       } catch (SealedException _) {
-        // It was closed meanwhile.
+        // The tenant was closed meanwhile.
       }
     }
     return new Opened(header.sequence(), header.logTime(), header.tenant(), true, Optional.empty(), Optional.empty(),
@@ -120,13 +121,14 @@ final class OpenedChanges {
   private Optional<Change> change(Entry entry) {
     Header header = entry.header();
     try {
-      String tenant = store.tenantName(header.tenant()).orElseThrow(() -> new IllegalStateException("no name"));
+      String tenant = store.tenantName(header.tenant())
+          .orElseThrow(() -> new IllegalStateException("the entry has no name"));
       // Other metadata records belong to tokens, or hold a tenant's defaults.
       return store.descriptor(header.sequence()).map(OpenedDescriptor::path)
           .flatMap(name -> header.kind().subject() == Subject.NOTE ? MetadataFields.path(name) : Optional.of(name))
           .map(name -> change(header, entry.event(), tenant, name));
     } catch (IllegalStateException e) {
-      LOG.warn("who watches is not told of entry {}: {}", header.sequence(), e.getMessage());
+      LOG.warn("cannot notify watchers of entry {}: {}", header.sequence(), e.getMessage());
       return Optional.empty();
     }
   }

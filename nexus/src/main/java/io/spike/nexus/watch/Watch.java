@@ -29,17 +29,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One caller's way along the log. Each change is judged by the rights in force when it is told, so that a caller hears nothing from
- * the entry on that took a right away. The entry that took away the last right to anything that is watched ends it. For one thread at
- * a time; {@link #close} for any.
+ * One caller's cursor in the log. Each change is authorized with the permissions in effect when it is sent, so events
+ * for a path stop as soon as access to it is revoked. Losing access to everything watched ends the watch. Not
+ * thread-safe, except for {@link #close}.
  */
 public final class Watch implements AutoCloseable {
 
-  /** Told at once. */
+  /** The maximum changes per batch. */
   private static final int MAX = 500;
-  /** Entries between two looks at the clock. */
+  /** Entries between clock checks. */
   private static final int STRIDE = 1000;
-  /** Between two looks whether missing keys of a tenant have come, which no entry tells; nanoseconds. */
+  /** Nanoseconds between checks for a tenant's missing keys, whose arrival no entry signals. */
   private static final long LOOK = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final Watches all;
@@ -47,7 +47,7 @@ public final class Watch implements AutoCloseable {
   private final OpenedChanges changes;
   private final Call call;
   private final String path;
-  /** What the paths of all begin with that the caller may be told of. */
+  /** The common prefix of all paths that the caller may see. */
   private final String place;
   private final boolean withMetadata;
   /** Null unless the caller asked for expiries. */
@@ -56,7 +56,7 @@ public final class Watch implements AutoCloseable {
   private final AtomicBoolean closed = new AtomicBoolean();
   private long at;
   private boolean first = true;
-  /** The entry at which it stands may have left the caller nothing to read. */
+  /** Whether the current entry may have revoked all of the caller's access. */
   private boolean revoked;
   private boolean denied;
 
@@ -76,15 +76,16 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * What comes next, at least one; the last may say that nothing happened up to its position, or that the caller may read nothing any
-   * more of what it watches. Waits some seconds at most.
+   * Returns at least one line, waiting a few seconds at most. The last may be a heartbeat with a position, or a notice
+   * that access was revoked.
    *
-   * @return empty at the end: the watch lasted for minutes, the node stops, lost its keys, or cannot say what comes next
-   * @throws Exception where a revocation cannot be put on record: whoever goes on behind what was told meets it again
+   * @return empty at the end: the watch reached its maximum duration, or the node is stopping, is sealed or cannot
+   *     continue
+   * @throws Exception if a revocation cannot be audited; a resumed watch reaches it again
    */
   public List<WatchLine> next() throws Exception {
     if (first) {
-      // Says where it begins, and that it has begun.
+      // The first line confirms the watch and gives its starting position.
       first = false;
       return List.of(mark());
     }
@@ -104,28 +105,29 @@ public final class Watch implements AutoCloseable {
           continue;
         }
       } catch (SealedException _) {
-        // One tenant's keys do not end a watch of several: they are found soon, or the tenant is sealed, and left out.
+        // One tenant's missing keys do not end a multi-tenant watch: they arrive soon, or the tenant is sealed and
+        // skipped.
         lacksKeys = store.isUnsealed() && tenant().isEmpty();
         if (!lacksKeys) {
           return List.of();
         }
       }
-      long patience = Watches.SILENCE - (System.nanoTime() - since);
-      if (patience <= 0) {
+      long timeout = Watches.SILENCE - (System.nanoTime() - since);
+      if (timeout <= 0) {
         return List.of(mark());
       }
       if (!(lacksKeys
-          ? all.await(Long.MAX_VALUE, Math.min(patience, LOOK))
-          : all.await(at, Math.min(patience, expiries == null ? patience : expiries.untilNext())))) {
+          ? all.await(Long.MAX_VALUE, Math.min(timeout, LOOK))
+          : all.await(at, Math.min(timeout, expiries == null ? timeout : expiries.untilNext())))) {
         return List.of();
       }
     }
     return List.of();
   }
 
-  /** The one that all lies in that the caller may be told of; empty where that may be several. */
+  /** The tenant that contains everything the caller may see; empty if there may be several. */
   private Optional<String> tenant() {
-    // One more character makes a path in the tenant of a place that has nothing behind the name.
+    // Append a character so that a prefix that ends at the tenant's name parses as a path in that tenant.
     return place.isEmpty() ? Optional.empty() : TenantPath.find(place + "-").map(TenantPath::tenant);
   }
 
@@ -139,12 +141,12 @@ public final class Watch implements AutoCloseable {
     return new Position(store.state().position().clusterEpoch(), at);
   }
 
-  /** Denies the rest to a caller who may read nothing any more, as far as any node knows. Returns once that is on record. */
+  /** Ends the watch with a denial if, after catching up, the caller can read nothing. Returns once that is recorded. */
   private void authorize() throws Exception {
     all.confirm();
     if (!mayReadAny()) {
       try {
-        call.rights().deny("no policy allows read any more since entry " + position());
+        call.permissions().deny("no policy allows read any more since entry " + position());
       } catch (DeniedException e) {
         call.endsWith(e);
         denied = true;
@@ -162,7 +164,7 @@ public final class Watch implements AutoCloseable {
         && ended.allowsWithin(call.principal().toString(), path, Permission.READ);
   }
 
-  /** What comes before an entry that nothing can be said of now is told all the same. */
+  /** Changes before an entry that cannot be evaluated now are still sent. */
   private List<WatchLine> walk() {
     List<WatchLine> found = new ArrayList<>();
     try {
@@ -189,7 +191,7 @@ public final class Watch implements AutoCloseable {
       Optional<Change> wanted = entry.change().filter(this::isWanted);
       Optional<Change> told = wanted.filter(change -> mayKnow(change, store.state()));
       if (told.isEmpty() && (entry.closed() || wanted.isPresent()) && isHeldUpBy(entry.tenant())) {
-        throw new SealedException("entry " + (at + 1) + " is of a tenant that does not serve");
+        throw new SealedException("entry " + (at + 1) + " belongs to an unavailable tenant");
       }
       revoked = entry.ended().filter(this::gaveSomething).isPresent() && !mayReadAny();
       if (expiries != null) {
@@ -231,16 +233,16 @@ public final class Watch implements AutoCloseable {
     return open;
   }
 
-  /** Refuses to begin where nothing can be told: whoever comes again later misses nothing. */
+  /** Rejects a watch that could send nothing now, so that a later retry misses nothing. */
   void requireTelling() throws Failure {
     if (tenant().flatMap(store::tenant).filter(this::isHeldUpBy).isPresent()) {
-      throw Failure.notReady(Reason.SEALED, "the tenant of what is to be watched does not serve now");
+      throw Failure.notReady(Reason.SEALED, "the watched tenant is currently unavailable");
     }
   }
 
   /**
-   * Whether the caller may have to be told later of what a tenant has, and cannot be told now. A watch of several tenants goes on without
-   * those that somebody suspended or sealed.
+   * Whether a tenant's changes cannot be sent now but may have to be later. A multi-tenant watch skips suspended and
+   * sealed tenants.
    */
   private boolean isHeldUpBy(int number) {
     Tenant tenant = store.state().tenants().get(number);
@@ -266,16 +268,16 @@ public final class Watch implements AutoCloseable {
 
   private boolean mayKnow(Change change, LogState state) {
     if (!change.path().isEmpty()) {
-      return call.rights().allow(Operation.SECRET_METADATA, change.path(), state);
+      return call.permissions().allow(Operation.SECRET_METADATA, change.path(), state);
     }
     Optional<Scope> scope = call.principal().scope();
     boolean own = change.tenant().equals(scope.map(Scope::tenant).orElse(""))
         && scope.filter(Scope::isPart).isEmpty();
-    return own && call.rights().allow(Operation.POLICY_GET, ReservedPaths.ACL, state)
-        || (own || scope.isEmpty()) && call.rights().allow(Operation.LOG_READ, Routes.AUDIT_LOG, state);
+    return own && call.permissions().allow(Operation.POLICY_GET, ReservedPaths.ACL, state)
+        || (own || scope.isEmpty()) && call.permissions().allow(Operation.LOG_READ, Routes.AUDIT_LOG, state);
   }
 
-  /** Makes room for another; idempotent. */
+  /** Releases the watch's slot. Idempotent. */
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {

@@ -21,16 +21,16 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Lets callers watch secrets and policies. Each watch reads the log by itself, at the pace of its caller, so that a slow one holds up
- * nobody else; there is a bound on how many there are. Thread-safe.
+ * Serves watches of secrets and policies. Each watch reads the log at its caller's pace, so a slow one blocks no other.
+ * The number of watches is limited. Thread-safe.
  */
 public final class Watches implements AutoCloseable {
 
-  /** On one node, at a time; and of one identity, so that it does not take all. */
+  /** The limits on concurrent watches per node, and per identity so that one cannot take them all. */
   private static final int MAX = 1000;
   private static final int MAX_PER_CALLER = 500;
 
-  /** Entries come by the thousand; nobody is woken for each. */
+  /** Wakeups are batched, because entries arrive by the thousand. */
   private static final Duration GATHERED = Duration.ofMillis(5);
 
   private final EventStore store;
@@ -41,11 +41,10 @@ public final class Watches implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition grown = lock.newCondition();
   private final ConcurrencyLimiter places = new ConcurrencyLimiter("watches", MAX, MAX_PER_CALLER);
-  /** The sequence up to which watches were woken; the telling thread's own. */
+  /** The sequence number up to which watches were woken; confined to the notifying thread. */
   private long told;
   private boolean closed;
 
-  /** Of this store. */
   public Watches(EventStore store, Reader reader, MetadataReader metadata) {
     this.store = store;
     this.reader = reader;
@@ -60,12 +59,13 @@ public final class Watches implements AutoCloseable {
   }
 
   /**
-   * Begins to watch.
+   * Starts a watch.
    *
-   * @param path of a secret, or of a folder of them, by whole segments; empty for all secrets, and policies
-   * @param from a position of this log, behind which the watch begins; empty for the newest
-   * @param since the time up to which the caller has the expiries at {@code from}; empty for the time of that entry
-   * @return to be closed, at the position that it begins behind
+   * @param path a secret or a folder, matched by whole segments; empty for all secrets and policies
+   * @param from the position after which the watch starts; empty for the newest
+   * @param since the time up to which the caller has already received expiries at {@code from}; empty for that entry's
+   *     time
+   * @return the watch, which the caller must close, with the position after which it starts
    */
   public Result<Watch> watch(Call call, String path, Optional<Position> from, Set<Include> include,
       Optional<Instant> since) throws Exception {
@@ -96,12 +96,12 @@ public final class Watches implements AutoCloseable {
     places.leave(caller);
   }
 
-  /** Returns once this node knows of every right that was granted anywhere before. */
+  /** Returns once this node knows every permission granted earlier through any node. */
   void confirm() throws Exception {
     reader.confirm(Call.deadlineFromNow());
   }
 
-  /** Waits for entries behind {@code sequence}, {@code nanos} at most; false where the node stops. */
+  /** Waits up to {@code nanos} for entries after {@code sequence}; returns false if the node is stopping. */
   boolean await(long sequence, long nanos) throws InterruptedException {
     lock.lock();
     try {
@@ -132,7 +132,7 @@ public final class Watches implements AutoCloseable {
     }
   }
 
-  /** Ends all watches, whose callers go on elsewhere. */
+  /** Ends all watches; their clients resume on other nodes. */
   @Override
   public void close() {
     lock.lock();
@@ -145,8 +145,8 @@ public final class Watches implements AutoCloseable {
     telling.stop();
   }
 
-  /** The longest that one waits without a word, nanoseconds: shorter than servers and proxies take for a dead connection. */
+  /** The heartbeat interval in nanoseconds; shorter than the idle timeouts of servers and proxies. */
   static final long SILENCE = TimeUnit.SECONDS.toNanos(10);
-  /** The longest that a watch lasts, nanoseconds; its caller shows its certificate again then. */
+  /** The maximum duration of a watch in nanoseconds; the caller then authenticates again. */
   static final long LIFE = TimeUnit.MINUTES.toNanos(5);
 }

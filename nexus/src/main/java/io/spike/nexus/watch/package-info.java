@@ -1,4 +1,4 @@
-/** Telling callers what changes, as it comes. */
+/** Streams changes to watching clients. */
 @NullMarked
 package io.spike.nexus.watch;
 

@@ -17,8 +17,9 @@ class BackupSpoolTest {
     try (EventStore store = EventStore.open(directory.resolve("store"))) {
       BackupSpool spool = BackupSpool.in(spooled, store, 1L << 60);
       assertThatThrownBy(() -> spool.make(3)).isInstanceOf(Failure.class)
-          .hasMessageMatching("a backup takes \\d+ MiB of this node's disk, which has \\d+ MiB free and must keep "
-              + (1L << 40) + " MiB");
+          .hasMessageMatching(
+              "not enough disk space: the backup needs \\d+ MiB, but this node has \\d+ MiB free and must reserve "
+                  + (1L << 40) + " MiB");
     }
     assertThat(spooled).isEmptyDirectory();
   }

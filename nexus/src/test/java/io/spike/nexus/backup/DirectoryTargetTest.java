@@ -30,6 +30,6 @@ class DirectoryTargetTest {
   void aDirectoryThatIsNotMountedIsNamedInASentence(@TempDir Path directory) {
     Path away = directory.resolve("away");
     assertThatThrownBy(() -> new DirectoryTarget(away).list(""))
-        .hasMessage("backup directory " + away + " is not there");
+        .hasMessage("backup directory " + away + " does not exist");
   }
 }

@@ -30,14 +30,14 @@ class DiskForecastTest {
     }
     // A gibibyte an hour, and 78 are left.
     assertThat(room.warning())
-        .contains("its disk has 78.0 GiB left, 78 %, and will be full in about 3 days");
+        .contains("its disk has 78.0 GiB free (78 %), and will be full in about 3 days");
     assertThat(room.isNearlyFull()).isFalse();
   }
 
   @Test
   void oneWithLittleLeftIsSaidToWhateverThePace() {
     room.note(0, 14 * GIB, 100 * GIB);
-    assertThat(room.warning()).contains("its disk has 14.0 GiB left, 14 %");
+    assertThat(room.warning()).contains("its disk has 14.0 GiB free (14 %)");
     assertThat(room.isNearlyFull()).isFalse();
     room.note(HOUR, 4 * GIB, 100 * GIB);
     assertThat(room.isNearlyFull()).isTrue();

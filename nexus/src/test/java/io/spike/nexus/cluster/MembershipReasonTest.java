@@ -17,9 +17,9 @@ class MembershipReasonTest {
 
   @Test
   void aNodeThatJoinsIsToldHowFarItIsAndNeverBeyondTheEnd() {
-    assertThat(waitsFor(true, 30)).endsWith("30 of 70 entries");
-    assertThat(waitsFor(true, -1)).endsWith("0 of 70 entries");
-    assertThat(waitsFor(true, 71)).endsWith("70 of 70 entries");
+    assertThat(waitsFor(true, 30)).endsWith("30 of 70 entries applied");
+    assertThat(waitsFor(true, -1)).endsWith("0 of 70 entries applied");
+    assertThat(waitsFor(true, 71)).endsWith("70 of 70 entries applied");
   }
 
   @Test
@@ -27,6 +27,6 @@ class MembershipReasonTest {
     assertThat(waitsFor(false, 0)).contains("spike operator members add nexus-4");
     assertThat(Membership.waitsFor(
         new Newcomer(new Member("nexus-4", "d:8555"), true, PeerReport.silent("nexus-4", "")), 70))
-        .contains("does not answer");
+        .contains("unreachable at its advertised address");
   }
 }

@@ -14,7 +14,7 @@ class StoreGrowthTest {
   void theEntriesOfTheLastDaysTellThePace() {
     StoreGrowth growth = StoreGrowth.of(1000 * MIB, 1_000_000, 70_000, WEEK);
     assertThat(growth).isEqualTo(new StoreGrowth(1000 * MIB, 10 * MIB));
-    assertThat(growth.describe()).isEqualTo("1000 MiB, 10 MiB more a day");
+    assertThat(growth.describe()).isEqualTo("1000 MiB, growing by 10 MiB per day");
   }
 
   @Test

@@ -39,7 +39,7 @@ class RowDisputesTest {
     Vote memory = Vote.Holds.of(state.digest());
     hear("b", new Finding(index, memory, Optional.of(Vote.Holds.of(agree ? SAME : OTHER))));
     hear("c", new Finding(index, memory, Optional.of(new Vote.Abstains())));
-    assertThat(comparisons.authorize()).isEmpty();
+    assertThat(comparisons.evaluate()).isEmpty();
   }
 
   private static ScrubRange range(int from) {
@@ -54,7 +54,7 @@ class RowDisputesTest {
   void a_whole_pass_in_which_nodes_agree_ends_what_was_said_of_ranges_before() {
     compare(0, 5, true);
     compare(5, 0, false);
-    assertThat(comparisons.dispute()).get().asString().contains("nodes differ in rows from heads '05' on");
+    assertThat(comparisons.dispute()).get().asString().contains("nodes disagree on rows of heads from key '05'");
     compare(0, 4, true);
     compare(4, 8, true);
     assertThat(comparisons.dispute()).as("not all rows were read").isPresent();

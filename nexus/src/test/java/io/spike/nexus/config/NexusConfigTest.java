@@ -115,8 +115,9 @@ class NexusConfigTest {
 
     assertThatThrownBy(() -> read(Map.of(), "--nodes", "3")).hasMessage("unknown flag '--nodes'");
     assertThatThrownBy(() -> read(Map.of(), "start")).hasMessage("unknown flag 'start'");
-    assertThatThrownBy(() -> read(Map.of(), "--node")).hasMessage("flag --node needs a value");
-    assertThatThrownBy(() -> read(Map.of(), "--node", "a", "--node=b")).hasMessage("flag --node is given twice");
+    assertThatThrownBy(() -> read(Map.of(), "--node")).hasMessage("flag --node requires a value");
+    assertThatThrownBy(() -> read(Map.of(), "--node", "a", "--node=b"))
+        .hasMessage("flag --node is given more than once");
     assertThatThrownBy(() -> read(Map.of(), "--config", file.toString())).hasMessageContaining("line 1")
         .hasMessageContaining("'SPIKE_NEXUS_NOD'");
     Files.writeString(file, "\ncanary\n");
@@ -127,8 +128,8 @@ class NexusConfigTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      SPIKE_NEXUS_TLS_PORT            | 8553x                  | not :port or host:port
-      SPIKE_NEXUS_TLS_PORT            | :65536                 | not :port or host:port
+      SPIKE_NEXUS_TLS_PORT            | 8553x                  | expected :port or host:port
+      SPIKE_NEXUS_TLS_PORT            | :65536                 | expected :port or host:port
       SPIKE_NEXUS_KEEPER_PEERS        | http://a:1             | not an https URL
       SPIKE_NEXUS_KEEPER_PEERS        | https://a:1,,          | empty element
       SPIKE_NEXUS_KEEPER_PEERS        | https://a:1,https://a:1,https://b:1 | twice
@@ -137,14 +138,14 @@ class NexusConfigTest {
       SPIKE_NEXUS_SHAMIR_THRESHOLD    | 4                      | from 1 to 3
       SPIKE_NEXUS_SHAMIR_MAX_SHARE_COUNT | 2                   | from 3 to 65535
       SPIKE_NEXUS_MAX_SECRET_VERSIONS | ten                    | from 1 to 1000
-      SPIKE_NEXUS_NODE                | nexus-9                | not in SPIKE_NEXUS_MEMBERS
+      SPIKE_NEXUS_NODE                | nexus-9                | not listed in SPIKE_NEXUS_MEMBERS
       SPIKE_NEXUS_MEMBERS             | nexus-1                | name@raft-host:port=https://host:port
       SPIKE_NEXUS_MEMBERS             | a@h:1=https://h:2,a@h:3=https://h:4 | twice
       SPIKE_NEXUS_CLUSTER             | spike                  | not a UUID
       SPIKE_NEXUS_AUTO_CREATE_TENANTS | yes                    | not true or false
       SPIKE_DEVELOPMENT               | yes                    | not true or false
       SPIKE_SYSTEM_LOG_LEVEL          | loud                   | not DEBUG, INFO, WARN or ERROR
-      SPIKE_SPIFFE_SOURCE_TIMEOUT     | 30                     | not a duration
+      SPIKE_SPIFFE_SOURCE_TIMEOUT     | 30                     | not a valid duration
       SPIKE_TRUST_ROOT_NEXUS          | 'a,,b'                 | empty element
       """)
   void a_bad_value_is_one_sentence_that_names_the_variable(String variable, String value, String part) {

@@ -14,7 +14,7 @@ class LogPaddingScheduleTest {
   private static final Set<String> SELF = Set.of("nexus-1");
   private static final Set<String> OTHER = Set.of("nexus-2");
 
-  private final LogPaddingSchedule fillings = new LogPaddingSchedule("nexus-1");
+  private final LogPaddingSchedule padding = new LogPaddingSchedule("nexus-1");
   /** As {@link System#nanoTime} may count, which overflows. */
   private long now = Long.MAX_VALUE;
 
@@ -22,8 +22,8 @@ class LogPaddingScheduleTest {
   private long filled(long target, Set<String> late, Duration span) {
     long count = 0;
     for (long end = now + span.toNanos(); now - end < 0; now += TimeUnit.SECONDS.toNanos(1)) {
-      if (fillings.isDue(target, late, now)) {
-        fillings.filled(late, now);
+      if (padding.isDue(target, late, now)) {
+        padding.filled(late, now);
         count++;
       }
     }
@@ -32,7 +32,7 @@ class LogPaddingScheduleTest {
 
   @Test
   void itsOwnErasureWaitsForNothing() {
-    assertThat(fillings.isDue(7, SELF, now)).isTrue();
+    assertThat(padding.isDue(7, SELF, now)).isTrue();
   }
 
   @Test
@@ -58,7 +58,7 @@ class LogPaddingScheduleTest {
     filled(7, OTHER, Duration.ofHours(1));
     assertThat(filled(8, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
     filled(8, OTHER, Duration.ofHours(1));
-    fillings.clear();
+    padding.clear();
     assertThat(filled(8, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
   }
 }

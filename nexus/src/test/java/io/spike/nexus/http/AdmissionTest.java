@@ -29,7 +29,7 @@ class AdmissionTest {
   @Test
   void large_bodies_are_bounded_and_small_ones_still_get_in() throws Exception {
     assertThat(admitUntilRefused(2 << 20)).isEqualTo(32);
-    assertThatThrownBy(() -> admission.admit(-1)).hasMessageContaining("large bodies");
+    assertThatThrownBy(() -> admission.admit(-1)).hasMessageContaining("large requests");
     admission.admit(64 * 1024).close();
 
     held.removeFirst().close();

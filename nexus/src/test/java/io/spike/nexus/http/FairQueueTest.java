@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.ErrorCode;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.http.FairQueue.RunCondition;
+import io.spike.nexus.http.FairQueue.Ticket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,16 +21,16 @@ class FairQueueTest {
   private long now;
   private final FairQueue turns = new FairQueue(ROOM, () -> now);
 
-  private List<RunCondition> ask(String tenant, int times) throws Failure {
-    List<RunCondition> asked = new ArrayList<>();
+  private List<Ticket> ask(String tenant, int times) throws Failure {
+    List<Ticket> asked = new ArrayList<>();
     for (int i = 0; i < times; i++) {
       asked.add(turns.ask(tenant));
     }
     return asked;
   }
 
-  private static long begun(List<RunCondition> some) {
-    return some.stream().filter(RunCondition::hasBegun).count();
+  private static long begun(List<Ticket> some) {
+    return some.stream().filter(Ticket::hasBegun).count();
   }
 
   private void pass(Duration time) {
@@ -39,7 +39,7 @@ class FairQueueTest {
 
   @Test
   void whoAsksAloneHasAsManyInWorkAsTheNodeTakes() throws Exception {
-    List<RunCondition> all = ask("noisy", FairQueue.MAX + 1);
+    List<Ticket> all = ask("noisy", FairQueue.MAX + 1);
     assertThat(begun(all)).isEqualTo(FairQueue.MAX);
     all.removeFirst().close();
     assertThat(begun(all)).isEqualTo(FairQueue.MAX);
@@ -48,7 +48,7 @@ class FairQueueTest {
   @Test
   void whileOthersAskATenantHasAFewInWorkAndTheOthersAreServedAtOnce() throws Exception {
     ask("quiet", 1).getFirst().close();
-    List<RunCondition> noisy = ask("noisy", 1000);
+    List<Ticket> noisy = ask("noisy", 1000);
     assertThat(begun(noisy)).isEqualTo(FairQueue.SHARE);
     assertThat(turns.ask("quiet").hasBegun()).isTrue();
     assertThat(turns.ask("").hasBegun()).as("of no tenant").isTrue();
@@ -60,9 +60,9 @@ class FairQueueTest {
 
   @Test
   void whoComesToAFullNodeIsNextWhateverWaits() throws Exception {
-    List<RunCondition> noisy = ask("noisy", 1000);
-    List<RunCondition> first = ask("first", 2);
-    List<RunCondition> second = ask("second", 2);
+    List<Ticket> noisy = ask("noisy", 1000);
+    List<Ticket> first = ask("first", 2);
+    List<Ticket> second = ask("second", 2);
     assertThat(begun(first) + begun(second)).isZero();
     noisy.get(0).close();
     noisy.get(1).close();
@@ -77,7 +77,7 @@ class FairQueueTest {
   @Test
   void whenTheOthersAreGoneATenantHasAllAgain() throws Exception {
     ask("quiet", 1).getFirst().close();
-    List<RunCondition> noisy = ask("noisy", 100);
+    List<Ticket> noisy = ask("noisy", 100);
     pass(FairQueue.MEMORY);
     noisy.removeFirst().close();
     assertThat(begun(noisy)).isEqualTo(99);
@@ -86,25 +86,25 @@ class FairQueueTest {
   @Test
   void whatTakesLongKeepsNoOtherOfItsTenant() throws Exception {
     ask("quiet", 1).getFirst().close();
-    List<RunCondition> stuck = ask("noisy", FairQueue.SHARE);
-    RunCondition waiting = turns.ask("noisy");
+    List<Ticket> stuck = ask("noisy", FairQueue.SHARE);
+    Ticket waiting = turns.ask("noisy");
     assertThat(waiting.hasBegun()).isFalse();
     pass(FairQueue.LONG);
     waiting.await(Instant.now().plusSeconds(60));
     assertThat(waiting.hasBegun()).isTrue();
 
-    stuck.forEach(RunCondition::close);
+    stuck.forEach(Ticket::close);
     assertThat(begun(ask("noisy", 100))).as("they do not count twice").isEqualTo(FairQueue.SHARE - 1);
   }
 
   @Test
   void whoGivesUpIsPassedOver() throws Exception {
     ask("quiet", 1).getFirst().close();
-    List<RunCondition> noisy = ask("noisy", FairQueue.SHARE);
-    RunCondition impatient = turns.ask("noisy");
+    List<Ticket> noisy = ask("noisy", FairQueue.SHARE);
+    Ticket impatient = turns.ask("noisy");
     assertThatThrownBy(() -> impatient.await(Instant.now())).isInstanceOf(TimeoutException.class);
     impatient.close();
-    RunCondition patient = turns.ask("noisy");
+    Ticket patient = turns.ask("noisy");
     noisy.getFirst().close();
     assertThat(patient.hasBegun()).isTrue();
     assertThat(impatient.hasBegun()).isFalse();

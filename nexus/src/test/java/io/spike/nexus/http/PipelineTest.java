@@ -174,7 +174,7 @@ class PipelineTest {
       throw Failure.notReady(Reason.OVERLOADED, "no room");
     }
     waitsUntil = answer.deadline();
-    Access access = answer.rights().access();
+    Access access = answer.permissions().access();
     steps.add("keep " + access.resource() + " of " + access.operation().word() + ": " + answer.outcome());
   }
 
@@ -349,15 +349,15 @@ class PipelineTest {
     headers.put("X-Spike-As-Of", "1.4");
     HttpResponse write = run("ok", SUPERUSER, NEVER);
     assertThat(write.status()).isEqualTo(400);
-    assertThat(write.message()).isEqualTo("X-Spike-As-Of does not go with secret put");
+    assertThat(write.message()).isEqualTo("X-Spike-As-Of is not supported for secret put");
 
     headers.put("X-Spike-As-Of", "yesterday");
     assertThat(run("ok", SUPERUSER, NEVER).message())
-        .isEqualTo("X-Spike-As-Of: position 'yesterday' is not <epoch>.<sequence>");
+        .isEqualTo("X-Spike-As-Of: position 'yesterday' is not of the form <epoch>.<sequence>");
     headers.clear();
     headers.put("X-Spike-Consistency", "at-least=4");
     assertThat(run("ok", SUPERUSER, NEVER).message())
-        .isEqualTo("X-Spike-Consistency: position '4' is not <epoch>.<sequence>");
+        .isEqualTo("X-Spike-Consistency: position '4' is not of the form <epoch>.<sequence>");
   }
 
   @Test

@@ -52,6 +52,6 @@ class StreamingBodyTest {
     silent.write(false, ByteBuffer.allocate(CHUNK), Callback.NOOP);
     StreamingBody body = new StreamingBody(silent, -1, Instant.now());
     assertThatThrownBy(() -> body.discard(Long.MAX_VALUE)).isInstanceOf(UnreadBodyException.class)
-        .hasMessage("the body did not arrive in time");
+        .hasMessage("timed out reading the request body");
   }
 }

@@ -15,9 +15,9 @@ class TenantRatesTest {
 
   private final TenantRates rates = new TenantRates();
 
-  private static Tenant tenant(int number, long most) {
+  private static Tenant tenant(int number, long max) {
     return new Tenant(number, 1, 1, 1, 1, 1, 1, 0, 0,
-        new Tenant.Life(TenantSettings.of(TenantSetting.MAX_REQUESTS, most), 0, 0, 0, 0, Tenant.Holders.NONE));
+        new Tenant.Life(TenantSettings.of(TenantSetting.MAX_REQUESTS, max), 0, 0, 0, 0, Tenant.Holders.NONE));
   }
 
   /** How many of a thousand requests are taken that come within a second. */

@@ -112,7 +112,8 @@ class JournalTest {
       journal.append(0, new byte[200]);
       assertThatThrownBy(() -> journal.append(0, new byte[200])).isInstanceOfSatisfying(Failure.class,
           e -> assertThat(e.reason()).isEqualTo(Reason.OVERLOADED))
-          .hasMessage("this node has no room to record what it answers");
+          .hasMessage(
+              "this node cannot write access records because its audit journal is full or not writable; retry on another node");
       now = now.plusSeconds(2);
       assertThat(journal.backlog()).isEqualTo(new Journal.Backlog(228, Duration.ofSeconds(2)));
       for (JournalFile file : journal.ended()) {

@@ -15,6 +15,6 @@ class ClocksTest {
     assertThat(Clocks.standingStill(clock - 1, clock)).isEmpty();
     assertThat(Clocks.standingStill(clock + Duration.ofMillis(500).toNanos(), clock)).isEmpty();
     assertThat(Clocks.standingStill(clock + Duration.ofMillis(1501).toNanos(), clock))
-        .hasValue("log time stands still: it is 1501 ms ahead of this leader's clock");
+        .hasValue("log time is paused: it is 1501 ms ahead of the leader's clock");
   }
 }

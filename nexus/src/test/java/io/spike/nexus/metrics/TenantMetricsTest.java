@@ -20,9 +20,9 @@ class TenantMetricsTest {
 
   private static final int MANY = RequestMetrics.MAX_TENANTS + 50;
 
-  private static Tenant tenant(int number, TenantSetting limit, long most) {
+  private static Tenant tenant(int number, TenantSetting limit, long max) {
     return new Tenant(number, 1, 1, 1, 1, 1, 1, 0, 0,
-        new Tenant.Life(TenantSettings.of(limit, most), 0, 0, 0, 0, Tenant.Holders.NONE));
+        new Tenant.Life(TenantSettings.of(limit, max), 0, 0, 0, 0, Tenant.Holders.NONE));
   }
 
   private static List<GaugeDataPointSnapshot> points(TenantMetrics metrics, String name) {

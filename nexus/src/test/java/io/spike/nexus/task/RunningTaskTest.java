@@ -93,8 +93,8 @@ class RunningTaskTest {
     // The cluster that tests share has duties, too.
     assertThat(said.list).filteredOn(event -> event.getLevel().isGreaterOrEqual(Level.INFO))
         .extracting(ILoggingEvent::getFormattedMessage).filteredOn(text -> text.startsWith("test: "))
-        .containsExactly("test: goes on later: the disk is full",
-            "test: goes on later: a bug", "test: works again");
+        .containsExactly("test: failed, will retry: the disk is full",
+            "test: failed, will retry: a bug", "test: recovered");
   }
 
   @Test

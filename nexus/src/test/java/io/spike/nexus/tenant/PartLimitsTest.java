@@ -19,10 +19,10 @@ class PartLimitsTest {
     Set<String> full = limited("team-a/", PartLimits.MAX_IN_PART);
     assertThat(PartLimits.full(limited("team-a/", PartLimits.MAX_IN_PART - 1), "team-a/")).isNull();
     assertThat(PartLimits.full(full, "team-a/"))
-        .isEqualTo("the pilot of a part gives limits to at most 1000 parts in it");
+        .isEqualTo("a scope's pilot can set limits on at most 1000 nested scopes");
     assertThat(PartLimits.full(full, "team-ab/")).isNull();
     assertThat(PartLimits.full(full, "")).isNull();
     assertThat(PartLimits.full(limited("", PartLimits.MAX), ""))
-        .isEqualTo("a tenant has at most 10000 parts with limits");
+        .isEqualTo("a tenant can have at most 10000 scopes with limits");
   }
 }

@@ -12,9 +12,10 @@ class ConcurrencyLimiterTest {
     places.take("a");
     places.take("a");
     assertThatThrownBy(() -> places.take("a"))
-        .hasMessage("this identity has 2 watches on this node already, and gets no more");
+        .hasMessage("this identity has reached its limit of 2 watches on this node");
     places.take("b");
-    assertThatThrownBy(() -> places.take("c")).hasMessage("this node has 3 watches already, and takes no more");
+    assertThatThrownBy(() -> places.take("c"))
+        .hasMessage("this node has reached its limit of 3 watches; retry, or use another node");
     places.leave("a");
     places.take("c");
   }

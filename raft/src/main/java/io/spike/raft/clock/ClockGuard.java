@@ -17,18 +17,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time that a leader stamps: its own clock, but never far ahead of what the other voters' clocks say, so that no
- * minority of fast clocks moves the log's time. It never refuses a stamp, so no set of clocks stops writes. Thread-safe;
- * times are nanoseconds since 1970-01-01T00:00:00Z.
+ * Provides the leader's timestamps: its own clock, capped so that it is never far ahead of the other voters' clocks. A
+ * minority of fast clocks therefore cannot advance log time. It always returns a timestamp, so clock skew never stops
+ * writes. Thread-safe; times are nanoseconds since 1970-01-01T00:00:00Z.
  *
- * <p>A peer's clock is kept as its distance from this process's monotonic clock, so a step of our own clock does not move
- * what we know of others.
+ * <p>A peer's clock is stored as an offset from this process's monotonic clock, so a step of the local clock does not
+ * affect it.
  */
 public final class ClockGuard {
 
-  /** How far clocks may be apart before it is worth saying. */
+  /** The clock skew above which it is reported. */
   static final Duration TOLERANCE = Duration.ofMillis(500);
-  /** An answer that took longer tells too little about when it was given. */
+  /** A slower round trip makes the clock reading too imprecise. */
   public static final Duration LONGEST_ROUND = Duration.ofMillis(200);
   private static final long NONE = -1;
 
@@ -41,14 +41,14 @@ public final class ClockGuard {
   private volatile long learntTerm = NONE;
 
   /**
-   * This node's clock among those that are known.
+   * This node's clock compared with the known clocks.
    *
-   * @param own this node's
-   * @param median the lower median of those known, this node's included
+   * @param own this node's clock
+   * @param median the lower median of the known clocks, including this node's
    */
   record Reading(long own, long median) {
 
-    /** Whether it is too far ahead for its own time to be stamped. */
+    /** Whether it is too far ahead to be used for timestamps. */
     boolean limited() {
       return own > median + TOLERANCE.toNanos();
     }
@@ -61,7 +61,7 @@ public final class ClockGuard {
 
   /**
    * @param monotonic nanoseconds from any origin, never stepped
-   * @param voters whose clocks count
+   * @param voters the nodes whose clocks count
    */
   public ClockGuard(String self, InstantSource clock, LongSupplier monotonic, Supplier<Voters> voters) {
     this.self = self;
@@ -71,10 +71,10 @@ public final class ClockGuard {
   }
 
   /**
-   * Notes the clock of a peer.
+   * Records a peer's clock.
    *
-   * @param theirs its clock when it answered
-   * @param asked the monotonic clock when it was asked
+   * @param theirs its clock when it responded
+   * @param asked the monotonic clock when the request was sent
    */
   void heard(String peer, long theirs, long asked) {
     long round = monotonic.getAsLong() - asked;
@@ -91,9 +91,9 @@ public final class ClockGuard {
   }
 
   /**
-   * The time to stamp in {@code term}; before the first of each term the peers are asked.
+   * The timestamp to use in {@code term}; queries the peers before the first one of each term.
    *
-   * @param ask asks all peers, tells {@link #heard}, and completes once that suffices or no more can be had
+   * @param ask queries all peers, reports to {@link #heard}, and completes once enough have responded or no more will
    */
   CompletableFuture<Long> stamp(long term, Supplier<CompletableFuture<@Nullable Void>> ask) {
     if (term == learntTerm) {
@@ -111,7 +111,7 @@ public final class ClockGuard {
     return Math.min(now.own, now.median + TOLERANCE.toNanos());
   }
 
-  /** What is known now. */
+  /** The current reading. */
   Reading read() {
     long own = nanos(clock.instant());
     long at = monotonic.getAsLong();
@@ -126,7 +126,7 @@ public final class ClockGuard {
     return new Reading(own, known.get((known.size() - 1) / 2));
   }
 
-  /** How far each voter's clock is ahead of the median, this node's included; of those that are known. */
+  /** How far each known voter clock, including this node's, is ahead of the median. */
   public Map<String, Duration> offsets() {
     Reading now = read();
     Map<String, Duration> offsets = new TreeMap<>(Map.of(self, Duration.ofNanos(now.own - now.median)));

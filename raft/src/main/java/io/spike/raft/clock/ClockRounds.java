@@ -13,10 +13,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the other members for their clocks, so that the {@link ClockGuard} of a new leader knows a majority. Thread-safe. */
+/**
+ * Queries the other members' clocks, so that a new leader's {@link ClockGuard} knows a majority of them. Thread-safe.
+ */
 public final class ClockRounds {
 
-  /** How often a new leader asks at most, before it stamps with the clocks it knows. */
+  /** Maximum rounds before a new leader proceeds with the clocks that it knows. */
   private static final int ROUNDS = 5;
   private static final Duration BETWEEN = Duration.ofMillis(20);
 
@@ -25,8 +27,8 @@ public final class ClockRounds {
   private final Executor executor;
 
   /**
-   * @param clocks are told of every answer
-   * @param clients to the other members, by name
+   * @param clocks receives every response
+   * @param clients clients of the other members, by name
    * @param executor completes the futures
    */
   public ClockRounds(ClockGuard clocks, Map<String, PeerClient> clients, Executor executor) {
@@ -35,19 +37,19 @@ public final class ClockRounds {
     this.executor = executor;
   }
 
-  /** What the leader of {@code term} stamps its next entry with. */
+  /** The timestamp for the next entry of the leader of {@code term}. */
   public CompletableFuture<Long> stamp(long term) {
     return clocks.stamp(term, () -> ask(ROUNDS));
   }
 
-  /** Reads a member's answer to a term question, and takes note of its clock. */
+  /** Decodes a member's response to a term request and records its clock. */
   public SelfReport heard(String peer, byte[] content, long asked) {
     SelfReport said = SelfReport.decode(content);
     clocks.heard(new PeerName(peer, said.generation()).toString(), said.clock(), asked);
     return said;
   }
 
-  /** Completes once a majority's clocks are known, or after so many rounds: no clock stops writes. */
+  /** Completes once a majority's clocks are known, or after {@code rounds} rounds, so that clocks never stop writes. */
   private CompletableFuture<@Nullable Void> ask(int rounds) {
     return askOnce().thenCompose(_ -> clocks.knowsMajority() || rounds == 1
         ? CompletableFuture.completedFuture(null)
@@ -55,7 +57,7 @@ public final class ClockRounds {
             TimeUnit.MILLISECONDS, executor)).thenCompose(_ -> ask(rounds - 1)));
   }
 
-  /** Completes once a majority's clocks are known, or all answers are in. */
+  /** Completes once a majority's clocks are known, or all responses have arrived. */
   private CompletableFuture<@Nullable Void> askOnce() {
     CompletableFuture<@Nullable Void> enough = new CompletableFuture<>();
     List<CompletableFuture<?>> answers = new ArrayList<>();

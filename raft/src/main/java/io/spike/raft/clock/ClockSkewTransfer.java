@@ -15,26 +15,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A leader whose clock is far from those of the others says so, and hands over to one whose clock is not. What fails, as it does while
- * the members are being changed, is tried again.
+ * Logs when the leader's clock is far from the others', and transfers leadership to a node whose clock is not. A failed
+ * transfer, as during a membership change, is retried.
  */
 public final class ClockSkewTransfer {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClockSkewTransfer.class);
 
-  /** Looks, a second apart, from a failed attempt to the next: callers may have to wait for as long as one takes. */
+  /** Checks, a second apart, between a failed attempt and the next: an attempt may block callers while it lasts. */
   static final int REST = 30;
 
   private final ClockGuard clocks;
   private final TransferCandidates candidates;
   private final String self;
   private volatile long said = -1;
-  /** The term in which it was tried, and need not be again. */
+  /** The term in which a transfer was attempted and need not be retried. */
   private volatile long handedOver = -1;
-  /** Looks until it is tried again; 0 when the last attempt has not failed. */
+  /** Checks left until the retry; 0 if the last attempt did not fail. */
   private final AtomicInteger rest = new AtomicInteger();
 
-  /** For the node {@code self}. */
   public ClockSkewTransfer(ClockGuard clocks, TransferCandidates candidates, String self) {
     this.clocks = clocks;
     this.candidates = candidates;
@@ -42,10 +41,10 @@ public final class ClockSkewTransfer {
   }
 
   /**
-   * Looks; for the leader of {@code term} alone.
+   * Performs one check; call only on the leader of {@code term}.
    *
-   * @param ask asks all peers, which also renews what is known of their clocks
-   * @param transfer hands over to a peer
+   * @param ask queries all peers, which also refreshes their clock readings
+   * @param transfer transfers leadership to a peer
    */
   public void look(long term, Supplier<CompletableFuture<List<PeerReport>>> ask,
       Function<String, CompletableFuture<@Nullable Void>> transfer) {
@@ -63,15 +62,16 @@ public final class ClockSkewTransfer {
           .filter(peer -> clocks.isNear(new PeerName(peer.id(), peer.generation()).toString())).toList());
       if (term != said || candidate.isPresent()) {
         said = term;
-        LOG.warn("the clock of this leader is {} {} those of the others; {}",
+        LOG.warn("this leader's clock is {} {} the median of the nodes' clocks; {}",
             Duration.ofNanos(Math.abs(now.own() - now.median())), now.limited() ? "ahead of" : "behind",
-            candidate.map(peer -> peer.id() + " shall lead").orElse("no other node is fit to lead"));
+            candidate.map(peer -> peer.id() + " will take over as leader")
+                .orElse("no other node is eligible to become leader"));
       }
       if (candidate.isPresent()) {
         handedOver = term;
       }
       candidate.ifPresent(peer -> transfer.apply(peer.id()).exceptionally(error -> {
-        LOG.warn("leadership was not handed over to {}: {}", peer.id(), error.getMessage());
+        LOG.warn("leadership transfer to {} failed: {}", peer.id(), error.getMessage());
         rest.set(REST);
         return null;
       }));

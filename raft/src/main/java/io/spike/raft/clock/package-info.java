@@ -1,4 +1,4 @@
-/** The nodes' clocks, compared, and who may stamp entries. */
+/** Clock skew between nodes, and the leader's timestamps for entries. */
 @NullMarked
 package io.spike.raft.clock;
 

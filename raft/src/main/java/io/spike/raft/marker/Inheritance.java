@@ -4,10 +4,10 @@ import io.spike.raft.model.RaftSettings;
 import java.io.IOException;
 
 /**
- * Whether files of this node came from another one. That one may not have erased yet what this node had, so this node's own
- * erasure must be done again. Thread-safe.
+ * Tracks whether this node received files from another node. That node may not yet have erased what this one had, so
+ * this node must repeat its erasure. Thread-safe.
  *
- * <p>A {@link Marker} holds it over restarts. It is there before the first byte that came is.
+ * <p>A {@link Marker} persists this across restarts. It is written before the first received byte.
  */
 public final class Inheritance {
 
@@ -16,7 +16,7 @@ public final class Inheritance {
   private long times;
   private volatile long newest;
 
-  /** As the marker says. */
+  /** Reads the marker. */
   public Inheritance(RaftSettings settings) throws IOException {
     marker = Marker.inherited(settings);
     if (marker.reason().isPresent()) {
@@ -25,18 +25,21 @@ public final class Inheritance {
     }
   }
 
-  /** The newest one, as a number that none before it had; 0 for none. Never blocks. */
+  /** A unique number for the latest transfer; 0 for none. Never blocks. */
   public long newest() {
     return newest;
   }
 
-  /** Files are about to come, for the reason given; durable. */
+  /** Durably records that files are about to arrive, for the given reason. */
   public synchronized void begin(String reason) throws IOException {
     marker.set(reason);
     newest = ++times;
   }
 
-  /** All that came until {@link #newest} was {@code seen} is erased; nothing changes when more came since. */
+  /**
+   * Records that the files received up to the time {@link #newest} returned {@code seen} have been purged. Does nothing
+   * if more arrived since.
+   */
   public synchronized void erased(long seen) throws IOException {
     if (seen == newest && seen != 0) {
       marker.clear();

@@ -9,7 +9,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A file in a node's Raft directory that a later start must heed; its text says why. Stateless but for the directory.
+ * A marker file in a node's Raft directory that later starts must obey; its text gives the reason. Stateless except for
+ * the directory.
  */
 public final class Marker {
 
@@ -21,7 +22,10 @@ public final class Marker {
     this.file = directory.resolve(name);
   }
 
-  /** File {@code fence}: nothing below this directory takes part in the group again; the node must be replaced. */
+  /**
+   * File {@code fence}: the data in this directory must never participate in the group again; the node must be
+   * replaced.
+   */
   public static Marker fence(RaftSettings settings) {
     return new Marker(settings.directory(), "fence");
   }
@@ -36,44 +40,44 @@ public final class Marker {
     return new Marker(settings.directory(), "inherited");
   }
 
-  /** File {@code removed}: the node is no member any more; nothing below this directory is used again. */
+  /** File {@code removed}: the node is no longer a member; the data in this directory is never used again. */
   public static Marker removed(RaftSettings settings) {
     return new Marker(settings.directory(), "removed");
   }
 
-  /** File {@code admitted}: an operator has let the node join. */
+  /** File {@code admitted}: an operator has admitted the node. */
   public static Marker admitted(RaftSettings settings) {
     return new Marker(settings.directory(), "admitted");
   }
 
-  /** File {@code address}: where the node has been since it first started; {@code several} once it has moved. */
+  /** File {@code address}: the node's address since its first start, or {@code several} once it has moved. */
   public static Marker address(RaftSettings settings) {
     return new Marker(settings.directory(), "address");
   }
 
-  /** File {@code alone}: the node began with an empty directory and nobody to ask, and nobody has joined it yet. */
+  /** File {@code alone}: the node started with an empty directory and no peer to ask, and no node has joined it yet. */
   public static Marker alone(RaftSettings settings) {
     return new Marker(settings.directory(), "alone");
   }
 
-  /** Why it is there, one sentence; empty when it is not. */
+  /** The reason, one sentence; empty if the marker is not set. */
   public Optional<String> reason() throws IOException {
     return Files.exists(file) ? Optional.of(Files.readString(file, StandardCharsets.UTF_8).strip()) : Optional.empty();
   }
 
-  /** Puts it there, durably; the first reason stays. */
+  /** Durably sets the marker; an existing reason is kept. */
   public void set(String reason) throws IOException {
     if (!Files.exists(file)) {
       replace(reason);
     }
   }
 
-  /** Puts it there, durably, in the place of any before. */
+  /** Durably sets the marker, replacing any existing reason. */
   public void replace(String reason) throws IOException {
     FileTrees.write(file, (reason + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Takes it away, durably. */
+  /** Durably removes the marker. */
   public void clear() throws IOException {
     Files.deleteIfExists(file);
     FileTrees.force(directory);

@@ -8,29 +8,29 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * When a leader lets the voters change. A pure function of what the leader knows: each answer is empty for yes, or one clause
- * that says why not yet.
+ * The leader's safety rules for membership changes. Pure functions of the leader's view: each returns empty to allow
+ * the change, or one clause on why it must wait.
  *
- * <p>What is at stake: from its consent on, the copy of the log of whoever is replaced or removed counts for nothing, so the others
- * must be able to go on, and to hold everything acknowledged, without it. And whoever joins raises the number of a majority.
+ * <p>Once the leader consents, the log copy of the replaced or removed node no longer counts, so the others must form a
+ * quorum and hold every acknowledged entry without it. A joining node raises the quorum size.
  */
 final class ChangeRules {
 
-  /** A node behind by more entries than these is not one to lean on in a change of the voters; Ratis' limit for a new one. */
+  /** A node that lags by more entries is not relied on in a membership change; this is Ratis' limit for a new voter. */
   static final long CAUGHT_UP = 1000;
 
-  private static final String CHANGING = "another change of the members is under way";
+  private static final String CHANGING = "another membership change is in progress";
 
   /**
-   * What a leader knows.
+   * The leader's view of the group.
    *
    * @param self the leader
-   * @param members the names of all in the group
-   * @param voters who has a vote
-   * @param joint whether a change of the voters is under way
-   * @param term the leader's
-   * @param needed Raft index up to which the others must hold all entries, fixed before the members were asked
-   * @param reports what all members answered then
+   * @param members the names of all members
+   * @param voters the current voters
+   * @param joint whether a membership change is in progress
+   * @param term the leader's term
+   * @param needed the Raft index up to which the others must hold all entries, fixed before the members were queried
+   * @param reports the members' responses
    */
   record View(PeerName self, Set<String> members, Set<PeerName> voters, boolean joint, long term, long needed,
       List<PeerReport> reports) {
@@ -52,7 +52,7 @@ final class ChangeRules {
 
   private ChangeRules() {}
 
-  /** Whether the asker may give up what it holds, to come back as another generation. */
+  /** Whether the requester may discard its data and return as a new generation. */
   static Optional<String> mayGiveUp(PeerName asker, View view) {
     Optional<String> no = common(asker, view);
     if (no.isPresent()) {
@@ -60,17 +60,17 @@ final class ChangeRules {
     }
     PeerName current = view.voter(asker.name()).orElseThrow();
     if (asker.generation() < current.generation()) {
-      return Optional.of("its directory is that of generation " + asker.generation()
-          + ", but it has been replaced since: the group knows generation " + current.generation());
+      return Optional.of("its data directory is from generation " + asker.generation()
+          + ", but the node has since been replaced by generation " + current.generation());
     }
     if (view.report(asker.name()).isPresent()) {
-      return Optional.of("a node " + asker.name() + " is running and answers");
+      return Optional.of("another node with ID " + asker.name() + " is still running");
     }
-    // Whatever was acknowledged must not have its second copy at the asker.
+    // No acknowledged entry may depend on the requester for its second copy.
     return others(asker, view, 0);
   }
 
-  /** Whether the asker, which holds nothing yet, may take the place of its predecessor. */
+  /** Whether the requester, which has no data yet, may replace its predecessor. */
   static Optional<String> mayJoin(PeerName asker, View view) {
     Optional<String> no = common(asker, view);
     if (no.isPresent()) {
@@ -78,29 +78,30 @@ final class ChangeRules {
     }
     PeerName current = view.voter(asker.name()).orElseThrow();
     if (asker.generation() <= current.generation()) {
-      return Optional.of("the group knows generation " + current.generation() + " of it already");
+      return Optional.of("the cluster already has generation " + current.generation() + " of this node");
     }
     if (view.report(asker.name()).filter(report -> report.generation() == asker.generation()).isEmpty()) {
-      return Optional.of("it does not answer at its configured address");
+      return Optional.of("it is unreachable at its configured address");
     }
     return others(asker, view, CAUGHT_UP);
   }
 
-  /** Whether a node that is no member yet may become one. */
+  /** Whether a new node may become a member. */
   static Optional<String> mayAdd(PeerName asker, View view) {
     if (view.voter(asker.name()).isPresent()) {
-      return Optional.of("node " + asker.name() + " is a member already");
+      return Optional.of("node " + asker.name() + " is already a member");
     }
     return view.joint
         ? Optional.of(CHANGING)
-        : majority(view, view.voters, 1, CAUGHT_UP, "with one more member there would be no majority that is well: ");
+        : majority(view, view.voters, 1, CAUGHT_UP,
+            "adding a member would leave the cluster without a healthy quorum: ");
   }
 
-  /** Whether a member may be taken out of the group, whether it runs or not. */
+  /** Whether a member may be removed, running or not. */
   static Optional<String> mayRemove(String name, View view) {
     Optional<PeerName> leaves = view.voter(name);
     if (leaves.isEmpty()) {
-      return Optional.of("there is no member '" + name + "'");
+      return Optional.of("node '" + name + "' is not a member");
     }
     if (view.voters.size() == 1) {
       return Optional.of("node " + name + " is the only member");
@@ -108,14 +109,14 @@ final class ChangeRules {
     Set<PeerName> left = view.voters.stream().filter(voter -> !voter.equals(leaves.get())).collect(Collectors.toSet());
     return view.joint
         ? Optional.of(CHANGING)
-        : majority(view, left, 0, CAUGHT_UP, "without it there would be no majority that is well: ");
+        : majority(view, left, 0, CAUGHT_UP, "removing the node would leave the cluster without a healthy quorum: ");
   }
 
   /** Whether leadership may be transferred to another member. Writes wait during an attempt, so it must be likely to succeed. */
   static Optional<String> mayLead(String name, View view) {
     Optional<PeerName> voter = view.voter(name);
     if (voter.isEmpty()) {
-      return Optional.of("there is no member '" + name + "'");
+      return Optional.of("node '" + name + "' is not a member");
     }
     if (view.report(name).isEmpty()) {
       return Optional.of("node " + name + " is unreachable; start it, or transfer leadership to another node");
@@ -125,28 +126,31 @@ final class ChangeRules {
         : Optional.of("node " + name + " has not caught up with the leader; retry when 'spike status' shows no lag");
   }
 
-  /** Of those and so many new ones, a majority must be well; why not, one clause. */
+  /**
+   * Requires a healthy majority among {@code voters} plus {@code fresh} new ones; otherwise returns one clause on why
+   * not.
+   */
   private static Optional<String> majority(View view, Set<PeerName> voters, int fresh, long slack, String otherwise) {
     List<String> unwell = voters.stream().filter(voter -> !healthy(voter, view, slack)).map(PeerName::name).sorted()
         .toList();
     int size = voters.size() + fresh;
     return 2 * (size - unwell.size()) > size
         ? Optional.empty()
-        : Optional.of(otherwise + String.join(", ", unwell) + (unwell.size() == 1 ? " does" : " do")
-            + " not answer, or lag");
+        : Optional.of(otherwise + String.join(", ", unwell) + (unwell.size() == 1 ? " is" : " are")
+            + " unreachable or lagging");
   }
 
-  /** The generation that an asker comes back as. */
+  /** The generation that a requester returns as. */
   static int next(PeerName asker, View view) {
     return 1 + Math.max(asker.generation(), view.voter(asker.name()).map(PeerName::generation).orElse(0));
   }
 
   private static Optional<String> common(PeerName asker, View view) {
     if (!view.members.contains(asker.name()) || view.voter(asker.name()).isEmpty()) {
-      return Optional.of("there is no member '" + asker.name() + "'");
+      return Optional.of("node '" + asker.name() + "' is not a member");
     }
     if (asker.name().equals(view.self.name())) {
-      return Optional.of("the node that leads has this name");
+      return Optional.of("the current leader has the same node ID");
     }
     return view.joint ? Optional.of(CHANGING) : Optional.empty();
   }
@@ -158,7 +162,7 @@ final class ChangeRules {
     if (2 * healthy > view.voters.size()) {
       return Optional.empty();
     }
-    return Optional.of("the other members are no healthy majority without "
+    return Optional.of("the other members do not form a healthy quorum; unreachable or lagging: "
         + unwell.stream().collect(Collectors.joining(", ")));
   }
 

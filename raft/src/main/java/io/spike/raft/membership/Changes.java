@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How a leader changes who votes: it looks at all members first, and does one change at a time. Thread-safe. */
+/** Runs membership changes on the leader: queries all members first, and makes one change at a time. Thread-safe. */
 public final class Changes {
 
   private static final Logger LOG = LoggerFactory.getLogger(Changes.class);
@@ -41,10 +41,10 @@ public final class Changes {
   private final Set<PeerName> left = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param members all in the group, by name; a view that follows
-   * @param peers asks all members about themselves, never fails
-   * @param nudge tells the followers what is committed
-   * @param executor asks the members
+   * @param members a live view of all members, by name
+   * @param peers collects all members' self-reports; never fails
+   * @param nudge sends the commit index to the followers
+   * @param executor queries the members
    */
   public Changes(Map<String, Member> members, PeerName self, LeaderView group,
       Function<Duration, CompletableFuture<List<PeerReport>>> peers, Runnable nudge, Executor executor) {
@@ -60,58 +60,59 @@ public final class Changes {
     return group;
   }
 
-  /** Where a member is. */
+  /** A member's address. */
   Optional<String> address(String name) {
     return Optional.ofNullable(members.get(name)).map(Member::raftAddress);
   }
 
   /**
-   * All members as they are now; fails with {@link UnavailableException} where this node does not lead all the while.
+   * Queries all members; fails with {@link UnavailableException} unless this node is the leader throughout.
    *
-   * @param needed Raft index up to which others must hold all entries, fixed before the members are asked
+   * @param needed the Raft index up to which the others must hold all entries, fixed before the members are queried
    */
   CompletableFuture<ChangeRules.View> look(long needed) {
     if (!group.leads()) {
-      return refused("this node does not lead");
+      return refused("this node is not the leader");
     }
     long term = group.term();
     nudge.run();
-    // The news of what is committed needs a moment to the others.
+    // The commit index needs a moment to reach the others.
     return CompletableFuture.supplyAsync(() -> peers.apply(ASK), afterNudge).thenCompose(asked -> asked)
         .thenCompose(reports -> {
           Voters voters = group.voters();
           ChangeRules.View view = new ChangeRules.View(self, members.keySet(),
               voters.current().stream().map(PeerName::parse).collect(Collectors.toSet()), !voters.previous().isEmpty(),
               term, needed, reports);
-          // The answers prove that it led when they were given, if it still does.
+          // If it is still the leader, the responses prove that it was the leader when they were sent.
           return group.leads() && group.term() == term
               ? CompletableFuture.completedFuture(view)
-              : refused("this node does not lead");
+              : refused("this node is not the leader");
         });
   }
 
-  /** What is being changed, one clause; empty for nothing. */
+  /** One clause that describes the change in progress; empty if there is none. */
   Optional<String> underWay() {
     return Optional.ofNullable(underWay.get());
   }
 
-  /** Whether this leader has ended this node's vote; what such a node still says comes too late. */
+  /** Whether this leader has removed that voter; further requests from it are stale. */
   boolean hasLeft(PeerName who) {
     return left.contains(who);
   }
 
   /**
-   * Begins a change, and tells of its end in the log.
+   * Starts a change and logs its result.
    *
-   * @param what one clause
-   * @param leaves whose vote ends; null for nobody's
-   * @param comes who gets one once it has caught up; null for nobody
-   * @param address where that one is
-   * @return completes with the change; fails with {@link UnavailableException} where another one is under way or it was refused
+   * @param what one clause that describes it
+   * @param leaves the voter to remove; null for none
+   * @param comes the node that becomes a voter once it has caught up; null for none
+   * @param address that node's address
+   * @return completes with the change; fails with {@link UnavailableException} if another change is in progress or it
+   *     was refused
    */
   CompletableFuture<byte[]> begin(String what, @Nullable PeerName leaves, @Nullable PeerName comes, String address) {
     if (!underWay.compareAndSet(null, what)) {
-      return refused("another change of the members is under way: " + underWay().orElse("it has just ended"));
+      return refused("another membership change is in progress: " + underWay().orElse("it just finished, so retry"));
     }
     LOG.warn("{}", what);
     CompletableFuture<?> change;
@@ -126,12 +127,12 @@ public final class Changes {
       }
       underWay.set(null);
       if (error != null) {
-        LOG.warn("{}: not done, {}", what, error.getMessage());
+        LOG.warn("membership change failed ({}): {}", what, error.getMessage());
         throw new CompletionException(
             new UnavailableException(Reason.NOT_LEADER,
-                "the change of the members was refused: " + error.getMessage()));
+                "the membership change was rejected: " + error.getMessage()));
       }
-      LOG.warn("{}: done", what);
+      LOG.warn("membership change completed: {}", what);
       return new byte[0];
     });
   }

@@ -12,18 +12,19 @@ import java.util.TreeSet;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * What nodes tell each other when a leader's process seems to have ended, and what follows from it. Only liveness hangs on
- * this: an election that was begun in error is won or lost by Raft's own rules. Stateless.
+ * The messages and rules by which nodes agree that the leader's process has died. Only liveness depends on this: an
+ * election started in error is still decided by Raft's own rules. Stateless.
  */
 final class DeadLeader {
 
   private DeadLeader() {}
 
   /**
-   * "Do you, too, find that the leader of this term is gone?": u64 term, name as {@link PeerName} writes it.
+   * Asks a peer whether it also finds the leader of this term dead. Wire format: u64 term, then the name as {@link
+   * PeerName} writes it.
    *
-   * @param leader whom the asker followed
-   * @param term the asker's
+   * @param leader the leader that the requester followed
+   * @param term the requester's term
    */
   record Suspicion(PeerName leader, long term) {
 
@@ -41,20 +42,20 @@ final class DeadLeader {
         in.get(name);
         return new Suspicion(PeerName.parse(new String(name, StandardCharsets.UTF_8)), term);
       } catch (RuntimeException _) {
-        throw new UnavailableException(Reason.NOT_LEADER, "the suspicion cannot be read");
+        throw new UnavailableException(Reason.NOT_LEADER, "malformed leader failure report");
       }
     }
   }
 
   /**
-   * What a node found: u64 its term, u8 whether the leader is gone, u8 whether it may lead itself, u64 term and u64 index of the
-   * last entry of its log, its name.
+   * A node's response to a suspicion. Wire format: u64 its term, u8 whether the leader is dead, u8 whether it is
+   * eligible to lead, u64 term and u64 index of its last log entry, its name.
    *
    * @param who the node
    * @param term its term
-   * @param gone whether it follows the suspected leader in the term asked about, and found it gone by itself
-   * @param fit whether it is one to lead, by what the layer above says about it; counts between equal logs alone
-   * @param last the last entry of its log; its length decides who can win
+   * @param gone whether it follows the suspected leader in the requested term and independently found it dead
+   * @param fit whether the application layer considers it eligible to lead; only breaks ties between equal logs
+   * @param last its last log entry, which determines who can win
    */
   record Finding(PeerName who, long term, boolean gone, boolean fit, TermIndex last) {
 
@@ -69,7 +70,7 @@ final class DeadLeader {
     /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for anything else. */
     static Finding decode(byte[] content) {
       if (content.length <= FIXED) {
-        throw new IllegalArgumentException("a finding of " + content.length + " bytes is too short");
+        throw new IllegalArgumentException("truncated leader probe result: " + content.length + " bytes");
       }
       ByteBuffer in = ByteBuffer.wrap(content);
       long term = in.getLong();
@@ -81,7 +82,7 @@ final class DeadLeader {
       return new Finding(PeerName.parse(new String(name, StandardCharsets.UTF_8)), term, gone, fit, last);
     }
 
-    /** Whether this node stands before the other one; exactly one of two different ones does. */
+    /** Whether this node should start an election before the other; true for exactly one of two different nodes. */
     boolean before(Finding other) {
       int logs = last.compareTo(other.last);
       if (logs != 0) {
@@ -91,7 +92,7 @@ final class DeadLeader {
     }
   }
 
-  /** Whether a majority of the voters, of each set of them, found in this term that the leader is gone. */
+  /** Whether a majority of each voter set found the leader dead in this term. */
   static boolean agreed(Voters voters, long term, Collection<Finding> findings) {
     Set<String> gone = new TreeSet<>();
     findings.stream().filter(finding -> finding.gone && finding.term == term).map(finding -> finding.who.toString())
@@ -99,7 +100,7 @@ final class DeadLeader {
     return voters.majority(gone);
   }
 
-  /** How many of the others should stand before this node: a shorter log cannot win, and costs the others a term. */
+  /** How many other nodes should start an election before this one: a shorter log cannot win, and wastes a term. */
   static int before(Finding mine, Collection<Finding> others) {
     return (int) others.stream().filter(other -> !other.who.equals(mine.who) && other.gone && other.before(mine))
         .count();

@@ -26,10 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether a node that began alone, with an empty directory and nobody to ask, had lost that directory, and with it a vote and
- * a log that others count on: these call it. Once their leader does it must end, and come back as another generation. Thread-safe.
+ * Detects that a node which started alone, with an empty directory and no peer to ask, had actually lost its directory,
+ * including a vote and a log that other nodes rely on. Those nodes contact it; once their leader does, it must exit and
+ * return as a new generation. Thread-safe.
  *
- * <p>A {@link Marker} holds over restarts that it began so. It goes once somebody has joined this node.
+ * <p>A {@link Marker} persists across restarts that it started alone. It is removed once another node has joined this
+ * one.
  */
 public final class EmptyStartCheck {
 
@@ -49,11 +51,11 @@ public final class EmptyStartCheck {
   /**
    * Reads the marker.
    *
-   * @param known where those are remembered whom the next start asks
-   * @param voters who has a vote as this node sees it
-   * @param connection to a node that is no member
-   * @param fence ends this node for good, for the reason given
-   * @param executor runs what blocks
+   * @param known stores the peers that the next start contacts
+   * @param voters the voters as this node sees them
+   * @param connection connects to a node that is not a member
+   * @param fence permanently stops this node, for the given reason
+   * @param executor runs blocking work
    */
   public EmptyStartCheck(RaftSettings settings, PeerName self, KnownMembers known, Supplier<Voters> voters,
       Function<Member, PeerClient> connection, Consumer<String> fence, Executor executor) throws IOException {
@@ -67,7 +69,7 @@ public final class EmptyStartCheck {
     this.marked = marker.reason().isPresent();
   }
 
-  /** Whether this node began alone and is so still: then no other node has anything to say to its Raft log. */
+  /** Whether this node started alone and still is; no other node may then write to its Raft log. */
   public boolean lasts() {
     if (!marked) {
       return false;
@@ -76,25 +78,26 @@ public final class EmptyStartCheck {
     return now.previous().isEmpty() && now.current().equals(Set.of(self.toString()));
   }
 
-  /** The voters by an entry of this node's log that is applied. */
+  /** Receives the voters from an applied entry of this node's log. */
   public void configured(Collection<Member> now) {
     if (marked && now.size() > 1) {
       try {
         marker.clear();
         marked = false;
       } catch (IOException e) {
-        LOG.warn("it could not be noted that node {} is not alone any more: {}", self, e.getMessage());
+        LOG.warn("cannot record that node {} is no longer a single-node cluster: {}", self, e.getMessage());
       }
     }
   }
 
   /**
-   * Another node calls: ends this node if the caller leads a group that counts this node's name among its voters. One that leads nobody
-   * is told of in the log, once: it may be left over of a group that is gone, and then nobody could give this node its place. Does not
-   * block.
+   * Handles another node's announcement: fences this node if the caller leads a group that lists this node's name as a
+   * voter. A caller that is not a leader is only logged, once: it may be left over from a defunct group, which could
+   * never readmit this node. Does not block.
    */
   public void called(Newcomers.Announcement by) {
-    // Whoever joined a group has a generation. Nodes without one may just have founded a group beside this one, which is older.
+    // A node that joined a group has a generation. Nodes without one may just have founded a second group next to this
+    // older one.
     if (by.who().generation() == 0 || !lasts()) {
       return;
     }
@@ -106,18 +109,19 @@ public final class EmptyStartCheck {
 
   private CompletableFuture<?> compare(PeerClient client, PeerName caller, List<Member> theirs) {
     List<String> names = theirs.stream().map(Member::id).toList();
-    // Whoever joins this node knows of no others before this node itself does.
+    // A node that joins this one cannot know of other members before this node does.
     if (names.size() < 2 || !names.contains(self.name())) {
       return CompletableFuture.completedFuture(null);
     }
     return client.ask(PeerRpc.Kind.TERM, new byte[0], LIMIT).thenAcceptAsync(report -> {
-      // It stays one only while a majority hears it, and this node does not.
+      // It remains the leader only while a quorum follows it, and this node does not.
       if (SelfReport.decode(report).role() == Role.LEADER) {
         end(caller, theirs, names);
       } else if (lasts() && !warned.getAndSet(true)) {
         LOG.warn(
-            "node {} calls, whose group has the voters {}, but does not lead them. This node {} began alone, with an empty"
-                + " directory, and goes on until their leader calls. If that group is given up, stop node {} and delete its data directory",
+            "contacted by node {}, a non-leader in a cluster with voters {}. This node ({}) started as a "
+                + "single-node cluster with an empty data directory and keeps running until that cluster's "
+                + "leader contacts it. If that cluster is abandoned, stop node {} and delete its data directory",
             caller, names, self, caller);
       }
     }, executor);
@@ -130,10 +134,11 @@ public final class EmptyStartCheck {
     try {
       known.note(theirs);
       fence.accept(
-          "it began alone, with an empty directory, but node " + caller + " calls, which leads the voters " + names);
+          "it started as a single-node cluster with an empty data directory, but was contacted by node " + caller
+              + ", the leader of a cluster with voters " + names);
     } catch (IOException e) {
-      // The next call, a second later, is another chance.
-      LOG.warn("the members of the group could not be noted: {}", e.getMessage());
+      // The next announcement, a second later, retries this.
+      LOG.warn("cannot save the member list: {}", e.getMessage());
     }
   }
 }

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node that joined the group, or has moved, tells the others every second where it is: their settings may say something else. While it
- * is not in the group it also tells that it wants to be. Thread-safe.
+ * Announces this node's address to the others every second if it joined the group or has moved, since their settings
+ * may be outdated. While it is not a member, it also asks to join. Thread-safe.
  */
 public final class Joining {
 
@@ -39,9 +39,9 @@ public final class Joining {
   private final boolean moved;
 
   /**
-   * Remembers where the node is; tells nothing yet.
+   * Records the node's address; announces nothing yet.
    *
-   * @param known remembers the others for a start without them
+   * @param known stores the peers for a start without them
    * @param log Ratis' {@code current} directory
    */
   public Joining(RaftSettings settings, PeerName self, Members members, KnownMembers known, Path log,
@@ -57,7 +57,7 @@ public final class Joining {
     places.set(here);
     moved = !places.reason().equals(Optional.of(here));
     if (moved) {
-      // Also once it is back: others may look for it where it was in between.
+      // Stays set even if it moves back: others may still use the intermediate address.
       places.replace("several");
     }
   }
@@ -69,12 +69,12 @@ public final class Joining {
     Marker admission = Marker.admitted(settings);
     boolean admitted = admission.reason().isPresent();
     if (!outside && voters.previous().isEmpty() && admitted) {
-      // It holds for one time: whoever is removed later does not come back by itself.
+      // Admission is valid once: a node that is removed later does not rejoin automatically.
       admission.clear();
     }
     known.note(members.all().values());
     if (self.generation() == 0 && !moved) {
-      // It is where the settings of all have it, each as it reaches it.
+      // It is still at the address that every node has in its settings.
       return;
     }
     byte[] announcement = new Newcomers.Announcement(self, settings.me().raftAddress(), outside && admitted).encode();
@@ -82,7 +82,7 @@ public final class Joining {
       CompletableFuture<byte[]> told = client.ask(PeerRpc.Kind.ANNOUNCE, announcement, LIMIT);
       if (outside) {
         told.thenAccept(this::learn).thenCompose(_ -> join(client)).exceptionally(error -> {
-          LOG.debug("not taken in: {}", error.getMessage());
+          LOG.debug("join request not accepted: {}", error.getMessage());
           return null;
         });
       }
@@ -95,18 +95,18 @@ public final class Joining {
     }
   }
 
-  /** Whoever has a predecessor in the group asks for its place. */
+  /** A node that has a predecessor in the group asks to replace it. */
   private CompletableFuture<Void> join(PeerClient client) {
-    return client.ask(PeerRpc.Kind.JOIN, new AdmissionRequest(self, "it starts anew").encode(), LIMIT)
-        .thenAccept(_ -> LOG.info("node {} is being taken in by node {}", self, client.peer()));
+    return client.ask(PeerRpc.Kind.JOIN, new AdmissionRequest(self, "it restarted with an empty store").encode(), LIMIT)
+        .thenAccept(_ -> LOG.info("node {} is being added to the cluster by node {}", self, client.peer()));
   }
 
-  /** An operator lets this node join; it says so from now on, also after a restart. */
+  /** Records that an operator admitted this node, which announces that from now on, even after a restart. */
   public void admit() throws IOException {
-    Marker.admitted(settings).set("an operator has let this node join");
+    Marker.admitted(settings).set("an operator approved this node's join request");
   }
 
-  /** Why this node must end, if others say that it is no member any more; blocks for seconds. */
+  /** Why this node must exit, if its peers report that it was removed; blocks for seconds. */
   public Optional<String> removed() {
     List<CompletableFuture<byte[]>> asked = members.clients().values().stream()
         .map(client -> client.ask(PeerRpc.Kind.VOTERS, new byte[0], LIMIT).exceptionally(_ -> new byte[0])).toList();
@@ -114,15 +114,15 @@ public final class Joining {
     try {
       MetaFiles.read(log).ifPresent(configurations::add);
     } catch (IOException e) {
-      LOG.debug("the members that this node knew in {} cannot be read: {}", log, e.getMessage());
+      LOG.debug("cannot read the member list in {}: {}", log, e.getMessage());
     }
     return isRemoved(self.name(), configurations)
-        ? Optional.of("node " + self.name() + " is no member of the cluster any more: to have it join again, delete its"
-            + " data directory and start it")
+        ? Optional.of("node " + self.name()
+            + " was removed from the cluster; to rejoin, delete its data directory and start it again")
         : Optional.empty();
   }
 
-  /** By the newest configuration alone: a node that was away may not know of this one yet. */
+  /** Uses only the newest configuration: a node that was away may not know this one yet. */
   static boolean isRemoved(String name, List<byte[]> configurations) {
     return configurations.stream().filter(bytes -> MetaFiles.configuration(bytes).isPresent())
         .max(Comparator.comparingLong(bytes -> MetaFiles.configuration(bytes).orElseThrow()))

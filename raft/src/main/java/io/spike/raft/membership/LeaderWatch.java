@@ -30,26 +30,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees at once that the leader's process has ended, and stands for election without waiting for the timeout. The kernel of a
- * process that ends closes its connections: a question that is always open to each peer fails. A leader whose address then
- * refuses connections is gone; silence proves nothing. The others are asked whether they find the same, since an election
- * begun so skips Raft's own protection of a leader that lives: a majority must agree, and the longest log stands first. Dead
- * hosts, partitions and frozen processes are left to the timeouts; a process that is started at once in the place of the
- * leader's stands by itself soon after. Thread-safe.
+ * Detects immediately that the leader's process has died, and starts an election without waiting for the timeout.
+ *
+ * <p>The kernel closes a dead process's connections, which fails the request that is always kept open to each peer. If
+ * the leader's address then refuses connections, it is dead; silence proves nothing. Such an election bypasses Raft's
+ * protection of a live leader, so a majority must confirm the finding, and the node with the longest log goes first.
+ *
+ * <p>Dead hosts, partitions and frozen processes are left to the timeouts; a leader process that is restarted at once
+ * soon starts an election itself. Thread-safe.
  */
 public final class LeaderWatch implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
   private static final Duration HOLD = Duration.ofSeconds(2);
   private static final Duration HOLD_LIMIT = HOLD.plusSeconds(2);
-  /** A process that lives accepts in less; one that is slower is not refused, and nothing happens. */
+  /** A live process accepts sooner. A slower one is not a refusal, so nothing happens. */
   private static final Duration PROBE = Duration.ofMillis(100);
   private static final Duration ASK_LIMIT = Duration.ofMillis(500);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(75);
-  /** What a node that stands before others has for itself: also one whose threads get no processor for a while, or votes would be split. */
+  /**
+   * The head start of a node that goes before others. Long enough for one whose threads are briefly starved, or the
+   * vote would split.
+   */
   private static final Duration TURN = Duration.ofMillis(700);
   private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
-  /** Enough for the others to see it, too, and for one that stands first and does not get to it. */
+  /** Enough checks for the others to notice too, and to allow for a node that should go first but does not. */
   private static final int LOOKS = 6;
 
   private final PeerName self;
@@ -64,9 +69,9 @@ public final class LeaderWatch implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * @param fit whether what this node tells about itself makes it one to hand leadership to
-   * @param executor runs what blocks
-   * @param timer answers those who wait
+   * @param fit whether this node's status makes it eligible to lead
+   * @param executor runs blocking work
+   * @param timer responds to held requests
    */
   public LeaderWatch(PeerName self, Members members, FollowerView group, BooleanSupplier fit, Executor executor,
       ScheduledExecutorService timer) {
@@ -78,29 +83,29 @@ public final class LeaderWatch implements AutoCloseable {
     this.timer = timer;
   }
 
-  /** Begins; to be called once. */
+  /** Starts watching; call once. */
   public void start() {
     members.greet(client -> executor.execute(() -> watch(client)));
   }
 
-  /** How often a leader seemed to be gone. */
+  /** How often a leader was suspected to be dead. */
   int suspicions() {
     return suspicions.get();
   }
 
-  /** How often this node stood for election before its timeout. */
+  /** How often this node started an election before its timeout. */
   public int elections() {
     return elections.get();
   }
 
-  /** Answers {@link PeerRpc.Kind#HOLD}. */
+  /** Handles {@link PeerRpc.Kind#HOLD}. */
   public CompletableFuture<byte[]> hold() {
     CompletableFuture<byte[]> later = new CompletableFuture<>();
     timer.schedule(() -> later.complete(new byte[0]), HOLD.toMillis(), TimeUnit.MILLISECONDS);
     return later;
   }
 
-  /** Answers {@link PeerRpc.Kind#GONE}. Blocks for a moment. */
+  /** Handles {@link PeerRpc.Kind#GONE}. Blocks briefly. */
   public byte[] find(byte[] content) {
     try {
       return finding(Suspicion.decode(content)).encode();
@@ -118,13 +123,13 @@ public final class LeaderWatch implements AutoCloseable {
         if (!older) {
           look(client.peer());
         }
-        // A node of an older version does not know the question; there is no reason to ask it often.
+        // An older node does not support this request, so do not retry often.
         pause(older ? HOLD : BETWEEN_TRIES);
       }
     }
   }
 
-  /** Looks whether {@code peer}, of which something was not as it should be, is a leader that is gone. */
+  /** After an anomaly with {@code peer}, checks whether it is a dead leader. */
   private void look(String peer) {
     if (closed || !looking.compareAndSet(false, true)) {
       return;
@@ -135,8 +140,8 @@ public final class LeaderWatch implements AutoCloseable {
         succeed(new Suspicion(leader.get(), group.term()));
       }
     } catch (IOException | RuntimeException e) {
-      // One look is lost, and not the watch.
-      LOG.debug("whether {} has ended is left to the timeout", peer, e);
+      // Lose this one check, but keep watching.
+      LOG.debug("cannot probe leader {}; falling back to the election timeout", peer, e);
     } finally {
       looking.set(false);
     }
@@ -159,7 +164,7 @@ public final class LeaderWatch implements AutoCloseable {
         stand(suspicion, all);
         return;
       }
-      // Who stands first must be quicker in looking again than others are in losing patience with it.
+      // The node that goes first must check again before the others stop waiting for it.
       turnsLeftToOthers += agreed ? 1 : 0;
       pause(agreed ? TURN : BETWEEN_LOOKS);
     }
@@ -171,9 +176,9 @@ public final class LeaderWatch implements AutoCloseable {
     }
     boolean stands = group.stand(suspicion.leader());
     elections.addAndGet(stands ? 1 : 0);
-    LOG.info("the process of the leader {} has ended, {} of {} nodes agree: node {} {}", suspicion.leader(),
+    LOG.info("the process of leader {} has exited according to {} of {} nodes; node {} {}", suspicion.leader(),
         all.stream().filter(Finding::gone).count(), group.voters().current().size(), self,
-        stands ? "stands for election" : "leaves the election to the timeout");
+        stands ? "is starting an election" : "is waiting for the election timeout");
   }
 
   private boolean follows(Suspicion suspicion) {
@@ -191,7 +196,7 @@ public final class LeaderWatch implements AutoCloseable {
     return member != null && refuses(member);
   }
 
-  /** Whether the address refuses a connection, at once: a new one, since an old one may have ended for many reasons. */
+  /** Whether the address immediately refuses a new connection; an existing one may have closed for many reasons. */
   static boolean refuses(Member member) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(member.host(), member.port()), (int) PROBE.toMillis());
@@ -222,7 +227,7 @@ public final class LeaderWatch implements AutoCloseable {
     }
   }
 
-  /** Watches no more; what is under way ends with the next answer. */
+  /** Stops watching; work in progress ends with the next response. */
   @Override
   public void close() {
     closed = true;

@@ -19,7 +19,9 @@ import java.util.function.Function;
 import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.jspecify.annotations.Nullable;
 
-/** Hands leadership over without losing a proposal: those that wait go to the new leader. One at a time; thread-safe. */
+/**
+ * Transfers leadership without losing proposals: queued ones go to the new leader. One transfer at a time; thread-safe.
+ */
 public final class LeadershipTransfer {
 
   private static final Duration BETWEEN_TRIES = Duration.ofMillis(50);
@@ -35,10 +37,10 @@ public final class LeadershipTransfer {
   private final AtomicBoolean underWay = new AtomicBoolean();
 
   /**
-   * Of this group.
+   * Creates the transfer for this group.
    *
-   * @param peers what all members say of themselves, asked for so long
-   * @param candidates whom to choose where nobody is named
+   * @param peers collects all members' self-reports within the given timeout
+   * @param candidates chooses the target if none is named
    */
   public LeadershipTransfer(String self, Members members, RatisGroup group, Batcher batcher,
       Function<Duration, CompletableFuture<List<PeerReport>>> peers, TransferCandidates candidates, Executor executor) {
@@ -54,18 +56,18 @@ public final class LeadershipTransfer {
   /** As {@link io.spike.raft.RaftNode#transferLeadership}. */
   public CompletableFuture<@Nullable Void> to(@Nullable String to, Duration timeout) {
     if (!group.leads()) {
-      return failed(Reason.NOT_LEADER, "this node does not lead");
+      return failed(Reason.NOT_LEADER, "this node is not the leader");
     }
     if (to != null && members.client(to) == null) {
-      return failed(Reason.NO_LEADER, "there is no other member '" + to + "'");
+      return failed(Reason.NO_LEADER, "node '" + to + "' is not one of the other members");
     }
     if (!underWay.compareAndSet(false, true)) {
-      return failed(Reason.OVERLOADED, "a transfer is under way");
+      return failed(Reason.OVERLOADED, "a leadership transfer is already in progress");
     }
     return attempt(to, Deadline.in(timeout)).whenComplete((_, _) -> underWay.set(false));
   }
 
-  /** Ratis refuses while the members change; proposals are held for an attempt and not for the time between two. */
+  /** Ratis refuses during a membership change. Proposals are held during each attempt, but not between attempts. */
   private CompletableFuture<@Nullable Void> attempt(@Nullable String to, Deadline until) {
     CompletableFuture<String> target = to != null ? CompletableFuture.completedFuture(to) : candidate(until);
     return target.thenCompose(name -> batcher.hold().copy()
@@ -87,7 +89,7 @@ public final class LeadershipTransfer {
           }
           return CompletableFuture.failedFuture(cause instanceof UnavailableException
               ? cause
-              : new UnavailableException(Reason.NO_LEADER, "leadership was not handed over: " + cause.getMessage()));
+              : new UnavailableException(Reason.NO_LEADER, "leadership transfer failed: " + cause.getMessage()));
         });
   }
 
@@ -103,10 +105,10 @@ public final class LeadershipTransfer {
     return peers.apply(until.within(PEERS_LIMIT)).thenCompose(reports -> candidates.best(reports.stream()
         .filter(report -> report.reachable() && !report.id().equals(self)).toList()).map(PeerReport::id)
         .map(CompletableFuture::completedFuture)
-        .orElseGet(() -> failed(Reason.NO_MAJORITY, "no other member can be reached")));
+        .orElseGet(() -> failed(Reason.NO_MAJORITY, "no other member is reachable")));
   }
 
-  private static <T extends @Nullable Object> CompletableFuture<T> failed(Reason reason, String sentence) {
-    return CompletableFuture.failedFuture(new UnavailableException(reason, sentence));
+  private static <T extends @Nullable Object> CompletableFuture<T> failed(Reason reason, String message) {
+    return CompletableFuture.failedFuture(new UnavailableException(reason, message));
   }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** What all members say of themselves, asked now. Thread-safe. */
+/** Collects current self-reports from all members. Thread-safe. */
 public final class MemberReports {
 
   private final Members members;
@@ -25,9 +25,9 @@ public final class MemberReports {
   private final Executor executor;
 
   /**
-   * @param clocks are told of every answer
-   * @param self what this node says
-   * @param waiting why the node of a name that does not answer waits to be replaced
+   * @param clocks receives every response
+   * @param self this node's report
+   * @param waiting why the named, unresponsive node is waiting to be replaced
    * @param executor completes the futures
    */
   public MemberReports(Members members, ClockRounds clocks, Supplier<SelfReport> self,
@@ -39,7 +39,7 @@ public final class MemberReports {
     this.executor = executor;
   }
 
-  /** What this node says. */
+  /** This node's report. */
   public PeerReport own(String name) {
     return report(name, self.get(), 0);
   }

@@ -20,11 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who is in the group, by Raft's configuration, and the connections to the others. The settings say whom to ask while this node
- * itself is not in the group. Thread-safe.
+ * The members in the Raft configuration, and the connections to them. While this node is not a member, the settings
+ * determine whom it contacts. Thread-safe.
  *
- * <p>Where a node is: what it told itself since this one started counts most, then the settings, since they may be newer than the
- * log, then Raft's configuration, which has where it was when it joined.
+ * <p>A node's address is, in order of precedence: the one that it announced since this node started; the one in the
+ * settings, which may be newer than the log; the one in the Raft configuration, which dates from when it joined.
  */
 public final class Members implements AutoCloseable {
 
@@ -39,10 +39,10 @@ public final class Members implements AutoCloseable {
   private final List<Consumer<PeerClient>> greeters = new CopyOnWriteArrayList<>();
 
   /**
-   * Begins with those of the settings.
+   * Starts with the configured members.
    *
-   * @param self name of this node
-   * @param connection makes a client, which opens nothing before it is asked, and then looks up {@link #address}
+   * @param self this node's name
+   * @param connection creates a client that connects lazily and then looks up {@link #address}
    */
   public Members(String self, List<Member> settled, Function<Member, PeerClient> connection) {
     this.self = self;
@@ -51,19 +51,19 @@ public final class Members implements AutoCloseable {
     settled.forEach(this::add);
   }
 
-  /** All of them by name, this node included; a view that follows. */
+  /** A live view of all members by name, including this node. */
   public Map<String, Member> all() {
     return Collections.unmodifiableMap(all);
   }
 
-  /** In the order of the settings, those that joined since behind them. */
+  /** Configured members in their order, followed by those that joined since. */
   public List<Member> inOrder() {
     List<String> first = settled.stream().map(Member::id).toList();
     return Stream.concat(first.stream().map(all::get).filter(member -> member != null),
         all.values().stream().filter(member -> !first.contains(member.id()))).toList();
   }
 
-  /** The connections to the others, by name; a view that follows. */
+  /** A live view of the connections to the other members, by name. */
   public Map<String, PeerClient> clients() {
     return Collections.unmodifiableMap(clients);
   }
@@ -73,20 +73,20 @@ public final class Members implements AutoCloseable {
     return clients.get(name);
   }
 
-  /** Where the node of this name is now, {@code host:port}, whether it is a member or not yet; null when that is not known. */
+  /** The current {@code host:port} of the named node, member or not; null if unknown. */
   public @Nullable String address(String name) {
     String newest = told.get(name);
     Member member = all.get(name);
     return newest != null || member == null ? newest : member.raftAddress();
   }
 
-  /** Has {@code greeter} told of every other member, those that join later included. */
+  /** Calls {@code greeter} for every other member, including those that join later. */
   public void greet(Consumer<PeerClient> greeter) {
     greeters.add(greeter);
     clients.values().forEach(greeter);
   }
 
-  /** Takes over where a node says that it is; whether that is news of a member. */
+  /** Records the address that a node announced; returns whether it is a new address of a member. */
   public synchronized boolean moved(String name, String address) {
     told.put(name, address);
     Member before = all.get(name);
@@ -98,23 +98,23 @@ public final class Members implements AutoCloseable {
     return true;
   }
 
-  /** Takes over who is in the group by Raft's configuration. */
+  /** Updates the members from the Raft configuration. */
   public synchronized void configured(Collection<Member> now) {
     Set<String> names = now.stream().map(Member::id).collect(Collectors.toCollection(HashSet::new));
     if (!names.contains(self)) {
-      // Whoever can take this node in, or may tell who can.
+      // Keep the nodes that can admit this one, or know which node can.
       settled.forEach(member -> names.add(member.id()));
     }
     for (Member member : now) {
       if (!all.containsKey(member.id())) {
-        LOG.info("node {} at {} is in the group", member.id(), member.raftAddress());
+        LOG.info("node {} at {} is now a cluster member", member.id(), member.raftAddress());
         add(member);
       }
     }
     settled.stream().filter(member -> names.contains(member.id()) && !all.containsKey(member.id())).forEach(this::add);
     for (String name : List.copyOf(all.keySet())) {
       if (!names.contains(name)) {
-        LOG.info("node {} is not in the group any more", name);
+        LOG.info("node {} is no longer a cluster member", name);
         remove(name);
       }
     }

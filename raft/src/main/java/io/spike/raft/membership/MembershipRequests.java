@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets nodes join and leave. An operator says who may; the node remembers it, and says so each time it tells where it is; whichever
- * node leads then takes it in, as soon as that endangers nothing. Thread-safe.
+ * Adds and removes nodes. An operator admits a node; the node persists that and includes it in its announcements; the
+ * current leader then adds it as soon as that is safe. Thread-safe.
  */
 public final class MembershipRequests {
 
@@ -38,9 +38,9 @@ public final class MembershipRequests {
   private final Executor executor;
 
   /**
-   * @param self name of this node
-   * @param connection to a node that is no member
-   * @param transferLeadership has the node of this name lead, null for any other
+   * @param self this node's name
+   * @param connection connects to a node that is not a member
+   * @param transferLeadership transfers leadership to the named node, or to any other for null
    * @param executor completes the futures
    */
   public MembershipRequests(String self, Changes changes, Members members, Newcomers newcomers,
@@ -65,7 +65,7 @@ public final class MembershipRequests {
         .thenApplyAsync(_ -> asked.stream().map(CompletableFuture::join).toList(), executor);
   }
 
-  /** Members of the settings alone are none to Raft. */
+  /** A node that appears only in the settings is not a Raft member. */
   private boolean isOutside(PeerName who) {
     return changes.group().voters().current().stream()
         .noneMatch(voter -> PeerName.parse(voter).name().equals(who.name()));
@@ -85,7 +85,7 @@ public final class MembershipRequests {
     return client.ask(kind, new byte[0], timeout).whenCompleteAsync((_, _) -> client.close(), executor);
   }
 
-  /** Takes a node in that an operator has let join; does nothing where it is not this node's to do, or too early. */
+  /** Adds a node that an operator has admitted; does nothing if this node is not responsible or it is too early. */
   public void announced(Newcomers.Announcement said) {
     if (!said.admitted() || !changes.group().leads() || !isOutside(said.who()) || changes.underWay().isPresent()
         || changes.hasLeft(said.who())) {
@@ -95,7 +95,7 @@ public final class MembershipRequests {
       Optional<String> no = ChangeRules.mayAdd(said.who(), view);
       return no.isPresent()
           ? Changes.refused(no.get())
-          : changes.begin("node " + said.who() + " at " + said.address() + " joins", null, said.who(), said.address());
+          : changes.begin("adding node " + said.who() + " at " + said.address(), null, said.who(), said.address());
     }).exceptionally(error -> {
       LOG.info("node {} has not joined yet: {}", said.who(), error.getMessage());
       return new byte[0];
@@ -103,15 +103,15 @@ public final class MembershipRequests {
   }
 
   /**
-   * Does what an operator wants, on the leader.
+   * Executes an operator's membership request on the leader.
    *
-   * @return why not, one sentence in UTF-8; empty when it is done or on its way. Fails with {@link UnavailableException} where this
-   *         node does not lead
+   * @return one UTF-8 sentence on why it was refused; empty if it is done or in progress. Fails with {@link
+   *     UnavailableException} if this node is not the leader
    */
   public CompletableFuture<byte[]> order(byte[] content) {
     Optional<MembershipRequest> order = MembershipRequest.decode(content);
     if (order.isEmpty()) {
-      return Changes.refused("the order cannot be read");
+      return Changes.refused("malformed membership request");
     }
     MembershipRequest wanted = order.get();
     return switch (wanted.kind()) {
@@ -127,11 +127,11 @@ public final class MembershipRequests {
 
   private CompletableFuture<byte[]> lead(String node) {
     if (members.client(node) == null && !node.equals(self)) {
-      return answer("there is no member '" + node + "'");
+      return answer("node '" + node + "' is not a member");
     }
     Optional<String> busy = changes.underWay();
     if (busy.isPresent()) {
-      return answer("the members are being changed, and nobody else can lead until that is done: " + busy.get());
+      return answer("cannot transfer leadership while a membership change is in progress: " + busy.get());
     }
     if (node.equals(self) && changes.group().leads()) {
       return answer("");
@@ -148,12 +148,12 @@ public final class MembershipRequests {
       return answer(no.get());
     }
     if (said.isEmpty()) {
-      return answer("no node '" + name + "' asks to join: start it first");
+      return answer("node '" + name + "' has not requested to join; start it first");
     }
     Member member = new Member(name, said.get().address());
     return ask(member, order.trial() ? PeerRpc.Kind.TERM : PeerRpc.Kind.ADMIT, ASK).thenApply(_ -> new byte[0])
-        .exceptionallyCompose(_ -> answer("node " + name + " asks to join, but does not answer at "
-            + member.raftAddress() + ", where it says that it is"));
+        .exceptionallyCompose(_ -> answer("node " + name
+            + " requested to join but is unreachable at its advertised address " + member.raftAddress()));
   }
 
   private CompletableFuture<byte[]> remove(MembershipRequest order, ChangeRules.View view) {
@@ -162,14 +162,14 @@ public final class MembershipRequests {
       return answer(no.orElse(""));
     }
     if (order.node().equals(self)) {
-      // Whoever leads next is asked again.
-      return transferLeadership.apply(null).thenCompose(_ -> Changes.refused("this node does not lead any more"));
+      // The request is retried on the next leader.
+      return transferLeadership.apply(null).thenCompose(_ -> Changes.refused("this node is no longer the leader"));
     }
     PeerName leaves = view.voter(order.node()).orElseThrow();
-    return changes.begin("node " + leaves + " leaves", leaves, null, "");
+    return changes.begin("removing node " + leaves, leaves, null, "");
   }
 
-  private static CompletableFuture<byte[]> answer(String sentence) {
-    return CompletableFuture.completedFuture(sentence.getBytes(StandardCharsets.UTF_8));
+  private static CompletableFuture<byte[]> answer(String message) {
+    return CompletableFuture.completedFuture(message.getBytes(StandardCharsets.UTF_8));
   }
 }

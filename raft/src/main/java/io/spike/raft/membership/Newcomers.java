@@ -12,24 +12,24 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What nodes tell every second that want to join, have joined or have moved: who and where they are. Thread-safe.
+ * Tracks the announcements (identity and address) that nodes send every second if they want to join, have joined or
+ * have moved. Thread-safe.
  */
 public final class Newcomers {
 
-  /** This long after the last time a node is taken to have ended. */
+  /** A node is considered gone this long after its last announcement. */
   private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /**
-   * "This is me, and here I am": u8 whether it is admitted, u16 length of the name, its name as {@link PeerName} writes it,
-   * its address.
+   * A node's identity and address. Wire format: u8 whether it is admitted, u16 length of the name, its name as {@link
+   * PeerName} writes it, its address.
    *
    * @param who the node
-   * @param address {@code host:port} at which its peers reach it
-   * @param admitted whether an operator has let it join
+   * @param address the {@code host:port} at which its peers reach it
+   * @param admitted whether an operator has admitted it
    */
   public record Announcement(PeerName who, String address, boolean admitted) {
 
-    /** What {@link #decode} reads. */
     public byte[] encode() {
       byte[] name = who.toString().getBytes(StandardCharsets.UTF_8);
       byte[] place = address.getBytes(StandardCharsets.UTF_8);
@@ -49,7 +49,7 @@ public final class Newcomers {
         return new Announcement(PeerName.parse(new String(name, StandardCharsets.UTF_8)),
             new String(place, StandardCharsets.UTF_8), admitted);
       } catch (RuntimeException _) {
-        throw new UnavailableException(Reason.NOT_LEADER, "the announcement cannot be read");
+        throw new UnavailableException(Reason.NOT_LEADER, "malformed join announcement");
       }
     }
   }
@@ -58,17 +58,17 @@ public final class Newcomers {
 
   private final Map<String, Heard> heard = new ConcurrentSkipListMap<>();
 
-  /** Takes note of one. */
+  /** Records an announcement. */
   public void heard(Announcement said) {
     heard.put(said.who().name(), new Heard(said, System.nanoTime()));
   }
 
-  /** What the node of this name told lately; empty when it told nothing. */
+  /** The named node's recent announcement; empty if there is none. */
   public Optional<Announcement> find(String name) {
     return Optional.ofNullable(heard.get(name)).filter(Newcomers::isNew).map(Heard::said);
   }
 
-  /** All that told something lately, by name. */
+  /** All recent announcements, sorted by name. */
   public List<Announcement> all() {
     return heard.values().stream().filter(Newcomers::isNew).map(Heard::said).toList();
   }

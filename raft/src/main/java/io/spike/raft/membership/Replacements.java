@@ -18,26 +18,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers nodes that hold nothing, or must not use what they hold: the leader decides by {@link ChangeRules}, every node remembers
- * who asked, so that a node which waits shows in the status of any other. Thread-safe.
+ * Handles requests from nodes that have no data or must not use their data. The leader decides by {@link ChangeRules};
+ * every node remembers the requesters, so that a waiting node shows in any node's status. Thread-safe.
  *
- * <p>Consent leaves no trace: it says that the group can do without what the asker holds, which stays so for as long as the
- * asker's id is not in use again. The change of the voters, once the asker is back, is what the log records.
+ * <p>Consent is not persisted. It means that the group can do without the requester's data, which stays true as long as
+ * the requester's ID is not used again. The log records the membership change once the requester returns.
  */
 public final class Replacements {
 
   private static final Logger LOG = LoggerFactory.getLogger(Replacements.class);
-  /** Askers ask every second; this long after the last time it is taken to have given up. */
+  /** Requesters retry every second; one is considered to have given up this long after its last request. */
   private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private record Noted(String text, long at) {}
 
   /**
-   * An asker that waits.
+   * A waiting requester.
    *
-   * @param term in which it asked first
-   * @param at when, {@link System#nanoTime}
-   * @param end of the log then
+   * @param term the term of its first request
+   * @param at the time of that request, by {@link System#nanoTime}
+   * @param end the end of the log at that time
    */
   private record Asked(PeerName who, long term, long at, long end) {}
 
@@ -47,22 +47,22 @@ public final class Replacements {
   private final Map<String, Noted> noted = new ConcurrentHashMap<>();
   private final Map<String, Asked> asking = new ConcurrentHashMap<>();
 
-  /** @param blank whether nothing was ever written to the group, so that whoever comes late has missed nothing */
+  /** @param blank whether nothing was ever written to the group, so that a late node has missed nothing */
   public Replacements(Changes changes, BooleanSupplier blank) {
     this.changes = changes;
     this.group = changes.group();
     this.blank = blank;
   }
 
-  /** Why the node of this name waits to be replaced, one sentence; empty when it did not ask lately. */
+  /** One sentence on why the named node is waiting to be replaced; empty if it has not asked recently. */
   public Optional<String> waiting(String name) {
     return Optional.ofNullable(noted.get(name)).filter(note -> System.nanoTime() - note.at < FORGET_NANOS)
         .map(Noted::text);
   }
 
   /**
-   * Who a node is whose directory is empty: i32, its generation. A member that lost its directory gets the next one, by the same rules
-   * as one that gives up what it holds; one that is no member gets one that nobody of its name can have had.
+   * Returns the generation (i32) for a node with an empty directory. A member that lost its directory gets the next
+   * one, by the same rules as one that discards its data; a non-member gets one that no node of its name can have had.
    */
   public CompletableFuture<byte[]> begin(byte[] content) {
     AdmissionRequest request;
@@ -72,7 +72,7 @@ public final class Replacements {
       return CompletableFuture.failedFuture(e);
     }
     if (!group.leads()) {
-      return Changes.refused("this node does not lead");
+      return Changes.refused("this node is not the leader");
     }
     Optional<PeerName> known = voter(group.voters().current(), request.who().name());
     if (known.isEmpty()) {
@@ -87,43 +87,46 @@ public final class Replacements {
     return CompletableFuture.completedFuture(ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
   }
 
-  /** Consent to give up everything: i32, the generation to come back as; fails with {@link UnavailableException}. */
+  /**
+   * Consents to a node discarding its data, and returns its new generation (i32); fails with {@link
+   * UnavailableException}.
+   */
   public CompletableFuture<byte[]> giveUp(byte[] content) {
     return decide(content, this::mayHold, ChangeRules::mayGiveUp, (request, view) -> {
       int next = ChangeRules.next(request.who(), view);
-      LOG.warn("node {} may be replaced by its generation {}: {}", request.who(), next, request.reason());
+      LOG.warn("approved replacing node {} with generation {}: {}", request.who(), next, request.reason());
       return generation(next);
     });
   }
 
-  /** Starts to take the asker in, in the place of its predecessor; fails with {@link UnavailableException}. */
+  /** Starts replacing the requester's predecessor with the requester; fails with {@link UnavailableException}. */
   public CompletableFuture<byte[]> join(byte[] content) {
     try {
       String name = AdmissionRequest.decode(content).who().name();
       if (voter(group.voters().current(), name).isEmpty()) {
-        // Those that have no predecessor ask, too, since they do not know; the members need not be asked for that.
-        return Changes.refused("there is no member '" + name + "'");
+        // Nodes without a predecessor also ask, since they cannot know; refuse without querying the members.
+        return Changes.refused("node '" + name + "' is not a member");
       }
     } catch (UnavailableException e) {
       return CompletableFuture.failedFuture(e);
     }
     return decide(content, _ -> group.committed(), ChangeRules::mayJoin, (request, view) -> {
       PeerName old = voter(group.voters().current(), request.who().name()).orElseThrow();
-      CompletableFuture<byte[]> change = changes.begin("node " + request.who() + " takes the place of " + old, old,
+      CompletableFuture<byte[]> change = changes.begin("node " + request.who() + " is replacing " + old, old,
           request.who(), changes.address(request.who().name()).orElseThrow());
-      // It takes as long as the asker needs to catch up; what was refused is known at once.
+      // The change lasts until the requester has caught up, but a refusal is known immediately.
       return change.isDone() ? change : CompletableFuture.completedFuture(new byte[0]);
     });
   }
 
   /**
-   * Raft index of the last entry that the asker may have a copy of: the end of the log when it asked first. It does not
-   * move while the asker waits, since a follower that is a little behind a busy leader would never get there; all that came
-   * later was committed without the asker, which has not answered this leader since.
+   * The last Raft index that the requester may have a copy of: the end of the log at its first request. It stays fixed
+   * while the requester waits, since a follower that slightly lags a busy leader would never reach a moving target.
+   * Later entries were committed without the requester, which has not responded to this leader since.
    */
   private long mayHold(PeerName who) {
     long term = group.term();
-    // In this order: what is answered from here on is noticed, what was before is in the log.
+    // Order matters: later responses are detected, and earlier ones are covered by the log's end.
     long now = System.nanoTime();
     Asked fresh = new Asked(who, term, now, group.end());
     if (changes.address(who.name()).isEmpty()) {
@@ -152,9 +155,9 @@ public final class Replacements {
       return CompletableFuture.failedFuture(e);
     }
     AdmissionRequest heard = request;
-    note(heard, "no leader has answered yet");
+    note(heard, "no leader has responded yet");
     if (!group.leads()) {
-      return Changes.refused("this node does not lead");
+      return Changes.refused("this node is not the leader");
     }
     return changes.look(needed.applyAsLong(heard.who())).thenCompose(view -> {
       Optional<String> no = rule.apply(heard.who(), view);
@@ -168,6 +171,7 @@ public final class Replacements {
 
   private void note(AdmissionRequest request, String answer) {
     noted.put(request.who().name(),
-        new Noted("asks to be replaced, since " + request.reason() + "; waits, since " + answer, System.nanoTime()));
+        new Noted("requested replacement because " + request.reason() + "; waiting because " + answer,
+            System.nanoTime()));
   }
 }

@@ -1,4 +1,4 @@
-/** Who leads and who votes: dead leaders, and nodes that are replaced. */
+/** Leadership and membership: dead-leader detection, leadership transfer, and adding, removing and replacing nodes. */
 @NullMarked
 package io.spike.raft.membership;
 

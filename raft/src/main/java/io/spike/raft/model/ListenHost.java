@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 
-/** On which address of its machine a node listens for its peers. Stateless. */
+/** Chooses the local address on which a node listens for its peers. Stateless. */
 final class ListenHost {
 
   private static final String EVERY_ADDRESS = "0.0.0.0";
@@ -12,10 +12,10 @@ final class ListenHost {
   private ListenHost() {}
 
   /**
-   * The host that peers use, where this machine has it. Else every address: installers of Debian give a machine's own name to
-   * the loopback interface, and a container or a machine behind NAT does not have the address that others see.
+   * The host that peers use, if this machine has that address; otherwise all addresses. Debian installers map a
+   * machine's own name to loopback, and a container or a machine behind NAT does not have the address that others see.
    *
-   * @param host a name, or an address as text, which may be of the loopback interface
+   * @param host a name or a textual address, which may be a loopback address
    */
   static String of(String host) {
     try {

@@ -3,11 +3,11 @@ package io.spike.raft.model;
 import java.util.regex.Pattern;
 
 /**
- * A voter of the Raft group.
+ * A voter in the Raft group.
  *
- * @param id the node's name, 1 to 63 of {@code [a-z0-9-]}, for instance {@code nexus-1}; never given to a node whose disk
- *     was wiped
- * @param raftAddress {@code host:port} at which this node's peers reach it
+ * @param id the node ID, 1 to 63 characters of {@code [a-z0-9-]}, such as {@code nexus-1}; never given to a node whose
+ *     disk was wiped
+ * @param raftAddress the {@code host:port} at which its peers reach it
  */
 public record Member(String id, String raftAddress) {
 
@@ -16,11 +16,12 @@ public record Member(String id, String raftAddress) {
   /** Checks both parts; throws {@link IllegalArgumentException} with one sentence that names the fault. */
   public Member {
     if (!ID.matcher(id).matches()) {
-      throw new IllegalArgumentException("node name '" + id + "' is not 1 to 63 characters of [a-z0-9-]");
+      throw new IllegalArgumentException("node ID '" + id + "' must be 1 to 63 characters from [a-z0-9-]");
     }
     int colon = raftAddress.lastIndexOf(':');
     if (colon < 1 || !isPort(raftAddress.substring(colon + 1))) {
-      throw new IllegalArgumentException("Raft address '" + raftAddress + "' of node '" + id + "' is not host:port");
+      throw new IllegalArgumentException(
+          "Raft address '" + raftAddress + "' of node '" + id + "' is not of the form host:port");
     }
   }
 

@@ -4,30 +4,30 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What an operator wants of the members: u8 kind, u8 whether it is only asked for, the node's name.
+ * An operator's membership request. Wire format: u8 kind, u8 dry-run flag, the node's name.
  *
- * @param kind whether a node joins or leaves
+ * @param kind the requested change
  * @param node its name
- * @param trial whether to say what would be refused, and to change nothing
+ * @param trial whether this is a dry run, which reports a refusal but changes nothing
  */
 public record MembershipRequest(Kind kind, String node, boolean trial) {
 
-  /** What becomes of a node; the order is wire format. */
+  /** The requested change; the order is part of the wire format. */
   public enum Kind {
-    /** A node that asks to join gets a vote, once it has caught up. */
+    /** A node that asks to join becomes a voter once it has caught up. */
     ADD,
-    /** A member has no vote any more, and ends. */
+    /** A member loses its vote and shuts down. */
     REMOVE,
-    /** It leads. */
+    /** The node becomes the leader. */
     LEAD
   }
 
-  /** The same, to be done or to be tried. */
+  /** A copy with this dry-run flag. */
   public MembershipRequest asTrial(boolean only) {
     return new MembershipRequest(kind, node, only);
   }
 
-  /** The bytes for the leader. */
+  /** Encodes the request for the leader. */
   public byte[] encode() {
     byte[] name = node.getBytes(StandardCharsets.UTF_8);
     byte[] all = new byte[2 + name.length];

@@ -1,10 +1,10 @@
 package io.spike.raft.model;
 
 /**
- * A node that runs and is no member yet.
+ * A running node that is not a member yet.
  *
- * @param member its name, and where its peers reach it, as it says
- * @param admitted whether an operator has let it join: it becomes a member as soon as that endangers nothing
- * @param report what it says of itself, or that it does not answer there
+ * @param member its name and the address that it advertises
+ * @param admitted whether an operator has admitted it; it becomes a member as soon as that is safe
+ * @param report its self-report, or that it does not respond at that address
  */
 public record Newcomer(Member member, boolean admitted, PeerReport report) {}

@@ -3,14 +3,14 @@ package io.spike.raft.model;
 import java.util.Map;
 
 /**
- * What Raft measured on one node since it started.
+ * Raft metrics of one node since it started.
  *
- * @param elections how often the node stood for election
- * @param syncs how often the Raft log was forced to disk
- * @param medianSync seconds that half of the latest took at most
- * @param slowSync seconds that 99 of 100 of the latest took at most
- * @param installs snapshots of others that it was given
- * @param followers up to which Raft index each follower is known to hold the log, by its name; empty where the node does not lead
+ * @param elections elections that the node started
+ * @param syncs fsyncs of the Raft log
+ * @param medianSync median duration of recent fsyncs, in seconds
+ * @param slowSync 99th percentile of recent fsyncs, in seconds
+ * @param installs snapshots installed from other nodes
+ * @param followers each follower's match index, by name; empty unless the node is the leader
  */
 public record RaftMeters(long elections, long syncs, double medianSync, double slowSync, long installs,
     Map<String, Long> followers) {}

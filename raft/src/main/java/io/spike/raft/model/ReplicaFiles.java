@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The files of a replica before it runs: what {@link Recovery} must know to open them, or to put others in their place.
+ * A replica's files before it runs: what {@link Recovery} needs to open or replace them.
  *
- * @param <R> what the files are opened as
+ * @param <R> the type that the files are opened as
  */
 public interface ReplicaFiles<R extends AutoCloseable> {
 
@@ -16,21 +16,21 @@ public interface ReplicaFiles<R extends AutoCloseable> {
   Path directory();
 
   /**
-   * Opens them; an absent directory is an empty replica.
+   * Opens the files; a missing directory is an empty replica.
    *
-   * @throws io.spike.store.files.DamagedException when they do not hold what was written
-   * @throws IOException when they cannot be opened for another reason; they are left alone then
+   * @throws io.spike.store.files.DamagedException if they are corrupt
+   * @throws IOException if they cannot be opened for another reason; they are then left untouched
    */
   R open() throws IOException;
 
-  /** What replication drives. */
+  /** The interface that replication drives. */
   Replica replica(R opened);
 
   /**
-   * Reads every byte of a copy that {@link Replica#copyTo} made, and changes none.
+   * Verifies every byte of a copy made by {@link Replica#copyTo}, without changing it.
    *
-   * @param scratch an empty directory for whatever must be written meanwhile
-   * @throws io.spike.store.files.DamagedException when it does not hold what was written
+   * @param scratch an empty directory for temporary files
+   * @throws io.spike.store.files.DamagedException if it is corrupt
    */
   void verify(Path copy, Path scratch) throws IOException;
 }

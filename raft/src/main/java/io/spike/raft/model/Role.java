@@ -1,15 +1,15 @@
 package io.spike.raft.model;
 
-/** What a node is in the Raft group at this moment. */
+/** A node's current Raft role. */
 public enum Role {
-  /** Takes writes; may already have been deposed without knowing, which is why reads ask the others. */
+  /** Accepts writes. It may have been deposed without knowing, which is why reads check with a quorum. */
   LEADER,
   /** Follows a leader or waits for one. */
   FOLLOWER,
-  /** Stands for election. */
+  /** Is running an election. */
   CANDIDATE,
-  /** Receives the log, has no vote. */
+  /** Receives the log but does not vote. */
   LISTENER,
-  /** Shut down or broken; this process is about to end. */
+  /** Shut down or broken; this process is about to exit. */
   CLOSED
 }

@@ -6,21 +6,24 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * Whom a leader hands over to.
+ * Chooses the target of a leadership transfer.
  *
- * @param fitness how well a node that says this about itself would lead: 0 for not at all, of others the highest is preferred
+ * @param fitness scores a node's self-report: 0 is ineligible, and the highest score is preferred
  */
 public record TransferCandidates(ToIntFunction<PeerReport> fitness) {
 
-  /** Raft entries that an heir may lack: it gets them before it leads. */
+  /** Raft entries that a candidate may lag; it receives them before it takes over. */
   private static final long CAUGHT_UP = 100;
 
-  /** Whether this node would lead at all. */
+  /** Whether this node is eligible to lead. */
   public boolean mayLead(PeerReport peer) {
     return fitness.applyAsInt(peer) > 0;
   }
 
-  /** The fittest of those that have caught up with the one that has applied most, and of equal ones that one; empty for none. */
+  /**
+   * The fittest of the peers that have caught up with the most advanced one, breaking ties by applied index; empty if
+   * there is none.
+   */
   public Optional<PeerReport> best(List<PeerReport> peers) {
     long most = peers.stream().mapToLong(PeerReport::applied).max().orElse(0);
     return peers.stream().filter(peer -> peer.applied() + CAUGHT_UP >= most)

@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A node's part in the group, as its reads and snapshots see it. Thread-safe. */
+/** Adapts a node's group state to the interfaces that reads and snapshots use. Thread-safe. */
 public final class GroupParticipation implements Reads.Node, SnapshotTaker.Group {
 
   private final Supplier<RatisGroup> group;
@@ -31,9 +31,9 @@ public final class GroupParticipation implements Reads.Node, SnapshotTaker.Group
   private final BooleanSupplier closing;
 
   /**
-   * Of a group that need not be there yet.
+   * The group need not exist yet.
    *
-   * @param closing whether this node ends
+   * @param closing whether this node is shutting down
    */
   public GroupParticipation(Supplier<RatisGroup> group, Members members, ClockRounds clockRounds, Batcher batcher,
       SnapshotInstall install, BooleanSupplier closing) {
@@ -101,7 +101,7 @@ public final class GroupParticipation implements Reads.Node, SnapshotTaker.Group
     });
   }
 
-  private static CompletableFuture<Long> noLeader(String sentence) {
-    return CompletableFuture.failedFuture(new UnavailableException(Reason.NO_LEADER, sentence));
+  private static CompletableFuture<Long> noLeader(String message) {
+    return CompletableFuture.failedFuture(new UnavailableException(Reason.NO_LEADER, message));
   }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Tells the parts of a node what its state machine hears from Ratis. Thread-safe. */
+/** Dispatches Ratis state machine events to the node's components. Thread-safe. */
 public final class MachineEvents implements ReplicaStateMachine.Events {
 
   private final Path directory;
@@ -35,10 +35,10 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
   private final Executor executor;
 
   /**
-   * Group and watch are asked for when something happens: Ratis needs its state machine before there is either.
+   * The group and the watch are supplied lazily, since Ratis needs its state machine before either exists.
    *
-   * @param directory of this node's Raft files, to name it
-   * @param closing whether this node ends by itself
+   * @param directory this node's Raft directory, for messages
+   * @param closing whether this node is shutting down deliberately
    */
   public MachineEvents(Path directory, Supplier<RatisGroup> group, Members members, AppliedWaiters waiters,
       Batcher batcher, SnapshotInstall install, EmptyStartCheck lone, Supplier<SelfCheck> watch,
@@ -68,13 +68,13 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
 
   @Override
   public void notLeader() {
-    batcher.refuseQueued(Reason.NOT_LEADER, "this node does not lead any more");
+    batcher.refuseQueued(Reason.NOT_LEADER, "this node is no longer the leader");
   }
 
   @Override
   public void leads(PeerName leader) {
     install.leads(leader.name());
-    // A host that is silent would be waited for long after its successor is known.
+    // Otherwise proposals would keep waiting for an unresponsive old leader long after its successor is known.
     members.clients().forEach((peer, client) -> {
       if (!peer.equals(leader.name())) {
         client.giveUpProposals();
@@ -104,7 +104,7 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
   @Override
   public void shutDown(boolean wholeServer) {
     if (!closing.getAsBoolean()) {
-      // Not on Ratis' thread: the others are asked why.
+      // Not on Ratis' thread: this asks the peers for the reason.
       executor.execute(() -> watch.get().end(
           "Ratis shut down " + (wholeServer ? "its server" : "the group") + " in " + directory, "unexpected shutdown"));
     }

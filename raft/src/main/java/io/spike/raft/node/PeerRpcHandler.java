@@ -28,12 +28,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Answers what peers ask, each question by the part whose job it is. Thread-safe.
+ * Dispatches each peer RPC to the responsible component. Thread-safe.
  *
- * @param self what this node says of itself
+ * @param self this node's self-report
  * @param log Ratis' {@code current} directory
- * @param closing whether this node ends, and answers nothing any more
- * @param executor runs what blocks
+ * @param closing whether this node is shutting down and no longer serves requests
+ * @param executor runs blocking work
  */
 public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, Path log, Batcher batcher, Reads reads,
     ApplicationRpc upper, RatisGroup group, Members members, Newcomers newcomers, MembershipRequests orders,
@@ -41,11 +41,11 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
     EmptyStartCheck lone,
     Replacements replacements, LeaderWatch leaderWatch, BooleanSupplier closing, Executor executor) {
 
-  /** The answer to one question; does not block, and fails with {@link UnavailableException}. */
+  /** Handles one request; does not block, and fails with {@link UnavailableException}. */
   public CompletableFuture<byte[]> answer(PeerRpc.Kind kind, byte[] content) {
     if (closing.getAsBoolean()) {
       return CompletableFuture
-          .failedFuture(new UnavailableException(Reason.CLOSED, "node " + settings.self() + " closes"));
+          .failedFuture(new UnavailableException(Reason.CLOSED, "node " + settings.self() + " is shutting down"));
     }
     return switch (kind) {
       case TERM -> CompletableFuture.completedFuture(self.get().encode());
@@ -87,7 +87,7 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
     }
   }
 
-  /** Whether it is an old copy, started again: its successor has the name, and is somewhere else. */
+  /** Whether it is a restarted old copy whose successor has taken its name at another address. */
   private boolean isReplaced(PeerName who) {
     return group.voters().current().stream().map(PeerName::parse)
         .anyMatch(voter -> voter.name().equals(who.name()) && voter.generation() > who.generation());
@@ -98,7 +98,7 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
       joining.admit();
       return new byte[0];
     } catch (IOException e) {
-      throw new UncheckedIOException("the admission could not be noted in " + settings.directory(), e);
+      throw new UncheckedIOException("cannot record the join approval in " + settings.directory(), e);
     }
   }
 
@@ -106,7 +106,7 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
     try {
       return MetaFiles.read(log).orElse(new byte[0]);
     } catch (IOException e) {
-      throw new UncheckedIOException("the voters of " + log + " cannot be read", e);
+      throw new UncheckedIOException("cannot read the voters from " + log, e);
     }
   }
 }

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The look that a node takes at itself every second: does Ratis still work, may this node go on leading, is a snapshot due, do the
- * others know where it is? Ends the process where Ratis has ended. Thread-safe.
+ * A node's periodic self-check, run every second: whether Ratis still works, this node may remain the leader, a
+ * snapshot is due, and the others know its address. Exits the process if Ratis has stopped. Thread-safe.
  */
 public final class SelfCheck {
 
@@ -42,17 +42,17 @@ public final class SelfCheck {
   private final SnapshotTaker snapshots;
   private final SnapshotInstall install;
   private final Joining joining;
-  private final MetaFileCopy metaNote;
+  private final MetaFileCopy metaFileCopy;
   private final BooleanSupplier closing;
   private final AtomicBoolean ending = new AtomicBoolean();
 
   /**
-   * Looks at nothing yet.
+   * Checks nothing yet.
    *
    * @param log Ratis' {@code current} directory
-   * @param peers asks all members about themselves
-   * @param transfer hands leadership over to the one of a name
-   * @param closing whether this node ends, which it need not be told of
+   * @param peers collects all members' self-reports
+   * @param transfer transfers leadership to the named node
+   * @param closing whether this node is shutting down, which needs no report
    */
   public SelfCheck(RaftSettings settings, Path log, RatisGroup group, ClockSkewTransfer clockSkewTransfer,
       Supplier<CompletableFuture<List<PeerReport>>> peers, Function<String, CompletableFuture<@Nullable Void>> transfer,
@@ -66,23 +66,23 @@ public final class SelfCheck {
     this.snapshots = snapshots;
     this.install = install;
     this.joining = joining;
-    this.metaNote = new MetaFileCopy(log);
+    this.metaFileCopy = new MetaFileCopy(log);
     this.closing = closing;
   }
 
-  /** Looks once; may block for seconds, while later calls proceed. */
+  /** Runs one check; may block for seconds, while later calls proceed. */
   public void look() {
     if (closing.getAsBoolean()) {
       return;
     }
     if (!group.alive()) {
-      end("Ratis has shut down in " + settings.directory(), "the Raft server is not alive");
+      end("Ratis has shut down in " + settings.directory(), "the Raft server is not running");
       return;
     }
     if (stuckFollower.look(group.roleInfo())) {
       settings.halt().end(
-          "Ratis in " + settings.directory() + " waits for an append that never ends, and elects no leader",
-          new IllegalStateException("no leader was heard of, and no election held, for " + StuckFollower.LOOKS + " s"));
+          "Ratis in " + settings.directory() + " is stuck in a log append and cannot start an election",
+          new IllegalStateException("no contact with a leader and no election for " + StuckFollower.LOOKS + " s"));
       return;
     }
     tellOthers();
@@ -91,7 +91,7 @@ public final class SelfCheck {
     }
     snapshots.watch();
     recallSnapshot();
-    noteMeta();
+    copyMetaFiles();
     // Last, because closing a dead connection blocks for seconds.
     silentFollowers.check(group.roleInfo()).forEach(group::reconnect);
   }
@@ -100,17 +100,17 @@ public final class SelfCheck {
     try {
       install.look(group);
     } catch (IOException | RuntimeException e) {
-      LOG.warn("a fetched snapshot was not taken over: {}", e.getMessage());
+      LOG.warn("cannot install a downloaded snapshot: {}", e.getMessage());
     }
   }
 
-  /** Takes note of term and vote as they are now. */
-  public void noteMeta() {
+  /** Saves a copy of the current term and vote. */
+  public void copyMetaFiles() {
     try {
-      metaNote.take();
+      metaFileCopy.take();
     } catch (IOException e) {
-      // Another second will do.
-      LOG.debug("term and vote in {} were not noted: {}", log, e.getMessage());
+      // The next check retries.
+      LOG.debug("cannot back up the term and vote in {}: {}", log, e.getMessage());
     }
   }
 
@@ -118,17 +118,17 @@ public final class SelfCheck {
     try {
       joining.look();
     } catch (IOException e) {
-      LOG.warn("this node could not tell where it is: {}", e.getMessage());
+      LOG.warn("cannot announce this node's address: {}", e.getMessage());
     }
   }
 
   /**
-   * Ends the process since Ratis has ended; that is how it tells a node that it was removed. Blocks for seconds, since others are asked
-   * why.
+   * Exits the process because Ratis has stopped, which is also how Ratis signals that a node was removed. Blocks for
+   * seconds while it asks the peers for the reason.
    *
-   * @param sentence what is told where no other node knows that this one was removed
+   * @param message the message to use if no peer reports that this node was removed
    */
-  public void end(String sentence, String cause) {
+  public void end(String message, String cause) {
     if (!ending.compareAndSet(false, true)) {
       return;
     }
@@ -137,9 +137,9 @@ public final class SelfCheck {
       try {
         Marker.removed(settings).set(removed.get());
       } catch (IOException e) {
-        LOG.warn("the end of this node's membership could not be noted in {}", settings.directory(), e);
+        LOG.warn("cannot record this node's removal from the cluster in {}", settings.directory(), e);
       }
     }
-    settings.halt().end(removed.orElse(sentence), new IllegalStateException(cause));
+    settings.halt().end(removed.orElse(message), new IllegalStateException(cause));
   }
 }

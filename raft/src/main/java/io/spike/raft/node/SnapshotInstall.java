@@ -13,30 +13,33 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer's snapshot on its way to take the replica's place. Thread-safe; Ratis asks for one at a time.
+ * Manages the installation of a peer's snapshot. Thread-safe; Ratis requests one at a time.
  *
- * <p>Until it is in place, Ratis 3.3.0 refuses every entry of the log, and it takes one over only when a leader asks once more. A
- * later leader need not, since it may have all the entries: so what is fetched for another leader is given up, and what was fetched
- * and is forgotten is recalled to Ratis.
+ * <p>Until the snapshot is installed, Ratis 3.3.0 rejects every log entry, and it installs one only when a leader sends
+ * another notification. A later leader may not send one, since it may have all the entries. A fetch for a previous
+ * leader is therefore cancelled, and Ratis is reminded of a fetched snapshot that it has not installed.
  */
 public final class SnapshotInstall {
 
   private final SnapshotFetcher fetcher;
   private final Replica replica;
   private final AppliedWaiters waiters;
-  /** Held by who fetches into the directory, or clears it. */
+  /** Held while fetching into or clearing the directory. */
   private final ReentrantLock files = new ReentrantLock();
   private volatile @Nullable Thread fetching;
   /** Index of a fetched snapshot that the replica has not reached yet. */
   private volatile long fetched = -1;
-  /** What the newest one was asked for with: the leader, if it is known, and the index to go beyond. */
+  /** The parameters of the latest request: the leader, if known, and the index to exceed. */
   private volatile @Nullable String asker;
   private volatile long beyond;
-  /** Under whom a fetched one waited at the last look, and in whose name it was last recalled; guarded by this. */
+  /**
+   * The leadership under which a fetched snapshot was waiting at the last check, and under which Ratis was last
+   * reminded; guarded by this.
+   */
   private RatisGroup.@Nullable Leadership waited;
   private RatisGroup.@Nullable Leadership recalled;
 
-  /** @param waiters are told that the replica does not move meanwhile */
+  /** @param waiters notified that the replica will not advance meanwhile */
   public SnapshotInstall(SnapshotFetcher fetcher, Replica replica, AppliedWaiters waiters) {
     this.fetcher = fetcher;
     this.replica = replica;
@@ -44,11 +47,11 @@ public final class SnapshotInstall {
   }
 
   /**
-   * Fetches one, on a thread of its own.
+   * Fetches a snapshot on a separate thread.
    *
-   * @param moreThan it must cover a greater Raft index
-   * @param leader who wants it
-   * @param peers in the order in which to ask, the leader first
+   * @param moreThan the snapshot must cover a greater Raft index
+   * @param leader the leader that requested it
+   * @param peers in the order in which to try them, the leader first
    */
   public CompletableFuture<RaftPosition> begin(long moreThan, @Nullable String leader, List<String> peers) {
     asker = leader;
@@ -74,12 +77,12 @@ public final class SnapshotInstall {
     return done;
   }
 
-  /** Whether the replica is about to be replaced, so that it does not move and must not be waited for. */
+  /** Whether the replica is about to be replaced, so it will not advance and must not be waited for. */
   public boolean underWay() {
     return fetching != null || replica.applied().index() < fetched;
   }
 
-  /** Deletes what was fetched in vain; false while a snapshot is on its way, and then nothing is deleted. */
+  /** Deletes abandoned downloads; returns false and deletes nothing while a snapshot is being installed. */
   public boolean dropRemains() throws IOException {
     if (underWay() || !files.tryLock()) {
       return false;
@@ -92,18 +95,21 @@ public final class SnapshotInstall {
     }
   }
 
-  /** Gives up what another one than {@code leader} wanted. Does not block. */
+  /** Cancels a fetch that a node other than {@code leader} requested. Does not block. */
   public void leads(String leader) {
     if (!leader.equals(asker)) {
       interrupt();
     }
   }
 
-  /** Recalls to Ratis what was fetched and waits since the last look, under the same leader; to be called every second. */
+  /**
+   * Reminds Ratis of a fetched snapshot that has been waiting under the same leader since the last check. Call every
+   * second.
+   */
   public synchronized void look(RatisGroup group) throws IOException {
     RatisGroup.Leadership now = group.leadership();
     boolean waits = fetching == null && replica.applied().index() < fetched;
-    // Once for each leadership: Ratis takes it for a sign that the leader lives.
+    // Only once per leadership, since Ratis treats it as a sign that the leader is alive.
     if (waits && now != null && now.equals(waited) && !now.equals(recalled)) {
       recalled = now;
       group.takeOver(now, beyond);
@@ -111,7 +117,7 @@ public final class SnapshotInstall {
     waited = waits ? now : null;
   }
 
-  /** Gives up; what was fetched so far is kept. */
+  /** Cancels the fetch; the partial download is kept. */
   public void interrupt() {
     Thread fetch = fetching;
     if (fetch != null) {

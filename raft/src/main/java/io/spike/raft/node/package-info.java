@@ -1,4 +1,4 @@
-/** What one node is to its peers, to Ratis and to itself; {@link io.spike.raft.RaftNode} wires it up. */
+/** A node's handlers for peer RPCs, Ratis events and its self-check; {@link io.spike.raft.RaftNode} wires them up. */
 @NullMarked
 package io.spike.raft.node;
 

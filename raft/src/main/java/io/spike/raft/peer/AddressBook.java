@@ -22,13 +22,13 @@ import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has gRPC look up where a node is each time it connects, so that a node may move while the connections to it, ours and Ratis',
- * live on. Ratis itself keeps the address that a node had when it joined, for ever. Thread-safe.
+ * A gRPC name resolver that looks up a node's address on every connect, so that our channels and Ratis' survive a
+ * node's move. Ratis itself permanently keeps the address that a node had when it joined. Thread-safe.
  */
 public final class AddressBook implements AutoCloseable {
 
   private static final String SCHEME = "spike-node";
-  /** gRPC takes resolvers for the whole process; tests have several nodes in one. */
+  /** gRPC registers resolvers per process, and tests run several nodes in one. */
   private static final Map<String, AddressBook> BOOKS = new ConcurrentHashMap<>();
   private static final AtomicLong NUMBERS = new AtomicLong();
 
@@ -39,18 +39,18 @@ public final class AddressBook implements AutoCloseable {
   private final String number = Long.toString(NUMBERS.incrementAndGet());
   private final Function<String, @Nullable String> addresses;
 
-  /** @param addresses of nodes by their names, {@code host:port}; null for one that is not known */
+  /** @param addresses returns a node's {@code host:port} by name; null if unknown */
   public AddressBook(Function<String, @Nullable String> addresses) {
     this.addresses = addresses;
     BOOKS.put(number, this);
   }
 
-  /** What gRPC connects to, to reach this node wherever it is: {@code otherwise} is for while it is not known. */
+  /** The gRPC target that resolves to this node's current address, or to {@code otherwise} while that is unknown. */
   public String target(String node, String otherwise) {
     return SCHEME + "://" + number + "/" + node + "/" + URLEncoder.encode(otherwise, StandardCharsets.UTF_8);
   }
 
-  /** What is connected stays so. */
+  /** Existing connections stay open. */
   @Override
   public void close() {
     BOOKS.remove(number);
@@ -68,7 +68,7 @@ public final class AddressBook implements AutoCloseable {
       return true;
     }
 
-    /** Below that of DNS, which stays the one for addresses without a scheme. */
+    /** Lower than DNS, which remains the default for addresses without a scheme. */
     @Override
     protected int priority() {
       return 1;
@@ -112,7 +112,7 @@ public final class AddressBook implements AutoCloseable {
       refresh();
     }
 
-    /** Called whenever a connection could not be made, or ended. */
+    /** Called whenever a connection fails or closes. */
     @Override
     public void refresh() {
       Thread.ofVirtual().name("raft-resolve").start(this::resolve);
@@ -132,7 +132,7 @@ public final class AddressBook implements AutoCloseable {
             .map(ip -> new EquivalentAddressGroup(new InetSocketAddress(ip, port))).toList();
         told.onResult(ResolutionResult.newBuilder().setAddressesOrError(StatusOr.fromValue(found)).build());
       } catch (UnknownHostException e) {
-        told.onError(Status.UNAVAILABLE.withDescription("host " + host + " of node " + node + " is not known")
+        told.onError(Status.UNAVAILABLE.withDescription("cannot resolve host " + host + " of node " + node)
             .withCause(e));
       }
     }

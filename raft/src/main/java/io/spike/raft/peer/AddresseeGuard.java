@@ -16,9 +16,9 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses what Ratis' nodes send to another generation of this one. Ratis asks for no more than the address: until the change
- * of the voters is done, a leader goes on sending to the predecessor, and would count what this node says as its word. For the same
- * reason a node that began alone takes nothing of others. Thread-safe.
+ * Rejects Ratis messages addressed to another generation of this node. Ratis checks only the address: until the
+ * membership change completes, a leader keeps sending to the predecessor and would count this node's responses as the
+ * predecessor's. For the same reason, a node that started alone rejects all messages. Thread-safe.
  */
 final class AddresseeGuard implements ServerInterceptor {
 
@@ -26,7 +26,7 @@ final class AddresseeGuard implements ServerInterceptor {
   private final ByteString id;
   private final BooleanSupplier alone;
 
-  /** @param alone whether this node began alone, and nobody has joined it */
+  /** @param alone whether this node started alone and no node has joined it */
   AddresseeGuard(PeerName self, BooleanSupplier alone) {
     this.self = self;
     this.alone = alone;
@@ -47,7 +47,7 @@ final class AddresseeGuard implements ServerInterceptor {
         } else if (!refused) {
           refused = true;
           call.close(Status.FAILED_PRECONDITION.withDescription(request.getReplyId().equals(id)
-              ? "this node " + self + " began alone"
+              ? "node " + self + " started as a separate single-node cluster"
               : "this is node " + self + ", not " + request.getReplyId().toStringUtf8()), new Metadata());
           super.onCancel();
         }

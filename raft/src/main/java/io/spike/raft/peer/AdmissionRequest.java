@@ -6,15 +6,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a node asks of its leader that must not, or does not yet, take part: i32 generation, u8 length of the name, name,
- * reason, both UTF-8.
+ * A request to the leader from a node that must not, or does not yet, participate. Wire format: i32 generation, u8
+ * length of the name, name, reason, both UTF-8.
  *
- * @param who the asker; to be replaced, or to be taken in
- * @param reason why, one sentence that names the file
+ * @param who the node to be replaced or admitted
+ * @param reason one sentence that names the file
  */
 public record AdmissionRequest(PeerName who, String reason) {
 
-  /** What {@link #decode} reads. */
   public byte[] encode() {
     byte[] name = who.name().getBytes(StandardCharsets.UTF_8);
     byte[] why = reason.getBytes(StandardCharsets.UTF_8);
@@ -34,7 +33,7 @@ public record AdmissionRequest(PeerName who, String reason) {
       return new AdmissionRequest(new PeerName(new String(name, StandardCharsets.UTF_8), generation),
           new String(reason, StandardCharsets.UTF_8));
     } catch (RuntimeException _) {
-      throw new UnavailableException(Reason.NOT_LEADER, "the request for admission cannot be read");
+      throw new UnavailableException(Reason.NOT_LEADER, "malformed admission request");
     }
   }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Questions and tasks that the layer above has for its like on other nodes; their content is opaque here. Thread-safe. */
+/** Carries the application layer's requests and tasks between nodes; their content is opaque here. Thread-safe. */
 public final class ApplicationRpc {
 
   private static final Logger LOG = LoggerFactory.getLogger(ApplicationRpc.class);
@@ -25,9 +25,9 @@ public final class ApplicationRpc {
   private volatile @Nullable UnaryOperator<byte[]> work;
 
   /**
-   * @param self name of this node
-   * @param clients to the other members, by name
-   * @param executor does the tasks, and completes the futures
+   * @param self this node's name
+   * @param clients clients of the other members, by name
+   * @param executor runs the tasks and completes the futures
    */
   public ApplicationRpc(String self, Map<String, PeerClient> clients, Executor executor) {
     this.self = self;
@@ -50,7 +50,7 @@ public final class ApplicationRpc {
     List<CompletableFuture<Optional<byte[]>>> asked = clients.values().stream()
         .map(client -> client.ask(PeerRpc.Kind.ABOVE, question, timeout).handle((answer, error) -> {
           if (error != null) {
-            LOG.debug("node {} was asked in vain: {}", client.peer(), error.getMessage());
+            LOG.debug("RPC to node {} failed: {}", client.peer(), error.getMessage());
           }
           return Optional.ofNullable(answer);
         })).toList();
@@ -62,12 +62,12 @@ public final class ApplicationRpc {
   public CompletableFuture<byte[]> ask(String peer, byte[] task, Duration timeout) {
     PeerClient client = clients.get(peer);
     if (client == null) {
-      throw new IllegalArgumentException("'" + peer + "' is no other member of the group");
+      throw new IllegalArgumentException("node '" + peer + "' is not one of the other members");
     }
     return client.ask(PeerRpc.Kind.TASK, task, timeout).thenApplyAsync(result -> result, executor);
   }
 
-  /** Answers {@link PeerRpc.Kind#ABOVE}. */
+  /** Handles {@link PeerRpc.Kind#ABOVE}. */
   public CompletableFuture<byte[]> answer(byte[] question) {
     UnaryOperator<byte[]> answering = answers;
     if (answering == null) {
@@ -80,7 +80,7 @@ public final class ApplicationRpc {
     }
   }
 
-  /** Answers {@link PeerRpc.Kind#TASK}. */
+  /** Handles {@link PeerRpc.Kind#TASK}. */
   public CompletableFuture<byte[]> perform(byte[] task) {
     UnaryOperator<byte[]> working = work;
     return working == null ? tooEarly() : CompletableFuture.supplyAsync(() -> working.apply(task), executor);
@@ -88,6 +88,6 @@ public final class ApplicationRpc {
 
   private CompletableFuture<byte[]> tooEarly() {
     return CompletableFuture
-        .failedFuture(new UnavailableException(Reason.LAGGING, "node " + self + " has just started"));
+        .failedFuture(new UnavailableException(Reason.LAGGING, "node " + self + " is still starting"));
   }
 }

@@ -13,7 +13,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
-/** Our own services on Ratis' gRPC port: names, raw byte messages, and who is meant by a call. Stateless. */
+/** Definitions for our own services on Ratis' gRPC port: names, raw byte messages and addressing headers. Stateless. */
 public final class Grpc {
 
   /** Largest message of ours in either direction. */
@@ -23,9 +23,9 @@ public final class Grpc {
   /** The service that serves snapshots. */
   public static final String SNAPSHOTS = "spike.raft.v1.Snapshots";
   static final MethodDescriptor<byte[], byte[]> STREAM = method(MethodType.BIDI_STREAMING, PEERS, "Stream");
-  /** Which snapshot is the newest. */
+  /** Returns the newest snapshot's manifest. */
   public static final MethodDescriptor<byte[], byte[]> NEWEST = method(MethodType.UNARY, SNAPSHOTS, "Newest");
-  /** A piece of a file of a snapshot. */
+  /** Returns a chunk of a snapshot file. */
   public static final MethodDescriptor<byte[], byte[]> READ = method(MethodType.UNARY, SNAPSHOTS, "Read");
 
   private static final Metadata.Key<String> GROUP = Metadata.Key.of("spike-group", Metadata.ASCII_STRING_MARSHALLER);
@@ -42,7 +42,7 @@ public final class Grpc {
   }
 
   /**
-   * Refuses calls meant for another node: with a wrong address, one node could otherwise be counted twice in a majority.
+   * Rejects calls meant for another node: with a wrong address, one node could otherwise count twice toward a quorum.
    */
   public static ServerInterceptor onlyFor(UUID group, String node) {
     return new ServerInterceptor() {
@@ -77,7 +77,7 @@ public final class Grpc {
       try (stream) {
         return stream.readAllBytes();
       } catch (IOException e) {
-        throw new UncheckedIOException("a message of a peer could not be read", e);
+        throw new UncheckedIOException("cannot read a message from a peer", e);
       }
     }
   }

@@ -17,10 +17,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 
-/** Questions of a node that does not take part, to all others. One thread at a time. */
+/** Broadcasts requests to all peers from a node that is not participating in the group. One thread at a time. */
 public final class PeerBroadcast implements AutoCloseable {
 
-  /** What a peer answered; the sentence of its refusal where {@code content} is empty, and it was refused. */
+  /** A peer's response. If it was not granted, {@code content} is empty and {@code refusal} holds the message. */
   public record Answer(String peer, boolean granted, byte[] content, String refusal) {}
 
   private static final Duration LIMIT = Duration.ofSeconds(3);
@@ -32,9 +32,9 @@ public final class PeerBroadcast implements AutoCloseable {
   private final Function<String, PeerChannel> connect;
 
   /**
-   * Connects when asked first.
+   * Connects on first use.
    *
-   * @param members whom to ask, and where they are; this node itself is left out
+   * @param members the peers and their addresses; this node is skipped
    */
   public PeerBroadcast(RaftSettings settings, List<Member> members, SvidSource identity, Predicate<SpiffeId> peers) {
     this.members = List.copyOf(members);
@@ -56,7 +56,7 @@ public final class PeerBroadcast implements AutoCloseable {
     return clients.stream().map(PeerClient::peer).toList();
   }
 
-  /** Whether something takes connections where this peer is said to be. */
+  /** Whether anything accepts connections at this peer's address. */
   public boolean listens(String peer) {
     Member member = members.stream().filter(one -> one.id().equals(peer)).findFirst().orElseThrow();
     try (Socket socket = new Socket()) {
@@ -67,21 +67,21 @@ public final class PeerBroadcast implements AutoCloseable {
     }
   }
 
-  /** Opens a channel of its own, for bulk data. */
+  /** Opens a separate channel for bulk data. */
   public PeerChannel connect(String peer) {
     return connect.apply(peer);
   }
 
-  /** Asks each of the others; blocks for seconds at most. */
+  /** Sends the request to every peer; blocks for a few seconds at most. */
   public List<Answer> ask(PeerRpc.Kind kind, byte[] content) {
     return clients.stream().map(client -> client.ask(kind, content, LIMIT)
         .handle((answer, error) -> error == null
             ? new Answer(client.peer(), true, answer, "")
-            : new Answer(client.peer(), false, new byte[0], sentence(error))))
+            : new Answer(client.peer(), false, new byte[0], message(error))))
         .toList().stream().map(CompletableFuture::join).toList();
   }
 
-  private static String sentence(Throwable error) {
+  private static String message(Throwable error) {
     Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
     return String.valueOf(cause.getMessage());
   }

@@ -12,7 +12,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
-/** A gRPC channel to one peer that finds back quickly. Thread-safe. */
+/** A gRPC channel to one peer that reconnects quickly. Thread-safe. */
 public final class PeerChannel implements AutoCloseable {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -36,7 +36,9 @@ public final class PeerChannel implements AutoCloseable {
     addressed = ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
-  /** For a new call. gRPC backs off up to two minutes by itself; we let it try every 100 ms while there is need. */
+  /**
+   * The channel for a new call. gRPC backs off for up to two minutes; this retries every 100 ms while there are calls.
+   */
   public Channel forCall() {
     long last = lastRetry.get();
     long now = System.nanoTime();
@@ -51,7 +53,7 @@ public final class PeerChannel implements AutoCloseable {
     channel.shutdownNow();
   }
 
-  /** Waits until nothing of it runs any more. */
+  /** Waits until the channel has terminated. */
   void awaitClosed() throws InterruptedException {
     channel.awaitTermination(2, TimeUnit.SECONDS);
   }

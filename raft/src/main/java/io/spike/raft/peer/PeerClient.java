@@ -23,17 +23,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks one peer questions over one long-lived stream. Thread-safe. Futures complete on gRPC's threads: continue
- * elsewhere.
+ * Sends RPCs to one peer over a long-lived stream. Thread-safe. Futures complete on gRPC's threads, so continue on
+ * another executor.
  *
- * <p>The stream is renewed at a third of the age at which the peer renews connections, so that an old connection ends without
- * a question on it.
+ * <p>The stream is renewed at a third of the peer's maximum connection age, so that an old connection has no request in
+ * flight when it closes.
  */
 public final class PeerClient implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
-  /** A silent peer is skipped in rounds; nothing may pile up behind it. */
-  private static final int MAX_TERM_QUESTIONS = 8;
+  /** Rounds skip an unresponsive peer, so that requests do not pile up for it. */
+  private static final int MAX_TERM_REQUESTS = 8;
   private static final int MAX_RPCS = 8192;
 
   private record Pending(PeerRpc.Kind kind, CompletableFuture<byte[]> answer, Stream stream,
@@ -45,7 +45,7 @@ public final class PeerClient implements AutoCloseable {
   private final ScheduledExecutorService timer;
   private final AtomicLong ids = new AtomicLong();
   private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
-  private final AtomicInteger termQuestions = new AtomicInteger();
+  private final AtomicInteger termRequests = new AtomicInteger();
   private final AtomicInteger givenUp = new AtomicInteger();
   private final ReentrantLock lock = new ReentrantLock();
   /** Guarded by lock, as is every send. */
@@ -53,7 +53,7 @@ public final class PeerClient implements AutoCloseable {
   private @Nullable Stream next;
   private boolean closed;
 
-  /** Connects when asked first, and anew once a connection has this age. */
+  /** Connects on first use, and reconnects when a connection reaches its maximum age. */
   public PeerClient(String peer, PeerChannel channel, Duration connectionMaxAge, ScheduledExecutorService timer) {
     this.peer = peer;
     this.channel = channel;
@@ -61,40 +61,40 @@ public final class PeerClient implements AutoCloseable {
     this.timer = timer;
   }
 
-  /** Its name. */
+  /** The peer's name. */
   public String peer() {
     return peer;
   }
 
   /**
-   * Asks. The content of the answer; fails with {@link UnavailableException}, its outcome unknown when the question may
-   * have arrived.
+   * Sends a request and returns the response content. Fails with {@link UnavailableException}, with an unknown outcome
+   * if the request may have arrived.
    */
   public CompletableFuture<byte[]> ask(PeerRpc.Kind kind, byte[] content, Duration timeout) {
     boolean counted = kind == PeerRpc.Kind.TERM;
-    if (counted && termQuestions.incrementAndGet() > MAX_TERM_QUESTIONS) {
-      termQuestions.decrementAndGet();
-      return CompletableFuture.failedFuture(certain(Reason.OVERLOADED, "does not answer questions asked before"));
+    if (counted && termRequests.incrementAndGet() > MAX_TERM_REQUESTS) {
+      termRequests.decrementAndGet();
+      return CompletableFuture.failedFuture(certain(Reason.OVERLOADED, "has not responded to earlier requests"));
     }
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     if (counted) {
-      answer.whenComplete((_, _) -> termQuestions.decrementAndGet());
+      answer.whenComplete((_, _) -> termRequests.decrementAndGet());
     }
     if (pending.size() >= MAX_RPCS) {
-      answer.completeExceptionally(certain(Reason.OVERLOADED, "has too many questions to answer"));
+      answer.completeExceptionally(certain(Reason.OVERLOADED, "has too many pending requests"));
       return answer;
     }
     long id = ids.incrementAndGet();
     lock.lock();
     try {
       if (closed) {
-        answer.completeExceptionally(certain(Reason.CLOSED, "is not asked any more, this node closes"));
+        answer.completeExceptionally(certain(Reason.CLOSED, "was not contacted because this node is shutting down"));
         return answer;
       }
       Stream stream = stream();
       if (stream.ended) {
-        // Refused within the call that opened it, so its end found nothing to fail.
-        answer.completeExceptionally(certain(Reason.NO_LEADER, "cannot be reached"));
+        // The stream failed while it was being opened, before there was a pending request to fail.
+        answer.completeExceptionally(certain(Reason.NO_LEADER, "is unreachable"));
         return answer;
       }
       ScheduledFuture<?> late = timer.schedule(() -> timedOut(id), timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -112,7 +112,7 @@ public final class PeerClient implements AutoCloseable {
       stream = open();
       current = stream;
     } else if (System.nanoTime() - stream.opened > renewNanos && (next == null || next.ended)) {
-      // Questions stay on the old one until this one is connected: a handshake may take a while.
+      // Requests use the old stream until this one is connected, since a handshake may take a while.
       next = open();
     }
     return stream;
@@ -143,18 +143,18 @@ public final class PeerClient implements AutoCloseable {
     Pending late;
     lock.lock();
     try {
-      // Under the lock, since a short limit may end before the question is entered.
+      // Under the lock, since a short timeout may fire before the request is registered.
       late = pending.remove(id);
     } finally {
       lock.unlock();
     }
     if (late != null) {
-      late.answer.completeExceptionally(late.stream.lost("did not answer in time"));
+      late.answer.completeExceptionally(late.stream.lost("did not respond before the timeout"));
       late.stream.retireIfUnused();
     }
   }
 
-  /** Waits no longer for what became of proposals: the peer leads no more, and their fate is unknown. Does not block. */
+  /** Fails pending proposals with an unknown outcome, because the peer is no longer the leader. Does not block. */
   public void giveUpProposals() {
     List<Pending> given = new ArrayList<>();
     lock.lock();
@@ -168,12 +168,12 @@ public final class PeerClient implements AutoCloseable {
       if (question.timeout != null) {
         question.timeout.cancel(false);
       }
-      question.answer.completeExceptionally(question.stream.lost("does not lead any more"));
+      question.answer.completeExceptionally(question.stream.lost("is no longer the leader"));
       question.stream.retireIfUnused();
     }
   }
 
-  /** For tests: how many proposals were not waited for. */
+  /** For tests: how many proposals were abandoned. */
   public int givenUp() {
     return givenUp.get();
   }
@@ -182,7 +182,7 @@ public final class PeerClient implements AutoCloseable {
     return new UnavailableException(reason, "node " + peer + " " + what);
   }
 
-  /** Ends the stream; everything unanswered fails. */
+  /** Closes the stream and fails all pending requests. */
   @Override
   public void close() {
     Stream stream;
@@ -195,7 +195,7 @@ public final class PeerClient implements AutoCloseable {
     }
     channel.close();
     if (stream != null) {
-      stream.end("is not asked any more, this node closes");
+      stream.end("was not contacted because this node is shutting down");
     }
   }
 
@@ -208,7 +208,7 @@ public final class PeerClient implements AutoCloseable {
     private final long opened = System.nanoTime();
     private @Nullable ClientCallStreamObserver<byte[]> out;
     private volatile boolean ended;
-    /** Whether a connection was ever there: before, nothing can have arrived. */
+    /** Whether it was ever connected; until then, no request can have arrived. */
     private volatile boolean connected;
     /** Guarded by lock. */
     private boolean retired;
@@ -265,7 +265,7 @@ public final class PeerClient implements AutoCloseable {
 
     @Override
     public void onError(Throwable error) {
-      LOG.debug("stream to node {} broke: {}", peer, error.getMessage());
+      LOG.debug("stream to node {} failed: {}", peer, error.getMessage());
       end("closed the connection");
     }
 
@@ -277,7 +277,7 @@ public final class PeerClient implements AutoCloseable {
     UnavailableException lost(String what) {
       return connected
           ? new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "node " + peer + " " + what)
-          : certain(Reason.NO_LEADER, "cannot be reached");
+          : certain(Reason.NO_LEADER, "is unreachable");
     }
 
     void end(String what) {

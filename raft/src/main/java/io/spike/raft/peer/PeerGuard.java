@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks who the caller is at every call and every message on the Raft port, Ratis' own included: a stream may outlive the
- * certificate, and the trust, that its connection began with. Thread-safe.
+ * Authenticates the caller on every call and every message on the Raft port, including Ratis' own, since a stream may
+ * outlive the certificate and the trust that its connection began with. Thread-safe.
  */
 final class PeerGuard implements ServerInterceptor {
 
@@ -37,7 +37,7 @@ final class PeerGuard implements ServerInterceptor {
   public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
       ServerCallHandler<Q, A> next) {
     SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-    if (!believed(session)) {
+    if (!verified(session)) {
       refuse(call);
       return new ServerCall.Listener<>() {};
     }
@@ -46,7 +46,7 @@ final class PeerGuard implements ServerInterceptor {
 
       @Override
       public void onMessage(Q message) {
-        if (!refused && believed(session)) {
+        if (!refused && verified(session)) {
           super.onMessage(message);
         } else if (!refused) {
           refused = true;
@@ -64,11 +64,11 @@ final class PeerGuard implements ServerInterceptor {
     };
   }
 
-  private boolean believed(@Nullable SSLSession session) {
+  private boolean verified(@Nullable SSLSession session) {
     try {
       return session != null && peers.test(verifier.verify(session));
     } catch (PeerRefusedException e) {
-      LOG.info("a node is not believed any more: {}", e.getMessage());
+      LOG.info("a peer's certificate is no longer trusted: {}", e.getMessage());
       return false;
     }
   }

@@ -4,9 +4,10 @@ import io.spike.raft.model.Member;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * Who a voter is to Raft: a node's name and how often that node was replaced. Users see the name alone; to Raft each
- * generation is somebody else, with a vote and a log of its own, so that nothing an earlier one promised binds, or is
- * counted for, a later one. Written {@code nexus-3}, then {@code nexus-3.1}, {@code nexus-3.2} and so on; names have no dot.
+ * A voter's Raft identity: the node's name and how often it was replaced. Users see only the name. To Raft, each
+ * generation is a different peer with its own vote and log, so an earlier generation's votes and acknowledgements never
+ * bind or count for a later one. Written {@code nexus-3}, then {@code nexus-3.1}, {@code nexus-3.2} and so on; names
+ * contain no dot.
  *
  * @param name as in {@link Member}
  * @param generation 0 for a node that was never replaced
@@ -26,12 +27,12 @@ public record PeerName(String name, int generation) {
     return dot < 0 ? new PeerName(id, 0) : new PeerName(id.substring(0, dot), Integer.parseInt(id.substring(dot + 1)));
   }
 
-  /** The name in an id of Ratis. */
+  /** Parses a Ratis peer ID. */
   public static PeerName of(RaftPeerId id) {
     return parse(id.toString());
   }
 
-  /** The id that Ratis knows it by. */
+  /** The Ratis peer ID. */
   public RaftPeerId id() {
     return RaftPeerId.valueOf(toString());
   }

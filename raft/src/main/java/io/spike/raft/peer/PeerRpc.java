@@ -8,46 +8,67 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one node asks another on the node-to-node stream, and how. A question is u64 id, u8 kind, content; an answer is
- * u64 id, u8 status, content. A node answers a kind it does not know with {@link Status#UNSUPPORTED}, so kinds can be
- * added while versions are mixed.
+ * The wire format of the node-to-node RPC stream. A request is u64 id, u8 kind, content; a response is u64 id, u8
+ * status, content. A node responds to an unknown kind with {@link Status#UNSUPPORTED}, so kinds can be added while
+ * versions are mixed.
  */
 public final class PeerRpc {
 
-  /** Kinds; the numbers are wire format. */
+  /** Request kinds; the numbers are part of the wire format. */
   public enum Kind {
-    /** "Which term are you in?", answered with a {@link SelfReport}. */
+    /** Requests the peer's term. Response: a {@link SelfReport}. */
     TERM(1),
-    /** "Have this proposal decided": content is the proposal, the answer its outcome. */
+    /** Forwards a proposal to the leader. Response: its outcome. */
     PROPOSE(2),
     /**
-     * "Up to which index must I have applied before I read?", answered with u64. The content is the asker's term, u64, and its name
-     * as a voter, UTF-8; older nodes send none.
+     * Requests the read index. Content: the requester's term (u64) and voter name (UTF-8); older nodes send none.
+     * Response: u64.
      */
     READABLE(3),
-    /** "I do not see what is committed: append something." The answer is empty. */
+    /** Asks the leader to append an entry, so that the requester learns the commit index. The response is empty. */
     NUDGE(4),
-    /** "I must not take part as I am: may I be replaced?" A {@link AdmissionRequest}, answered with i32, the generation to come back as. */
+    /**
+     * Asks for consent to be replaced. Content: an {@link AdmissionRequest}. Response: the generation to return as
+     * (i32).
+     */
     GIVE_UP(5),
-    /** "I hold nothing: put me in the place of my predecessor." A {@link AdmissionRequest}; the answer, once that is begun, is empty. */
+    /**
+     * Asks that an empty node replace its predecessor. Content: an {@link AdmissionRequest}. The response is empty and
+     * is sent once the change has started.
+     */
     JOIN(6),
-    /** "Who has a vote?", answered as {@code raft-meta.conf} holds it; empty before the first election. */
+    /** Requests the voters. Response: the content of {@code raft-meta.conf}; empty before the first election. */
     VOTERS(7),
-    /** "Answer in two seconds": both empty. Who asks learns at once when this process ends, since its connections do. */
+    /**
+     * A long poll that returns after two seconds; request and response are empty. It fails as soon as the peer's
+     * process dies, since its connections close.
+     */
     HOLD(8),
-    /** "Do you find the leader gone, too?" A {@link io.spike.raft.membership.DeadLeader.Suspicion}, answered with a {@link DeadLeader.Finding}. */
+    /**
+     * Asks whether the peer also finds the leader dead. Content: a {@link
+     * io.spike.raft.membership.DeadLeader.Suspicion}. Response: a {@link DeadLeader.Finding}.
+     */
     GONE(9),
-    /** "My directory is empty: who am I?" A {@link AdmissionRequest}, answered with i32, the generation to begin as. */
+    /**
+     * Requests an identity for a node with an empty directory. Content: an {@link AdmissionRequest}. Response: the
+     * generation to start as (i32).
+     */
     BEGIN(10),
-    /** "Here I am." A {@link io.spike.raft.membership.Newcomers.Announcement}, answered as {@link #VOTERS}. */
+    /**
+     * Announces a node's address. Content: a {@link io.spike.raft.membership.Newcomers.Announcement}. Response: as for
+     * {@link #VOTERS}.
+     */
     ANNOUNCE(11),
-    /** "An operator lets you join": both empty. */
+    /** Tells a node that an operator has admitted it; request and response are empty. */
     ADMIT(12),
-    /** "An operator wants this." A {@link io.spike.raft.model.MembershipRequest}, answered with why not, UTF-8, empty for done. */
+    /**
+     * An operator's {@link io.spike.raft.model.MembershipRequest}. The response is the reason for rejecting it in
+     * UTF-8, or empty on success.
+     */
     ORDER(13),
-    /** A question of the layer above, opaque here, as is its answer. */
+    /** An application request; request and response are opaque here. */
     ABOVE(32),
-    /** A task of the layer above for this one node, opaque here, as is its result; it may take seconds. */
+    /** An application task for one node, which may take seconds; request and result are opaque here. */
     TASK(33);
 
     private final int wire;
@@ -61,15 +82,15 @@ public final class PeerRpc {
     }
   }
 
-  /** How a question ended; the numbers are wire format. */
+  /** Response statuses; the numbers are part of the wire format. */
   public enum Status {
-    /** The content is the answer. */
+    /** The content is the result. */
     OK(0),
-    /** Certainly nothing was done; content is u8 reason and a sentence. */
+    /** Definitely not executed; the content is a u8 reason and a message. */
     REFUSED(1),
-    /** Nobody knows; content as for refused. */
+    /** The outcome is unknown; the content is as for a refusal. */
     UNKNOWN(2),
-    /** The kind of question is not known here. */
+    /** The peer does not support this request kind. */
     UNSUPPORTED(3);
 
     private final int wire;
@@ -79,27 +100,27 @@ public final class PeerRpc {
     }
   }
 
-  /** The sentence of a refusal by a node of an older version. */
+  /** The refusal message for a request that an older node does not support. */
   public static final String UNKNOWN_KIND = "the other node does not know this kind of question";
 
   private static final int HEADER = Long.BYTES + 1;
 
   private PeerRpc() {}
 
-  /** The frame of a question. */
+  /** Encodes a request frame. */
   public static byte[] encode(long id, Kind kind, byte[] content) {
     return ByteBuffer.allocate(HEADER + content.length).putLong(id).put((byte) kind.wire).put(content).array();
   }
 
-  /** The frame of an answer. */
+  /** Encodes a response frame. */
   public static byte[] answer(long id, Status status, byte[] content) {
     return ByteBuffer.allocate(HEADER + content.length).putLong(id).put((byte) status.wire).put(content).array();
   }
 
-  /** The frame of an answer that says why there is none. */
+  /** Encodes an error response frame. */
   public static byte[] refusal(long id, UnavailableException why) {
-    byte[] sentence = String.valueOf(why.getMessage()).getBytes(StandardCharsets.UTF_8);
-    byte[] content = ByteBuffer.allocate(1 + sentence.length).put((byte) why.reason().ordinal()).put(sentence).array();
+    byte[] message = String.valueOf(why.getMessage()).getBytes(StandardCharsets.UTF_8);
+    byte[] content = ByteBuffer.allocate(1 + message.length).put((byte) why.reason().ordinal()).put(message).array();
     return answer(id, why.outcomeUnknown() ? Status.UNKNOWN : Status.REFUSED, content);
   }
 
@@ -108,22 +129,22 @@ public final class PeerRpc {
     return frame.length >= HEADER;
   }
 
-  /** Which question a frame is, or answers. */
+  /** The request ID of a request or response frame. */
   public static long id(byte[] frame) {
     return ByteBuffer.wrap(frame).getLong();
   }
 
-  /** What is asked; null for a question that this version does not know. */
+  /** The request's kind; null if this version does not support it. */
   public static @Nullable Kind kind(byte[] question) {
     return Kind.of(question[HEADER - 1]);
   }
 
-  /** What a frame holds besides. */
+  /** The frame's content. */
   public static byte[] content(byte[] frame) {
     return Arrays.copyOfRange(frame, HEADER, frame.length);
   }
 
-  /** The content of an answer; throws what the other side reported. */
+  /** The content of a response; throws the error that the peer reported. */
   public static byte[] result(byte[] answer) throws UnavailableException {
     byte[] content = content(answer);
     int status = answer[HEADER - 1];

@@ -11,7 +11,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers what {@link PeerClient} of other nodes asks. Thread-safe. */
+/** The server side of {@link PeerClient}. Thread-safe. */
 public final class PeerService {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
@@ -23,14 +23,14 @@ public final class PeerService {
     this.answers = answers;
   }
 
-  /** The service, to be offered on the port of Raft. */
+  /** The service to register on the Raft port. */
   public ServerServiceDefinition definition() {
     return ServerServiceDefinition.builder(Grpc.PEERS)
         .addMethod(Grpc.STREAM, ServerCalls.asyncBidiStreamingCall(Conversation::new)).build();
   }
 
   private final class Conversation implements StreamObserver<byte[]> {
-    /** Not thread-safe, so every use holds the lock; answers come from many threads. */
+    /** Not thread-safe, so every use holds the lock; responses come from many threads. */
     private final StreamObserver<byte[]> out;
     private final Object lock = new Object();
     private boolean ended;
@@ -59,7 +59,7 @@ public final class PeerService {
       try {
         return answers.apply(kind, PeerRpc.content(question));
       } catch (RuntimeException e) {
-        // Out of here it would end the stream, and with it every other question on it.
+        // If this propagated, it would close the stream and fail every other request on it.
         return CompletableFuture.failedFuture(e);
       }
     }
@@ -69,8 +69,8 @@ public final class PeerService {
       if (cause instanceof UnavailableException expected) {
         return expected;
       }
-      LOG.warn("a question of a peer could not be answered", cause);
-      return new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "the question could not be answered");
+      LOG.warn("cannot handle a peer request", cause);
+      return new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "the peer request failed");
     }
 
     private void reply(byte[] answer) {
@@ -79,8 +79,8 @@ public final class PeerService {
           try {
             out.onNext(answer);
           } catch (RuntimeException e) {
-            // The stream was cancelled; the peer knows that it has no answer.
-            LOG.debug("an answer had nowhere to go", e);
+            // The stream was cancelled; the peer knows that it has no response.
+            LOG.debug("cannot send a response: the stream is closed", e);
             ended = true;
           }
         }

@@ -4,21 +4,21 @@ import io.spike.raft.model.Role;
 import java.nio.ByteBuffer;
 
 /**
- * What a node says about itself in answer to a term question: i32 generation, u64 term, u8 role, u64
- * applied, u64 clock, then its facts.
+ * A node's response to a term request. Wire format: i32 generation, u64 term, u8 role, u64 applied, u64 clock, then its
+ * facts.
  *
- * @param generation how often the node was replaced: a promise of an earlier one is none of a later one
- * @param term its Raft term at the moment of the answer
+ * @param generation how often the node was replaced; an earlier generation's acknowledgements do not count for a later
+ *     one
+ * @param term its Raft term when it responded
  * @param role its role
- * @param applied Raft index its replica stands at
+ * @param applied the Raft index that its replica has applied
  * @param clock its clock, nanoseconds since 1970-01-01T00:00:00Z
- * @param facts opaque here
+ * @param facts the application layer's node status, opaque here
  */
 public record SelfReport(int generation, long term, Role role, long applied, long clock, byte[] facts) {
 
   private static final int FIXED = Integer.BYTES + 3 * Long.BYTES + 1;
 
-  /** What {@link #decode} reads. */
   public byte[] encode() {
     return ByteBuffer.allocate(FIXED + facts.length).putInt(generation).putLong(term).put((byte) role.ordinal())
         .putLong(applied)
@@ -28,7 +28,7 @@ public record SelfReport(int generation, long term, Role role, long applied, lon
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for anything else. */
   public static SelfReport decode(byte[] content) {
     if (content.length < FIXED) {
-      throw new IllegalArgumentException("a report of " + content.length + " bytes is too short");
+      throw new IllegalArgumentException("truncated node status report: " + content.length + " bytes");
     }
     ByteBuffer in = ByteBuffer.wrap(content);
     int generation = in.getInt();
@@ -36,7 +36,7 @@ public record SelfReport(int generation, long term, Role role, long applied, lon
     int role = in.get();
     Role[] roles = Role.values();
     if (role < 0 || role >= roles.length) {
-      throw new IllegalArgumentException("role " + role + " is not known");
+      throw new IllegalArgumentException("unknown role " + role);
     }
     long applied = in.getLong();
     long clock = in.getLong();

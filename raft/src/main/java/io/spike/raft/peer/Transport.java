@@ -24,10 +24,10 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
 /**
- * Mutual TLS with SVIDs for everything on the Raft port, and our own services beside Ratis'. Stateless.
+ * Sets up mutual TLS with SVIDs for all traffic on the Raft port, and our own services next to Ratis'. Stateless.
  *
- * <p>Ratis would take OpenSSL for servers and check host names; JSSE with extended managers does neither, and the
- * managers are asked at every full handshake, which is what makes rotation work.
+ * <p>By default, Ratis would use OpenSSL for servers and check host names. JSSE with extended managers does neither,
+ * and consults the managers at every full handshake, which makes rotation work.
  */
 public final class Transport {
 
@@ -41,7 +41,7 @@ public final class Transport {
         .setProtocols("TLSv1.3").build();
   }
 
-  /** For our own connections to peers. */
+  /** The TLS context for our own connections to peers. */
   public static SslContext client(SvidSource identity, Predicate<SpiffeId> peers) {
     SslContext context = GrpcUtil.buildSslContextForClient(tls(identity, peers));
     limitSessions(context, identity.current());
@@ -49,9 +49,9 @@ public final class Transport {
   }
 
   /**
-   * Everything Ratis needs to know that is not a plain setting.
+   * The Ratis parameters that are not plain settings.
    *
-   * @param alone whether this node began alone, and nobody has joined it
+   * @param alone whether this node started alone and no node has joined it
    */
   public static Parameters parameters(RaftSettings settings, PeerName self, SvidSource identity,
       Predicate<SpiffeId> peers, AddressBook addresses, BooleanSupplier alone, List<ServerServiceDefinition> services) {
@@ -76,15 +76,15 @@ public final class Transport {
     return parameters;
   }
 
-  /** Where nodes are, as {@link #parameters} was told; empty for parameters that were not made there. */
+  /** The address book passed to {@link #parameters}; empty for parameters created elsewhere. */
   public static Optional<AddressBook> addresses(Parameters parameters) {
     return Optional.ofNullable(parameters.get(ADDRESSES, AddressBook.class));
   }
 
-  /** Resumed sessions skip the check of the certificate, so they must not outlive it by much. */
+  /** Resumed sessions skip certificate verification, so they must not outlive the certificate by much. */
   private static void limitSessions(SslContext context, Identity identity) {
     Duration left = Duration.between(Instant.now(), identity.chain().getFirst().getNotAfter().toInstant());
-    // 0 would mean "for ever".
+    // 0 would mean no limit.
     context.sessionContext().setSessionTimeout((int) Math.clamp(left.toSeconds() / 4, 1, 3600));
   }
 

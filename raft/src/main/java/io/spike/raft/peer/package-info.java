@@ -1,4 +1,4 @@
-/** The connections between nodes and what they ask each other. */
+/** Connections and RPCs between nodes. */
 @NullMarked
 package io.spike.raft.peer;
 

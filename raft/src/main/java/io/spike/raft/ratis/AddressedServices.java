@@ -27,10 +27,12 @@ import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 
-/** Ratis' own services, but for where its connections lead: to a node by its name, looked up in our {@link AddressBook}. */
+/** Wraps Ratis' gRPC services so that connections resolve nodes by name through our {@link AddressBook}. */
 final class AddressedServices implements GrpcServices {
 
-  /** How gRPC tells that there is no connection: the second where the other side hangs up before the handshake has ended. */
+  /**
+   * The codes by which gRPC reports a missing connection; the second occurs if the peer closes it during the handshake.
+   */
   private static final Set<Status.Code> UNCONNECTED = Set.of(Status.Code.UNAVAILABLE, Status.Code.UNKNOWN);
 
   /** Ratis' request timeout. */
@@ -57,11 +59,12 @@ final class AddressedServices implements GrpcServices {
   }
 
   /**
-   * gRPC leaves an address alone that did not take its connection: for a second at first, for two minutes at last. Ratis ends that for
-   * what a leader sends, but not for votes, so that nobody would be elected long after nodes reach, or believe, each other again.
+   * gRPC backs off from an address that refused a connection, from one second up to two minutes. Ratis resets the
+   * backoff for a leader's requests but not for votes, so elections would keep failing long after nodes can reach or
+   * trust each other again.
    *
-   * <p>A connection to a host that has disappeared never fails, and an election cancels its requests before they time out. Their
-   * waiting time is therefore added up.
+   * <p>A connection to a host that has disappeared never fails, and an election cancels its requests before they time
+   * out. Their waiting time is therefore added up.
    */
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {

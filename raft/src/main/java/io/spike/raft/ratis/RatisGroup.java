@@ -43,16 +43,16 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
-/** Our group on the Ratis server of this process, in the few words the rest of this package needs. Thread-safe. */
+/** A narrow interface to our group on this process's Ratis server. Thread-safe. */
 public final class RatisGroup implements LeaderView, FollowerView {
 
-  /** In-process submission never times out by itself. */
+  /** In-process submission has no timeout of its own. */
   static final Duration APPEND_LIMIT = Duration.ofSeconds(5);
 
   private final RaftServer server;
   private final RaftServer.Division division;
   private final RaftGroupId group;
-  /** A fresh one per start: with a counter from zero, an old one would get old replies from the retry cache. */
+  /** New for each start: call IDs restart at zero, so a reused client ID would get old replies from the retry cache. */
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
 
@@ -70,7 +70,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
     return info.isAlive() && info.isLeader() && info.isLeaderReady();
   }
 
-  /** What Ratis tells of this node's role. */
+  /** Ratis' role information for this node. */
   public RoleInfoProto roleInfo() {
     return division.getInfo().getRoleInfoProto();
   }
@@ -123,19 +123,23 @@ public final class RatisGroup implements LeaderView, FollowerView {
         .setCallId(calls.incrementAndGet()).build();
   }
 
-  /** Another node that leads, and in which term. */
+  /** Another node's leadership in a term. */
   public record Leadership(RaftPeerId leader, long term) {}
 
-  /** Whom this node follows; null for nobody. The two parts are not read at once: only what is seen twice in a row is sure. */
+  /**
+   * The leader that this node follows, or null. Leader and term are not read atomically, so trust only a value seen
+   * twice in a row.
+   */
   public @Nullable Leadership leadership() {
     RaftPeerId leader = division.getInfo().getLeaderId();
     return leader == null || leader.equals(server.getId()) ? null : new Leadership(leader, term());
   }
 
   /**
-   * Has Ratis take over the snapshot that the state machine has fetched, as if the leader had asked again.
+   * Makes Ratis install the snapshot that the state machine has fetched, as if the leader had sent its notification
+   * again.
    *
-   * @param firstInLog with which the fetch was asked for
+   * @param firstInLog the index in the original notification
    */
   public void takeOver(Leadership now, long firstInLog) throws IOException {
     server.installSnapshot(InstallSnapshotRequestProto.newBuilder().setServerRequest(inTheNameOf(now.leader()))
@@ -162,7 +166,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
         .mapToLong(follower -> TimeUnit.MILLISECONDS.toNanos(follower.getLastRpcElapsedTimeMs())).findFirst();
   }
 
-  /** What this node is in it now. */
+  /** This node's current role. */
   public Role role() {
     DivisionInfo info = division.getInfo();
     if (!info.isAlive()) {
@@ -182,7 +186,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
     return new Voters(names(configuration.getCurrentPeers()), names(configuration.getPreviousPeers()));
   }
 
-  /** Who has a vote, and where they were when they joined; empty where this node knows of nobody. */
+  /** The voters, with the addresses that they had when they joined; empty if this node knows none. */
   public List<Member> members() {
     return division.getRaftConf().getCurrentPeers().stream()
         .map(peer -> new Member(PeerName.of(peer.getId()).name(), peer.getAddress())).toList();
@@ -198,8 +202,8 @@ public final class RatisGroup implements LeaderView, FollowerView {
   }
 
   /**
-   * Appends one entry; the outcomes of its proposals once they are certain, or {@link AppendFailure}. Completes on a thread of Ratis,
-   * the one that applies most of the time.
+   * Appends one entry. Completes with its proposals' outcomes once they are final, or fails with {@link AppendFailure}.
+   * Completes on a Ratis thread, usually the apply thread.
    */
   public CompletableFuture<byte[]> append(byte[] bytes) {
     Appending entry = new Appending(UnsafeByteOperations.unsafeWrap(bytes), new CompletableFuture<>());
@@ -227,26 +231,28 @@ public final class RatisGroup implements LeaderView, FollowerView {
     return entry.outcomes();
   }
 
-  /** What an exception of Ratis says about an entry. */
+  /** Classifies a Ratis exception by whether the entry may have been appended. */
   public static AppendFailure failure(Throwable error) {
     Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
-    // NotLeaderException and ResourceUnavailableException are not among them: both also come after the append, when leadership is lost.
+    // NotLeaderException and ResourceUnavailableException are not certain: both also occur after the append, when
+    // leadership is lost.
     boolean certain = cause instanceof LeaderNotReadyException || cause instanceof LeaderSteppingDownException
         || cause instanceof ServerNotReadyException;
     return new AppendFailure(!certain, cause.getClass().getSimpleName());
   }
 
-  /** Asks Ratis to hand leadership to the node of this name; fails with its exception. */
+  /** Asks Ratis to transfer leadership to the named node; fails with Ratis' exception. */
   public CompletableFuture<RaftClientReply> transfer(String to, Duration timeout) throws IOException {
     PeerName target = voters().current().stream().map(PeerName::parse).filter(voter -> voter.name().equals(to))
-        .findFirst().orElseThrow(() -> new IOException("node " + to + " has no vote"));
+        .findFirst().orElseThrow(() -> new IOException("node " + to + " is not a voter"));
     return successful(server.transferLeadershipAsync(new TransferLeadershipRequest(client, server.getId(), group,
         calls.incrementAndGet(), target.id(), Math.max(1, timeout.toMillis()))));
   }
 
   /**
-   * Takes {@code leaves} out of the voters and {@code comes} in, if they are still those that this node sees now. Completes when the
-   * new one has caught up and the change is committed; fails with Ratis' exception, and then nothing changed.
+   * Removes {@code leaves} from the voters and adds {@code comes}, provided that the voters are still those that this
+   * node sees now. Completes when the new voter has caught up and the change is committed; if it fails with Ratis'
+   * exception, nothing changed.
    */
   @Override
   public CompletableFuture<RaftClientReply> change(@Nullable PeerName leaves, @Nullable PeerName comes, String address)
@@ -254,7 +260,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
     List<RaftPeer> now = List.copyOf(division.getRaftConf().getCurrentPeers());
     List<RaftPeer> then = new ArrayList<>(now);
     if (leaves != null && !then.removeIf(peer -> peer.getId().equals(leaves.id()))) {
-      throw new IOException("node " + leaves + " has no vote");
+      throw new IOException("node " + leaves + " is not a voter");
     }
     if (comes != null) {
       then.add(RaftPeer.newBuilder().setId(comes.id()).setAddress(address).build());
@@ -265,7 +271,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
             .setServersInCurrentConf(now).setServersInNewConf(then).build())));
   }
 
-  /** Takes a snapshot unless the newest one covers all; the index it covers. */
+  /** Takes a snapshot unless the newest one covers everything; returns the index that it covers. */
   public CompletableFuture<Long> snapshot(Duration timeout) throws IOException {
     return successful(server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(client, server.getId(), group,
         calls.incrementAndGet(), timeout.toMillis(), 1))).thenApply(RaftClientReply::getLogIndex);

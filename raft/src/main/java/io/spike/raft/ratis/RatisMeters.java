@@ -20,7 +20,10 @@ import org.apache.ratis.thirdparty.com.codahale.metrics.Snapshot;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what Ratis counts. It names metrics by component, node and subject, and keeps those of all nodes of a process together. */
+/**
+ * Reads Ratis' metrics. Ratis names them by component, node and subject, and keeps those of all nodes in a process
+ * together.
+ */
 public final class RatisMeters {
 
   private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -54,7 +57,7 @@ public final class RatisMeters {
         .filter(RatisMetricRegistryImpl.class::isInstance).map(RatisMetricRegistryImpl.class::cast).toList();
   }
 
-  /** Ratis writes the node's id, which has its generation, before an {@code @} and the group. */
+  /** Ratis' prefix is the node's ID, including its generation, followed by {@code @} and the group. */
   private static boolean isOf(String self, String prefix) {
     int at = prefix.indexOf('@');
     return at > 0 && PeerName.parse(prefix.substring(0, at)).name().equals(self);

@@ -14,7 +14,7 @@ import org.apache.ratis.util.ExitUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The start and the end of a Ratis server, where it does things we do not want. Stateless. */
+/** Starts and stops a Ratis server, working around its unwanted behavior. Stateless. */
 public final class RatisServers {
 
   private static final Duration CLOSE = Duration.ofSeconds(20);
@@ -27,19 +27,20 @@ public final class RatisServers {
 
   private RatisServers() {}
 
-  /** Throws when the address cannot be listened on; Ratis would find out late, and try to end the process. */
+  /** Throws if the address cannot be bound; Ratis would notice late and try to exit the process. */
   public static void checkPort(RaftSettings settings) throws IOException {
     InetSocketAddress address = new InetSocketAddress(settings.bindHost(), settings.me().port());
     try (ServerSocket probe = new ServerSocket()) {
       probe.setReuseAddress(true);
       probe.bind(address);
     } catch (IOException e) {
-      throw new IOException("Raft address " + settings.bindHost() + ":" + settings.me().port()
-          + " cannot be listened on: " + e.getMessage(), e);
+      throw new IOException(
+          "cannot listen on Raft address " + settings.bindHost() + ":" + settings.me().port() + ": " + e.getMessage(),
+          e);
     }
   }
 
-  /** One sentence for whatever Ratis threw at start, with the damaged file named when that is the cause. */
+  /** Converts a Ratis startup failure into one sentence, which names the corrupt file if that is the cause. */
   public static IOException startFailure(RaftSettings settings, NodeDirectory directory, Throwable error) {
     Throwable cause = error;
     while (cause.getCause() != null && cause.getCause() != cause) {
@@ -53,13 +54,13 @@ public final class RatisServers {
     } catch (IOException e) {
       error.addSuppressed(e);
     }
-    return new IOException("Raft does not start in " + settings.directory() + ": " + cause.getMessage(), error);
+    return new IOException("cannot start Raft in " + settings.directory() + ": " + cause.getMessage(), error);
   }
 
   /**
-   * Closes; also after a failed start, which leaves threads of Ratis running. Waits for no longer than {@link #CLOSE}: Ratis
-   * 3.3.0 closes its log by waiting, under the log's write lock, for the thread that evicts its cache, and that thread may be
-   * about to take the same lock, for ever (seen once). Applying has ended by then, and all that is left ends with the process.
+   * Closes the server, also after a failed start, which leaves Ratis threads running. Waits at most {@link #CLOSE}
+   * because Ratis 3.3.0 can deadlock (seen once): it holds the log's write lock while waiting for its cache eviction
+   * thread, which may be about to take the same lock. Apply has stopped by then, and the rest ends with the process.
    */
   public static void closeQuietly(RaftServer server) {
     Thread closing = Thread.ofPlatform().daemon().name("ratis-close").start(() -> {
@@ -71,7 +72,7 @@ public final class RatisServers {
     });
     try {
       if (!closing.join(CLOSE)) {
-        LOG.warn("Ratis did not close within {}: what is left of it ends with the process", CLOSE);
+        LOG.warn("Ratis did not close within {}; its remaining threads will stop when the process exits", CLOSE);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

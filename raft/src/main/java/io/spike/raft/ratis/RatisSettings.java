@@ -16,7 +16,7 @@ import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Ratis' own settings. Set by its typed setters, since unknown keys are silently ignored; a test reads each one back.
+ * Ratis' settings. Uses its typed setters, since unknown keys are silently ignored; a test reads each one back.
  * Stateless.
  */
 public final class RatisSettings {
@@ -25,7 +25,7 @@ public final class RatisSettings {
 
   private RatisSettings() {}
 
-  /** As Ratis takes them. */
+  /** Converts our settings to Ratis properties. */
   public static RaftProperties of(RaftSettings settings) {
     return of(settings, MemoryBudget.PROCESS);
   }
@@ -55,57 +55,57 @@ public final class RatisSettings {
   private static void setTimes(RaftProperties p, RaftSettings settings) {
     RaftServerConfigKeys.Rpc.setTimeoutMin(p, time(settings.electionMin()));
     RaftServerConfigKeys.Rpc.setTimeoutMax(p, time(settings.electionMax()));
-    // No leader is there to be disturbed after a start.
+    // After a start, there is no leader to disrupt.
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, millis(300));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, millis(600));
     RaftServerConfigKeys.Rpc.setSlownessTimeout(p, millis(10_000));
     RaftServerConfigKeys.LeaderElection.setPreVote(p, true);
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, millis(2000));
     RaftServerConfigKeys.Notification.setNoLeaderTimeout(p, millis(5000));
-    // We read by confirmed rounds; this is a net under code that asks Ratis by mistake.
+    // We use our own confirmed reads; this is a safety net for code that reads through Ratis by mistake.
     RaftServerConfigKeys.Read.setOption(p, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
-    // An election that does not wait for the timeout may be won while the old leader's lease lasts.
+    // An early election may be won while the old leader's lease is still valid.
     RaftServerConfigKeys.Read.setLeaderLeaseEnabled(p, false);
     RaftServerConfigKeys.Read.setTimeout(p, millis(2000));
     RaftServerConfigKeys.Write.setElementLimit(p, 64);
     RaftServerConfigKeys.Write.setByteLimit(p, SizeInBytes.valueOf(32 * MIB));
-    // One entry per batch with its whole reply, on the heap; exactly-once is the store's, not this cache's.
+    // The cache keeps each batch's whole reply on the heap; exactly-once comes from the store, not from this cache.
     RaftServerConfigKeys.RetryCache.setExpiryTime(p, millis(10_000));
     RaftServerConfigKeys.setStagingTimeout(p, millis(60_000));
-    // Ratis would close itself after a pause of a minute, as of a laptop that slept. Nothing here trusts the time that passed.
+    // Ratis would shut down after a one-minute pause, such as a laptop's sleep. Nothing here relies on elapsed time.
     RaftServerConfigKeys.setCloseThreshold(p, TimeDuration.valueOf(36_500, TimeUnit.DAYS));
   }
 
   private static void setLog(RaftProperties p, RaftSettings settings) {
     RaftServerConfigKeys.setStorageDir(p, List.of(new File(settings.directory().toString())));
     RaftServerConfigKeys.setStorageFreeSpaceMin(p, SizeInBytes.valueOf(settings.freeSpaceMin()));
-    // Written with zeros ahead of time, so that fdatasync has no size to change.
+    // Preallocated with zeros, so that fdatasync need not update the file size.
     RaftServerConfigKeys.Log.setPreallocatedSize(p, SizeInBytes.valueOf(Math.min(4 * MIB, settings.segmentBytes())));
     RaftServerConfigKeys.Log.setWriteBufferSize(p, SizeInBytes.valueOf(8 * MIB));
     RaftServerConfigKeys.Log.setForceSyncNum(p, 4096);
     RaftServerConfigKeys.Log.setLogMetadataEnabled(p, false);
-    // Both would count entries as durable that are not on disk.
+    // Both would treat entries as durable before they are on disk.
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(p, false);
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(p, false);
     RaftServerConfigKeys.Log.setCorruptionPolicy(p, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
     RaftServerConfigKeys.Log.setPurgeGap(p, 1);
-    // Otherwise a dead peer pins the log for ever.
+    // Otherwise a dead peer prevents the log from ever being purged.
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(p, true);
     RaftServerConfigKeys.Log.setPurgePreservationLogNum(p, settings.keptEntries());
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, SizeInBytes.valueOf(MAX_ENTRY_BYTES));
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(p, millis(0));
-    // By default a leader tries a dead follower every second, later every five: a restarted node waited that long.
+    // By default a leader retries a dead follower every second, later every five, which delays a restarted node.
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(p, "1ms,10, 200ms,1000000");
   }
 
   private static void setSnapshots(RaftProperties p, RaftSettings settings) {
-    // Notification mode: we fetch checkpoints ourselves. Must be equal on all nodes.
+    // Notification mode: we fetch snapshots ourselves. Must be the same on all nodes.
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(p, false);
     RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf(2 * MIB));
     GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(p, millis(2000));
     GrpcConfigKeys.Server.setInstallSnapshotRequestElementLimit(p, 1);
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(p, true);
-    // Ours come first, and prepared; Ratis' own are the last resort.
+    // Our own prepared snapshots trigger first; Ratis' automatic ones are the fallback.
     RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(p,
         settings.snapshotEveryEntries() + settings.snapshotEveryEntries() / 8);
     RaftServerConfigKeys.Snapshot.setCreationGap(p, 1);

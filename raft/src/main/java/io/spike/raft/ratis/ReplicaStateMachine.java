@@ -40,38 +40,38 @@ import org.slf4j.LoggerFactory;
 /**
  * Drives a {@link Replica} as Ratis' state machine.
  *
- * <p>Nothing thrown leaves this class: what Ratis would take for a refusal, or would log and live on with, ends the
- * process. A refusal is a successful reply. Apply, passed, snapshot and replacement hold {@code gate}, because Ratis
- * calls {@link #pause} from another thread while an entry may be in the middle of being applied.
+ * <p>No exception escapes this class: anything that Ratis would treat as a refusal, or log and ignore, halts the
+ * process instead. A refusal is a successful reply. Apply, passed, snapshot and replacement hold {@code gate}, because
+ * Ratis calls {@link #pause} from another thread while an entry may be being applied.
  */
 public final class ReplicaStateMachine extends BaseStateMachine {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaStateMachine.class);
 
-  /** What others do about events here; must not block, and is called with Ratis' locks held. */
+  /** Listener for state machine events. Called with Ratis' locks held, so it must not block. */
   public interface Events {
-    /** The replica moved on. */
+    /** The replica has advanced. */
     void applied();
 
     /** Whether this node leads now. */
     boolean isLeader();
 
-    /** This node does not lead any more. */
+    /** This node is no longer the leader. */
     void notLeader();
 
-    /** Another node, or this one, was heard to lead; may come more than once for one. Must not block. */
+    /** A leader, possibly this node, became known; may be called repeatedly for the same leader. Must not block. */
     void leads(PeerName leader);
 
     /** The leader no longer has the entries we need: fetch a snapshot that covers more than {@code index}. */
     CompletableFuture<RaftPosition> install(long index);
 
-    /** These are in the group from here on, those that replace a former one by its name. Must not block. */
+    /** The new members; a replacement appears under its predecessor's name. Must not block. */
     void configured(Collection<Member> now);
 
     /** A fetched snapshot is in place, or the attempt ended. */
     void installEnded();
 
-    /** Ratis shut down; the process must end unless it asked for that. */
+    /** Ratis shut down; the process must exit unless it requested that. */
     void shutDown(boolean wholeServer);
   }
 
@@ -86,12 +86,11 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   /** Guarded by gate: a snapshot is about to replace the replica. */
   private boolean paused;
   private volatile boolean broken;
-  /** Whether it was said that no leader is there. */
+  /** Whether the lack of a leader has been reported. */
   private volatile boolean leaderless;
-  /** Raft index of the last entry of which outcomes were told before readers could see it. */
+  /** Raft index of the last entry whose outcomes were returned before readers could see it. */
   private volatile long told = -1;
 
-  /** Drives {@code replica}. */
   public ReplicaStateMachine(Replica replica, SnapshotDirectory snapshots, RaftSettings settings, Events events) {
     this.replica = replica;
     this.snapshots = snapshots;
@@ -100,7 +99,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     this.events = events;
   }
 
-  /** Raft index that a replica must have reached to hold all that anybody was answered here. */
+  /** The Raft index that a replica must reach to hold every write that this node has acknowledged. */
   public long answered() {
     return Math.max(told, replica.applied().index());
   }
@@ -135,7 +134,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     getLifeCycle().startAndTransition(() -> {
       RaftPosition newest = snapshots.refresh();
       if (newest.index() > replica.applied().index()) {
-        // The process ended between fetching this snapshot and taking it over.
+        // The process exited between fetching this snapshot and installing it.
         replica.replaceWith(snapshots.path(newest));
       }
       // Ratis replays from the newest snapshot, so one that is up to date makes the start quick.
@@ -179,8 +178,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Writers need not wait until the store has written, too; readers do, who ask {@link #answered} first. That holds while this node
-   * leads: whoever succeeds it has applied the entry before it is asked anything.
+   * Acknowledges writers before the store has written; readers wait for that by checking {@link #answered} first. This
+   * is safe while this node leads, and a successor applies the entry before it serves any request.
    */
   private void answer(TransactionContext transaction, byte[] outcomes) {
     RaftClientRequest request = transaction.getClientRequest();
@@ -199,7 +198,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         setLastAppliedTermIndex(TermIndex.valueOf(term, index));
       }
     } catch (Throwable e) {
-      breakDown("Raft entry " + index + " could not be noted in the store of " + directory, e);
+      breakDown("Raft entry " + index + " could not be recorded in the store of " + directory, e);
     } finally {
       gate.unlock();
     }
@@ -218,7 +217,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
       bytesSinceSnapshot.addAndGet(-bytes);
       return at.index();
     } catch (Throwable e) {
-      breakDown("no snapshot could be written to " + snapshots.getSnapshotDir(), e);
+      breakDown("cannot write a snapshot to " + snapshots.getSnapshotDir(), e);
       return RaftLog.INVALID_LOG_INDEX;
     } finally {
       gate.unlock();
@@ -244,7 +243,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
       RaftPosition newest = snapshots.refresh();
       if (newest.index() > replica.applied().index()) {
         replica.replaceWith(snapshots.path(newest));
-        LOG.info("took over snapshot {}", snapshots.path(newest));
+        LOG.info("installed snapshot {}", snapshots.path(newest));
       }
       adoptApplied();
       bytesSinceSnapshot.set(0);
@@ -252,7 +251,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
       getLifeCycle().transition(LifeCycle.State.STARTING);
       getLifeCycle().transition(LifeCycle.State.RUNNING);
     } catch (Throwable e) {
-      breakDown("the snapshot in " + snapshots.getSnapshotDir() + " could not replace the store", e);
+      breakDown("cannot replace the store with the snapshot in " + snapshots.getSnapshotDir(), e);
     } finally {
       gate.unlock();
     }
@@ -277,8 +276,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex firstInLog) {
     return events.install(firstInLog.getIndex()).handle((at, failure) -> {
       if (failure != null) {
-        // Ratis asks again at once for as long as it is needed; what was fetched so far is kept.
-        LOG.warn("snapshot beyond Raft index {} could not be fetched: {}", firstInLog.getIndex(), failure.getMessage());
+        // Ratis asks again immediately for as long as it is needed; the partial download is kept.
+        LOG.warn("cannot fetch a snapshot newer than Raft index {}: {}", firstInLog.getIndex(), failure.getMessage());
         events.installEnded();
         throw new IllegalStateException("snapshot could not be fetched", failure);
       }
@@ -304,12 +303,12 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     events.leads(PeerName.of(leader));
   }
 
-  /** Ratis tells this at every attempt to find one; once is enough for a log. */
+  /** Ratis calls this on every failed election; log it only once. */
   @Override
   public void notifyExtendedNoLeader(RoleInfoProto role) {
     if (!leaderless) {
       leaderless = true;
-      LOG.warn("no leader is there for some time: nothing is written until a majority of the nodes reach each other");
+      LOG.warn("no leader for an extended period; writes are unavailable until a quorum of nodes can reach each other");
     }
   }
 
@@ -323,7 +322,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     events.shutDown(wholeServer);
   }
 
-  /** Sizes only: entries are encrypted, but their bytes are nobody's business in a log file. */
+  /** Sizes only: entries are encrypted, but their bytes still do not belong in a log file. */
   @Override
   public String toStateMachineLogEntryString(StateMachineLogEntryProto entry) {
     return entry.getLogData().size() + " bytes";
@@ -339,7 +338,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     }
   }
 
-  private void breakDown(String sentence, Throwable cause) {
+  private void breakDown(String message, Throwable cause) {
     broken = true;
     for (Throwable e = cause; e != null; e = e.getCause()) {
       if (e instanceof DamagedException damage) {
@@ -347,6 +346,6 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         return;
       }
     }
-    settings.halt().end(sentence, cause);
+    settings.halt().end(message, cause);
   }
 }

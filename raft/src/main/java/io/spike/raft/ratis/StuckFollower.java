@@ -5,20 +5,20 @@ import org.apache.ratis.proto.RaftProtos.FollowerInfoProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 
 /**
- * Notices a follower that would never take part in an election again. Ratis 3.3.0 holds none while it counts an append of
- * entries as under way, and goes on counting one that ended in an exception before it reached the log. With a leader nobody
- * notices; without one the group waits for ever, should others have met the same. Not thread-safe.
+ * Detects a follower that would never start an election again. Ratis 3.3.0 starts none while it counts an append as in
+ * progress, and keeps counting one that threw before it reached the log. With a leader this goes unnoticed; without
+ * one, the group waits forever if other followers are stuck too. Not thread-safe.
  */
 public final class StuckFollower {
 
-  /** How many looks must agree, a second apart: a process that was stopped and goes on looks only once. */
+  /** Checks, a second apart, that must agree: a process that was paused and resumed checks only once. */
   public static final int LOOKS = 30;
   /** Longer than any election timeout. */
   private static final Duration SILENCE = Duration.ofSeconds(10);
 
   private int agreed;
 
-  /** One look; true when this follower hears of no leader and waits for an append that does not end. */
+  /** Performs one check; true if this follower hears from no leader and is waiting for an append that never ends. */
   public boolean look(RoleInfoProto role) {
     FollowerInfoProto follower = role.getFollowerInfo();
     boolean waits = role.hasFollowerInfo() && follower.getOutstandingOp() > 0

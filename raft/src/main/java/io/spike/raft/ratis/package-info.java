@@ -1,4 +1,4 @@
-/** Ratis itself: its servers, its settings and the state machine that it drives. */
+/** Ratis integration: its server, its settings and the state machine that it drives. */
 @NullMarked
 package io.spike.raft.ratis;
 

@@ -13,12 +13,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Those who wait for the replica to reach a Raft index. Thread-safe. */
+/** Callers waiting for the replica to reach a Raft index. Thread-safe. */
 public final class AppliedWaiters {
 
-  /** Indices come from callers, so their number is bounded. */
+  /** Callers choose the indexes, so the number of waiters is bounded. */
   private static final int MAX = 100_000;
-  private static final String CLOSES = "this node closes";
+  private static final String CLOSES = "this node is shutting down";
 
   private record Waiter(long index, Deadline deadline, CompletableFuture<@Nullable Void> done) {}
 
@@ -30,7 +30,7 @@ public final class AppliedWaiters {
   private boolean closed;
 
   /**
-   * @param replica asked where it stands
+   * @param replica provides the applied index
    * @param executor completes the futures
    */
   public AppliedWaiters(Replica replica, Executor executor) {
@@ -39,8 +39,7 @@ public final class AppliedWaiters {
   }
 
   /**
-   * Completes once the replica stands at {@code index} or later; fails with LAGGING at the deadline. What is chained to it must
-   * not block.
+   * Completes once the replica has applied {@code index}; fails with LAGGING at the deadline. Callbacks must not block.
    */
   public CompletableFuture<@Nullable Void> await(long index, Deadline deadline) {
     if (replica.applied().index() >= index) {
@@ -54,13 +53,14 @@ public final class AppliedWaiters {
       }
       if (waiting.size() >= MAX) {
         return CompletableFuture
-            .failedFuture(new UnavailableException(Reason.OVERLOADED, "too many wait for this node to catch up"));
+            .failedFuture(
+                new UnavailableException(Reason.OVERLOADED, "too many requests are waiting for this node to catch up"));
       }
       waiting.add(new Waiter(index, deadline, done));
     } finally {
       lock.unlock();
     }
-    // It may have got there before we were in the queue.
+    // The replica may have reached the index before this waiter was queued.
     advance();
     return done;
   }
@@ -102,10 +102,11 @@ public final class AppliedWaiters {
     }
     long applied = replica.applied().index();
     late.forEach(waiter -> executor.execute(() -> waiter.done.completeExceptionally(new UnavailableException(
-        Reason.LAGGING, "this node stands at Raft index " + applied + ", before " + waiter.index))));
+        Reason.LAGGING,
+        "this node has applied Raft index " + applied + " and has not reached index " + waiter.index))));
   }
 
-  /** Fails everybody, and whoever comes later: nothing is applied any more. */
+  /** Fails all current and future waiters, since nothing more will be applied. */
   public void close() {
     lock.lock();
     try {
@@ -116,8 +117,8 @@ public final class AppliedWaiters {
     fail(Reason.CLOSED, CLOSES);
   }
 
-  /** Fails everybody, for instance because the replica is about to be replaced. */
-  public void fail(Reason reason, String sentence) {
+  /** Fails all current waiters, for example because the replica is about to be replaced. */
+  public void fail(Reason reason, String message) {
     List<Waiter> all;
     lock.lock();
     try {
@@ -127,6 +128,6 @@ public final class AppliedWaiters {
       lock.unlock();
     }
     all.forEach(waiter -> executor
-        .execute(() -> waiter.done.completeExceptionally(new UnavailableException(reason, sentence))));
+        .execute(() -> waiter.done.completeExceptionally(new UnavailableException(reason, message))));
   }
 }

@@ -20,37 +20,38 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Linearizable reads on the leader by a confirmed round. Thread-safe.
+ * Linearizable reads on the leader, confirmed by a quorum round (Raft's ReadIndex). Thread-safe.
  *
- * <p>After a read arrived, every other voter is asked for its term; when a majority, this node included, is still in the
- * term that this node leads, no newer leader existed when the round started: it would need votes of a majority, a voter
- * raises its term before it votes, and terms never fall. Every write acknowledged before the read was therefore decided
- * here, and shows once the replica stands at its index. No clock and no timer is part of the argument. One round is in
- * flight; reads that arrive meanwhile share the next. (Ratis 3.3.0's own reads skip the question whenever nothing was
- * committed since the last one.)
+ * <p>After a read arrives, the other voters are asked for their terms. If a majority, including this node, is still in
+ * this leader's term, no newer leader existed when the round started: it would need a majority's votes, a voter raises
+ * its term before it votes, and terms never decrease. Every write acknowledged before the read was therefore decided
+ * here, and is visible once the replica reaches its index. The argument relies on no clock or timer.
+ *
+ * <p>One round is in flight at a time; reads that arrive meanwhile share the next. Ratis 3.3.0's own reads skip the
+ * quorum check whenever nothing was committed since the last one.
  */
 final class ConfirmedReads {
 
-  /** What a round knows of the group. */
+  /** The group state that a round needs. */
   interface Group {
-    /** Whether this node leads and has applied what its predecessors committed. */
+    /** Whether this node is the leader and has applied all entries that earlier leaders committed. */
     boolean leads();
 
     /** This node's term. */
     long term();
 
-    /** Who must be asked. */
+    /** The voters to query. */
     Voters voters();
 
-    /** The term of another voter, asked now. */
+    /** Requests another voter's current term. */
     CompletableFuture<Long> termOf(String peer, Duration timeout);
   }
 
-  /** A silent peer costs a round nothing; without a majority it ends after this. */
+  /** One unresponsive peer does not delay a round; without a quorum, the round fails after this time. */
   static final Duration ROUND_LIMIT = Duration.ofMillis(500);
   private static final Duration RPC_LIMIT = Duration.ofSeconds(1);
   private static final Duration ASK_AGAIN = Duration.ofMillis(25);
-  /** A voter whose answer would do is asked alone, and the others only when it takes longer than this. */
+  /** If one voter's response is enough, only that voter is asked; the others are asked after this delay. */
   private static final Duration ALONE = Duration.ofMillis(10);
   private static final int MAX_WAITING = 100_000;
   private static final Voters NOBODY = new Voters(Set.of(), Set.of());
@@ -65,11 +66,11 @@ final class ConfirmedReads {
   /** Guarded by lock. */
   private List<CompletableFuture<Long>> waiting = new ArrayList<>();
   private boolean running;
-  /** Whose answer ended the last round that took anybody's; empty before. */
+  /** The peer whose response completed the last round that needed one; initially empty. */
   private volatile String quickest = "";
 
   /**
-   * @param answered Raft index that a replica must have reached to hold all that anybody was answered here
+   * @param answered the Raft index that a replica must reach to hold every write that this node has acknowledged
    * @param executor completes the futures
    */
   ConfirmedReads(String self, Group group, LongSupplier answered, Executor executor, ScheduledExecutorService timer) {
@@ -81,9 +82,9 @@ final class ConfirmedReads {
   }
 
   /**
-   * Confirms that this node leads now. The Raft index that a replica, this node's own as well, must have applied to answer a read
-   * that arrived before this call. Fails with {@link UnavailableException}. What is chained to it must not
-   * block.
+   * Confirms that this node is still the leader. Returns the Raft index that any replica, including this node's, must
+   * have applied to serve a read that arrived before this call. Fails with {@link UnavailableException}. Callbacks must
+   * not block.
    */
   CompletableFuture<Long> confirm() {
     CompletableFuture<Long> readable = new CompletableFuture<>();
@@ -91,7 +92,7 @@ final class ConfirmedReads {
     lock.lock();
     try {
       if (waiting.size() >= MAX_WAITING) {
-        return CompletableFuture.failedFuture(new UnavailableException(Reason.OVERLOADED, "too many reads wait"));
+        return CompletableFuture.failedFuture(new UnavailableException(Reason.OVERLOADED, "too many pending reads"));
       }
       waiting.add(readable);
       if (!running) {
@@ -114,15 +115,15 @@ final class ConfirmedReads {
       round = new Round(batch, group.voters(), group.term());
       round.start();
     } catch (RuntimeException e) {
-      // A group that ends: whoever waits learns it, and whoever comes next begins a round of their own.
-      LOG.warn("a round of confirmed reads could not begin", e);
+      // The group is shutting down. Fail the waiters; the next caller starts a new round.
+      LOG.warn("cannot start a leadership check for pending reads", e);
       (round == null ? new Round(batch, NOBODY, -1) : round).end(-1, Reason.NOT_LEADER);
     }
   }
 
   /**
-   * The same for reads of another voter, which has said which term it was in after they had arrived there. Where that voter and
-   * this node are a majority nobody else is asked: it is the answer that a round would have got from it.
+   * Confirms leadership for another voter's reads, given the term that it was in after they arrived there. That term is
+   * what a round would have got from it, so if that voter and this node form a quorum, no other is asked.
    */
   CompletableFuture<Long> confirm(String voter, long itsTerm) {
     long term = group.term();
@@ -140,7 +141,7 @@ final class ConfirmedReads {
     private final Set<String> confirmed = new HashSet<>();
     private boolean ended;
     private @Nullable ScheduledFuture<?> limit;
-    /** Who was not asked at once. */
+    /** The voters that were not asked immediately. */
     private Set<String> unasked = Set.of();
     private @Nullable ScheduledFuture<?> rest;
 
@@ -151,12 +152,12 @@ final class ConfirmedReads {
     }
 
     void start() {
-      // The term is read before leadership: a leader that is one in that term and still in it afterwards led throughout.
+      // Read the term before leadership: a node that leads in that term and is still in it afterwards led throughout.
       if (!group.leads() || group.term() != term) {
         end(-1, Reason.NOT_LEADER);
         return;
       }
-      // Taken at the start, so that followers need not wait for what came later.
+      // Taken at the start, so that followers need not wait for later writes.
       long readable = answered.getAsLong();
       if (answered(self, readable)) {
         return;
@@ -196,7 +197,7 @@ final class ConfirmedReads {
     private void ask(String peer, long readable) {
       group.termOf(peer, RPC_LIMIT).whenComplete((theirs, error) -> {
         if (error != null) {
-          // A connection that just ended, most likely: within this round it is worth another question.
+          // Most likely the connection just closed, so retry within this round.
           timer.schedule(() -> askUnlessEnded(peer, readable), ASK_AGAIN.toNanos(), TimeUnit.NANOSECONDS);
           askRest(readable);
         } else if (theirs == term) {
@@ -239,7 +240,7 @@ final class ConfirmedReads {
           read.complete(readable);
         } else {
           read.completeExceptionally(new UnavailableException(failure,
-              failure == Reason.NO_MAJORITY ? "a majority of the nodes did not answer" : "this node does not lead"));
+              failure == Reason.NO_MAJORITY ? "a quorum of nodes did not respond" : "this node is not the leader"));
         }
       }
     }
@@ -267,7 +268,7 @@ final class ConfirmedReads {
         lock.unlock();
       }
       if (!next.isEmpty()) {
-        // Not by recursion: a group of one ends its rounds at once.
+        // Not recursive: a single-node group completes its rounds immediately.
         executor.execute(() -> begin(next));
       }
       executor.execute(() -> answer(readable, failure));

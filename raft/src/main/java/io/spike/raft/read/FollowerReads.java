@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the leader for the index at which a read may be answered. One question is in flight; reads that arrive meanwhile
- * share the next. Thread-safe.
+ * Requests the read index from the leader. One request is in flight at a time; reads that arrive meanwhile share the
+ * next. Thread-safe.
  */
 final class FollowerReads {
 
@@ -30,7 +30,7 @@ final class FollowerReads {
   private boolean running;
 
   /**
-   * @param askLeader asks with a time limit; fails with {@link UnavailableException}
+   * @param askLeader sends the request with a timeout; fails with {@link UnavailableException}
    * @param executor completes the futures
    */
   FollowerReads(Function<Duration, CompletableFuture<Long>> askLeader, Executor executor) {
@@ -38,7 +38,7 @@ final class FollowerReads {
     this.executor = executor;
   }
 
-  /** The index, asked for after this call. What is chained to it must not block. */
+  /** The read index, from a request sent after this call. Callbacks must not block. */
   CompletableFuture<Long> readable() {
     CompletableFuture<Long> readable = new CompletableFuture<>();
     lock.lock();
@@ -78,10 +78,10 @@ final class FollowerReads {
     try {
       return askLeader.apply(RPC_LIMIT);
     } catch (RuntimeException e) {
-      // A group that ends: whoever waits learns it, and whoever comes next asks anew.
-      LOG.warn("the leader could not be asked", e);
+      // The group is shutting down. Fail the waiters; the next caller sends a new request.
+      LOG.warn("cannot request the read index from the leader", e);
       return CompletableFuture
-          .failedFuture(new UnavailableException(Reason.NO_LEADER, "the leader could not be asked"));
+          .failedFuture(new UnavailableException(Reason.NO_LEADER, "cannot request the read index from the leader"));
     }
   }
 

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When the local replica may be read: once it stands where a confirmed round found the leader, on the leader itself nearly always at
- * once, or once it stands at a given index. Thread-safe.
+ * Waits until the local replica may be read: until it reaches a given index, or the read index from a confirmed round,
+ * which on the leader is almost always immediate. Thread-safe.
  */
 public final class Reads {
 
@@ -32,21 +32,21 @@ public final class Reads {
   /** Leaders of older versions send the commit index only with the next entry or heartbeat, so a waiting follower asks for an entry. */
   private static final Duration TIMEOUT = Duration.ofMillis(20);
 
-  /** What reads know of this node's part in the group. */
+  /** The node state that reads need. */
   public interface Node extends ConfirmedReads.Group {
     /** The name of the leader, as far as this node knows. */
     @Nullable
     String leader();
 
-    /** Whether this node ends. */
+    /** Whether this node is shutting down. */
     boolean closing();
 
-    /** Whether the replica is about to be replaced, so that it does not move and must not be waited for. */
+    /** Whether the replica is about to be replaced, so it will not advance and must not be waited for. */
     boolean installing();
   }
 
   private final String self;
-  /** With its generation, as voters are named. */
+  /** This node's voter name, including its generation. */
   private final byte[] voter;
   private final Node node;
   private final Map<String, PeerClient> clients;
@@ -58,13 +58,13 @@ public final class Reads {
   private final AtomicBoolean nudgePending = new AtomicBoolean();
 
   /**
-   * @param self this node to Raft
-   * @param answered Raft index that a replica must have reached to hold all that anybody was answered here
-   * @param clients to the other members, by name
-   * @param waiters tell when the replica has moved on
-   * @param submitter tries again where that helps
+   * @param self this node's Raft identity
+   * @param answered the Raft index that a replica must reach to hold every write that this node has acknowledged
+   * @param clients clients of the other members, by name
+   * @param waiters signal when the replica has advanced
+   * @param submitter retries where that can help
    * @param executor completes the futures
-   * @param timer limits rounds
+   * @param timer times out rounds
    */
   public Reads(PeerName self, Node node, LongSupplier answered, Map<String, PeerClient> clients, AppliedWaiters waiters,
       Submitter submitter, Executor executor, ScheduledExecutorService timer) {
@@ -88,7 +88,7 @@ public final class Reads {
 
   private CompletableFuture<@Nullable Void> attempt(Deadline until) {
     if (node.closing()) {
-      return failed(Reason.CLOSED, "this node closes");
+      return failed(Reason.CLOSED, "this node is shutting down");
     }
     if (node.installing()) {
       return failed(Reason.LAGGING, "this node is fetching a snapshot");
@@ -103,7 +103,7 @@ public final class Reads {
     return switch (failure.reason()) {
       case NO_LEADER, NOT_LEADER, UNKNOWN_OUTCOME -> true;
       case CLOSED -> !node.closing();
-      // A leader without majority, and a node that lags, are left for the caller to route around at once.
+      // Fail fast for a leader without quorum or a lagging node, so that the caller can try another node.
       case NO_MAJORITY, LAGGING, OVERLOADED, TOO_LARGE -> false;
     };
   }
@@ -120,18 +120,18 @@ public final class Reads {
     if (client == null) {
       return failed(Reason.NO_LEADER, "no leader is known");
     }
-    // Our term now, after all reads that wait for the answer: it counts as our answer to the leader's own question.
+    // Send our term, read after all waiting reads arrived: it counts as our response in the leader's round.
     byte[] content = ByteBuffer.allocate(Long.BYTES + voter.length).putLong(node.term()).put(voter).array();
     return client.ask(PeerRpc.Kind.READABLE, content, limit).thenApply(index -> ByteBuffer.wrap(index).getLong());
   }
 
-  /** What a follower is told that asks for the index at which it may read: u64. */
+  /** Handles a follower's read index request; the response is a u64. */
   public CompletableFuture<byte[]> readable(byte[] question) {
     return confirmFor(question).thenApply(index -> ByteBuffer.allocate(Long.BYTES).putLong(index).array());
   }
 
   private CompletableFuture<Long> confirmFor(byte[] question) {
-    // Older nodes say nothing of themselves.
+    // Older nodes send no term or name.
     if (question.length <= Long.BYTES) {
       return leaderReads.confirm();
     }
@@ -140,7 +140,7 @@ public final class Reads {
     return leaderReads.confirm(StandardCharsets.UTF_8.decode(in).toString(), term);
   }
 
-  /** Waits until the local replica stands at {@code raftIndex} or later; fails with LAGGING at the deadline. */
+  /** Waits until the local replica has applied {@code raftIndex}; fails with LAGGING at the deadline. */
   public CompletableFuture<@Nullable Void> awaitApplied(long raftIndex, Instant deadline) {
     if (node.installing()) {
       return failed(Reason.LAGGING, "this node is fetching a snapshot");
@@ -163,19 +163,19 @@ public final class Reads {
     }
   }
 
-  /** Has another node that leads append an empty entry. */
+  /** Asks the leader, if it is another node, to append an empty entry. */
   public void nudgeLeader() {
     String leader = node.leader();
     PeerClient client = leader == null ? null : clients.get(leader);
     if (client != null) {
       client.ask(PeerRpc.Kind.NUDGE, new byte[0], Duration.ofSeconds(1)).exceptionally(error -> {
-        LOG.debug("the leader was not nudged: {}", error.getMessage());
+        LOG.debug("cannot request a heartbeat from the leader: {}", error.getMessage());
         return new byte[0];
       });
     }
   }
 
-  private static <T extends @Nullable Object> CompletableFuture<T> failed(Reason reason, String sentence) {
-    return CompletableFuture.failedFuture(new UnavailableException(reason, sentence));
+  private static <T extends @Nullable Object> CompletableFuture<T> failed(Reason reason, String message) {
+    return CompletableFuture.failedFuture(new UnavailableException(reason, message));
   }
 }

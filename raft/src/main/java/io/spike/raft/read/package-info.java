@@ -1,4 +1,4 @@
-/** Reads that are as current as they ask to be. */
+/** Linearizable reads, and reads at a minimum Raft index. */
 @NullMarked
 package io.spike.raft.read;
 

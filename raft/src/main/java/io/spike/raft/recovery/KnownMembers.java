@@ -15,17 +15,17 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Whom a node can ask that is not in its group, or not yet again: those of its settings, and those that were in the group when it was
- * last part of it, which its settings need not name. Thread-safe.
+ * The peers that a node can contact while it is not a member: those in its settings, plus the members as of when it
+ * last was one. Thread-safe.
  *
- * <p>File {@code members} in the node's Raft directory has a line for each, its name and where it was. It outlives the Raft files,
- * which a node that is replaced gives up.
+ * <p>The file {@code members} in the node's Raft directory has one line per member, with its name and last address. It
+ * outlives the Raft files, which a replaced node discards.
  */
 public final class KnownMembers {
 
   private final RaftSettings settings;
   private final Path file;
-  /** What is in the file, as far as this process knows; guarded by this. */
+  /** The file's content, as far as this process knows; guarded by this. */
   private String noted = "";
 
   /** Reads nothing yet. */
@@ -34,7 +34,7 @@ public final class KnownMembers {
     this.file = settings.directory().resolve("members");
   }
 
-  /** All of them, this node included, those of the settings first; where two sources differ on an address, the settings count. */
+  /** All known members including this node, configured ones first. If addresses differ, the settings win. */
   public List<Member> all() throws IOException {
     Map<String, Member> known = new LinkedHashMap<>();
     settings.members().forEach(member -> known.put(member.id(), member));
@@ -45,7 +45,7 @@ public final class KnownMembers {
           Member member = new Member(line.substring(0, Math.max(0, space)), line.substring(space + 1));
           known.putIfAbsent(member.id(), member);
         } catch (IllegalArgumentException _) {
-          // A damaged line is one less to ask.
+          // A corrupt line only means one peer fewer to contact.
         }
       }
     }
@@ -55,7 +55,7 @@ public final class KnownMembers {
     return new ArrayList<>(known.values());
   }
 
-  /** Remembers them durably in the place of those before; does nothing where there is nobody but this node to remember. */
+  /** Durably replaces the stored members; does nothing if this node is the only one. */
   public synchronized void note(Collection<Member> members) throws IOException {
     String lines = members.stream().map(member -> member.id() + " " + member.raftAddress() + "\n")
         .collect(Collectors.joining());

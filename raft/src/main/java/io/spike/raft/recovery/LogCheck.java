@@ -27,13 +27,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at Ratis' log files before Ratis does. Ratis refuses to start on any bad record; but one kind is the ordinary
- * trace of a power cut and can be cured: a last record of the open segment of which whole sectors never reached the
- * disk. Its fsync did not return, so nobody was told that it is stored, and it is cut off. Everything else stays as it is
- * and is refused with the name of the file.
+ * Checks Ratis' log files before Ratis opens them. Ratis refuses to start on any bad record, but one kind is the normal
+ * result of a power cut and can be repaired: a torn last record in the open segment, of which whole sectors never
+ * reached the disk. Its fsync never returned, so it was never acknowledged, and it is truncated. Any other corruption
+ * is left untouched and reported with the file name.
  *
- * <p>A segment is {@code RaftLog1}, then records: length as a varint, protobuf entry, CRC-32C (big endian) over both;
- * the rest is zeros, written ahead.
+ * <p>A segment is {@code RaftLog1} followed by records: length as a varint, protobuf entry, and CRC-32C (big-endian)
+ * over both. The rest is preallocated zeros.
  */
 public final class LogCheck {
 
@@ -42,18 +42,18 @@ public final class LogCheck {
   private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
   private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
   private static final int SECTOR = 512;
-  /** Ciphertext may end in some zero bytes by chance; more than these, and the sector was not written fully. */
+  /** Ciphertext may end in a few zero bytes by chance; more than this means that the sector was not fully written. */
   private static final int CHANCE_ZEROS = 8;
 
   private LogCheck() {}
 
   /**
-   * Checks the open segment, cures a torn tail, compares the log's end with what the replica holds, and removes a log that
-   * the newest snapshot replaces.
+   * Checks the open segment, truncates a torn tail, compares the log's end with the replica, and removes a log that the
+   * newest snapshot supersedes.
    *
    * @param directory Ratis' {@code current} directory; may not exist yet
-   * @param applied where the replica stands
-   * @param snapshot where the newest snapshot stands, or {@link RaftPosition#NONE}
+   * @param applied the replica's position
+   * @param snapshot the newest snapshot's position, or {@link RaftPosition#NONE}
    * @throws DamagedException with one sentence that names the file
    */
   public static void beforeStart(Path directory, RaftPosition applied, RaftPosition snapshot) throws IOException {
@@ -90,15 +90,15 @@ public final class LogCheck {
   }
 
   /**
-   * What a snapshot holds is agreed. A log that ends before it has nothing to add, and Ratis, which does not look for this at
-   * its start, would refuse every entry that follows on the snapshot. One with another entry in its place goes on from
-   * what was never agreed, and would be handed to others as if it had been.
+   * A snapshot holds only committed state. A log that ends before it adds nothing, and Ratis, which does not check this
+   * at startup, would reject every entry after the snapshot. A log with a different entry at the snapshot's index
+   * continues from uncommitted entries, which would be replicated as if they were committed.
    */
   private static void remove(Path directory, RaftPosition snapshot, long end) throws IOException {
     LOG.warn(
-        "the Raft log in {} ends at {}, without the entry of term {} at which snapshot {} stands: its files are removed",
+        "the Raft log in {} ends at index {} and lacks the term {} entry of snapshot {}; removing the log files",
         directory, end, snapshot.term(), snapshot.index());
-    // The log vouches for the members of the group; without it the note does.
+    // The log is the evidence for the group's members; once it is gone, the meta file copy is.
     new MetaFileCopy(directory).take();
     List<Path> newestFirst = new ArrayList<>(segments(directory));
     newestFirst.sort(Comparator.comparingLong(LogCheck::start).reversed());
@@ -109,9 +109,9 @@ public final class LogCheck {
   }
 
   /**
-   * Looks at every byte of what Ratis keeps, without changing any. A torn tail is left to {@link #beforeStart}.
+   * Checks every byte of Ratis' files without changing any. A torn tail is left to {@link #beforeStart}.
    *
-   * @return what is damaged, one sentence that names the file; empty when all is sound, or nothing is there
+   * @return one sentence that names the corrupt file; empty if all files are intact or there are none
    */
   public static Optional<String> damage(Path directory) throws IOException {
     List<Path> segments = segments(directory);
@@ -120,16 +120,16 @@ public final class LogCheck {
     if (!Files.exists(meta)) {
       return segments.isEmpty() && !Files.exists(configuration)
           ? Optional.empty()
-          : Optional.of(meta + " is missing, and with it this node's vote");
+          : Optional.of(meta + " is missing, so this node's vote is lost");
     }
     if (MetaFiles.vote(meta).isEmpty()) {
-      return Optional.of(meta + " does not hold a term and a vote");
+      return Optional.of(meta + " does not contain a term and a vote");
     }
     if (Files.exists(configuration) && MetaFiles.configuration(Files.readAllBytes(configuration)).isEmpty()) {
-      return Optional.of(configuration + " does not hold the members of the group");
+      return Optional.of(configuration + " does not contain the member list");
     }
     if (!Files.exists(configuration) && !segments.isEmpty() && firstIndex(directory) > 0) {
-      return Optional.of(configuration + " is missing, and with it the members of the group");
+      return Optional.of(configuration + " is missing, so the member list is lost");
     }
     Optional<String> damage = segmentDamage(segments);
     return damage.isPresent() ? damage : new MetaFileCopy(directory).contradiction();
@@ -145,7 +145,8 @@ public final class LogCheck {
         continue;
       }
       if (next >= 0 && first != next) {
-        return Optional.of("Raft log file " + file + " does not follow on entry " + (next - 1) + ": files are missing");
+        return Optional
+            .of("Raft log file " + file + " does not continue from entry " + (next - 1) + ": files are missing");
       }
       Scan scan = scan(Files.readAllBytes(file));
       if (scan.fault() != null && !scan.torn()) {
@@ -169,7 +170,7 @@ public final class LogCheck {
     return open.matches() ? Long.parseLong(open.group(1)) : closed.matches() ? Long.parseLong(closed.group(1)) : -1;
   }
 
-  /** The entry of that index as its segment holds it; empty where none does. */
+  /** The stored bytes of the entry at this index; empty if no segment holds it. */
   public static Optional<byte[]> entry(Path directory, long index) throws IOException {
     for (Path segment : segments(directory)) {
       long first = start(segment);
@@ -196,14 +197,14 @@ public final class LogCheck {
     return Optional.empty();
   }
 
-  /** Takes the bytes of an entry. */
+  /** Receives the bytes of an entry. */
   @FunctionalInterface
   public interface Entry {
-    /** Throws what {@link #entries} shall end with. */
+    /** An exception thrown here aborts {@link #entries}. */
     void take(byte[] entry) throws IOException;
   }
 
-  /** Gives all entries in their order, up to a torn one at the end; throws {@link DamagedException} for other damage. */
+  /** Reads all entries in order, stopping at a torn tail; throws {@link DamagedException} for other corruption. */
   public static void entries(Path directory, Entry each) throws IOException {
     List<Path> inOrder = segments(directory).stream().sorted(Comparator.comparingLong(LogCheck::start)).toList();
     for (Path segment : inOrder) {
@@ -253,8 +254,8 @@ public final class LogCheck {
       throw new DamagedException("Raft log file " + file + " is damaged at offset " + scan.end() + " (entry " + next
           + "): " + scan.fault(), null);
     }
-    LOG.warn("Raft log file {} ends in a half-written record at offset {} (entry {}), which was never acknowledged: "
-        + "cut off", file, scan.end(), next);
+    LOG.warn("truncating Raft log file {} at offset {} (entry {}): it ends in a partially written record "
+        + "that was never acknowledged", file, scan.end(), next);
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.truncate(scan.end());
       channel.force(true);
@@ -263,21 +264,21 @@ public final class LogCheck {
   }
 
   /**
-   * What a segment holds.
+   * The result of scanning a segment.
    *
-   * @param records sound records from the start
-   * @param end offset behind them
-   * @param fault what is wrong there; null when nothing but zeros follows
+   * @param records number of intact records from the start
+   * @param end the offset after them
+   * @param fault what is wrong at that offset; null if only zeros follow
    * @param torn whether the fault is a record of which whole sectors were never written
    */
   public record Scan(long records, int end, @Nullable String fault, boolean torn) {}
 
-  /** Looks at the entries of one file of the Raft log. */
+  /** Scans the entries of one Raft log file. */
   public static Scan scan(byte[] file) {
     for (int i = 0; i < MAGIC.length; i++) {
       if (i >= file.length || file[i] != MAGIC[i]) {
         // Ratis itself drops a segment whose header is cut short or still zeros.
-        return zeros(file, i, file.length) ? new Scan(0, i, null, false) : new Scan(0, i, "no header", false);
+        return zeros(file, i, file.length) ? new Scan(0, i, null, false) : new Scan(0, i, "missing header", false);
       }
     }
     long records = 0;
@@ -285,11 +286,11 @@ public final class LogCheck {
     while (at < file.length && file[at] != 0) {
       Length length = length(file, at);
       if (length != null && (length.bytes() <= 0 || length.bytes() > RaftSettings.MAX_ENTRY_BYTES)) {
-        return new Scan(records, at, "impossible record length " + length.bytes(), false);
+        return new Scan(records, at, "invalid record length " + length.bytes(), false);
       }
       if (length == null || length.end() + Integer.BYTES > file.length) {
         boolean full = file[file.length - 1] != 0 && !lengthFlipped(file, at);
-        return new Scan(records, at, "the file ends inside a record", full);
+        return new Scan(records, at, "truncated record", full);
       }
       int end = length.end() + Integer.BYTES;
       if (!sound(file, at, length.end())) {
@@ -300,12 +301,12 @@ public final class LogCheck {
     }
     return zeros(file, at, file.length)
         ? new Scan(records, at, null, false)
-        : new Scan(records, at, "bytes behind the end", false);
+        : new Scan(records, at, "unexpected data after the last record", false);
   }
 
   /**
-   * Whether [from, to) looks as a write of it does that lost whole sectors: only zeros behind it, and inside it zeros
-   * that begin and end at sector boundaries. Rot inside the last record, its length included, does not look so.
+   * Whether [from, to) looks like a write that lost whole sectors: only zeros follow it, and the zeros inside it begin
+   * and end at sector boundaries. Bit rot in the last record, including its length, does not look like this.
    */
   private static boolean torn(byte[] file, int from, int to) {
     if (!zeros(file, to, file.length)) {
@@ -317,7 +318,7 @@ public final class LogCheck {
     }
     int boundary = (last / SECTOR + 1) * SECTOR;
     if (boundary < to - CHANCE_ZEROS) {
-      // The end is missing: then what is there must fill its sector.
+      // The end is missing, so the written part must fill its sector.
       return boundary - 1 - last <= CHANCE_ZEROS;
     }
     for (int sector = (from / SECTOR + 1) * SECTOR; sector + SECTOR <= to; sector += SECTOR) {
@@ -328,7 +329,10 @@ public final class LogCheck {
     return false;
   }
 
-  /** Whether a sound record lies at {@code at} once one bit of its length is turned: rot, not a torn write. */
+  /**
+   * Whether flipping one bit of the length yields an intact record at {@code at}, which means bit rot and not a torn
+   * write.
+   */
   private static boolean lengthFlipped(byte[] file, int at) {
     for (int bit = 0; bit < 4 * Byte.SIZE; bit++) {
       int spot = at + bit / Byte.SIZE;
@@ -346,7 +350,7 @@ public final class LogCheck {
     return false;
   }
 
-  /** A record's length and the offset behind its entry, where the checksum is. */
+  /** A record's length and the offset after its entry, where the checksum is. */
   private record Length(int bytes, long end64) {
     int end() {
       return (int) Math.min(end64, Integer.MAX_VALUE - Integer.BYTES);

@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Term, vote and members as this node last saw them in Ratis' {@link MetaFiles}, in a file beside them. Theirs have no
- * checksum: a digit of the term that turned would look like another term, in which this node could vote twice.
+ * A copy of the term, vote and members that this node last saw in Ratis' {@link MetaFiles}, stored next to them. Those
+ * files have no checksum: a corrupted digit would look like another term, in which this node could vote twice.
  *
- * <p>It is taken once a second, so what changed right before a crash may be missing: it contradicts only what cannot have come
- * after it. Thread-safe.
+ * <p>The copy is updated once a second and may miss changes made just before a crash, so it flags only values that
+ * cannot have come after it. Thread-safe.
  */
 public final class MetaFileCopy {
 
   private static final int LINES = 4;
 
   /**
-   * What is in the files, or was.
+   * The current or former content of the files.
    *
    * @param members Raft index of the configuration, -1 for none
    * @param membersSum CRC-32C of its file
@@ -39,13 +39,13 @@ public final class MetaFileCopy {
   private final Path log;
   private final Path file;
 
-  /** @param log Ratis' {@code current} directory; the note is in the one above it */
+  /** @param log Ratis' {@code current} directory; the copy is stored in its parent */
   public MetaFileCopy(Path log) {
     this.log = log;
     this.file = log.resolveSibling("noted");
   }
 
-  /** Takes note of what is in Ratis' files now, durably, unless term and vote cannot have come after what was noted. */
+  /** Durably copies Ratis' current values, unless their term and vote cannot have come after the stored copy. */
   public synchronized void take() throws IOException {
     Optional<Seen> now = seen();
     Optional<Seen> before = noted();
@@ -58,7 +58,8 @@ public final class MetaFileCopy {
   }
 
   /**
-   * What Ratis' files, which must be readable, cannot hold after what this node saw in them: one sentence that names the file.
+   * One sentence that names the file, if Ratis' files contradict what this node saw in them earlier. They must be
+   * readable.
    */
   synchronized Optional<String> contradiction() throws IOException {
     Optional<Seen> before = noted();
@@ -67,12 +68,12 @@ public final class MetaFileCopy {
       return Optional.empty();
     }
     if (before.isPresent() && isOlder(now.get(), before.get())) {
-      return Optional.of(log.resolve("raft-meta") + " holds term " + now.get().term + " and a vote for '"
-          + now.get().vote + "', but this node was in term " + before.get().term + " and had voted for '"
-          + before.get().vote + "'");
+      return Optional.of(log.resolve("raft-meta") + " has term " + now.get().term + " and a vote for '" + now.get().vote
+          + "', but this node was previously in term " + before.get().term + " and had voted for '" + before.get().vote
+          + "'");
     }
     return now.get().members >= 0 && areOthers(now.get(), before)
-        ? Optional.of(log.resolve("raft-meta.conf") + " does not hold the members of the group as this node saw them")
+        ? Optional.of(log.resolve("raft-meta.conf") + " does not match the member list that this node last saw")
         : Optional.empty();
   }
 
@@ -92,7 +93,7 @@ public final class MetaFileCopy {
     if (before.get().members == now.members) {
       return before.get().membersSum != now.membersSum;
     }
-    // A node that replays its log passes older configurations again; what the log no longer holds it cannot pass.
+    // Replaying the log revisits older configurations, but only those that the log still holds.
     long first = LogCheck.firstIndex(log);
     return now.members < first && before.get().members < first;
   }
@@ -109,7 +110,7 @@ public final class MetaFileCopy {
         .of(new Seen(vote.get().term(), vote.get().votedFor(), index, members.map(MetaFileCopy::sum).orElse(0L)));
   }
 
-  /** What was noted; empty when nothing was, or the note itself is damaged: then there is nothing to go by. */
+  /** The stored copy; empty if there is none or it is corrupt, in which case there is nothing to compare with. */
   private Optional<Seen> noted() throws IOException {
     if (!Files.exists(file)) {
       return Optional.empty();

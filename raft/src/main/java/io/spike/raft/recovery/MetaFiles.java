@@ -18,15 +18,15 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
-/** Ratis' small files beside its log: term and vote, and the members as last agreed. Stateless. */
+/** Reads and updates Ratis' metadata files: term and vote, and the last committed configuration. Stateless. */
 public final class MetaFiles {
 
   private MetaFiles() {}
 
-  /** What a node promised: its term, and for whom it voted in it, empty for nobody. */
+  /** A node's term, and the node that it voted for in that term (empty for none). */
   public record Vote(long term, String votedFor) {}
 
-  /** What a {@code raft-meta} file holds; empty when that is no term and vote. */
+  /** Reads a {@code raft-meta} file; empty if it holds no valid term and vote. */
   public static Optional<Vote> vote(Path file) throws IOException {
     Properties found = new Properties();
     try {
@@ -52,8 +52,8 @@ public final class MetaFiles {
   }
 
   /**
-   * Whether two configurations, as {@code raft-meta.conf} or an entry of the log holds them, are of the same index and members.
-   * One that came with a leader's snapshot tells them in bytes of its own.
+   * Whether two configurations, from {@code raft-meta.conf} or a log entry, have the same index and members. One that
+   * came with a leader's snapshot is encoded differently.
    */
   public static boolean sameMembers(byte[] one, byte[] other) {
     Optional<Members> members = Members.of(one);
@@ -78,7 +78,7 @@ public final class MetaFiles {
     }
   }
 
-  /** Who has a vote by the bytes of a {@code raft-meta.conf} file; empty for other bytes. */
+  /** The voters in the bytes of a {@code raft-meta.conf} file; empty for invalid bytes. */
   public static List<Member> members(byte[] bytes) {
     try {
       return LogEntryProto.parseFrom(bytes).getConfigurationEntry().getPeersList().stream()
@@ -88,13 +88,13 @@ public final class MetaFiles {
     }
   }
 
-  /** The configuration last agreed, as {@code raft-meta.conf} holds it; empty before the first. */
+  /** The last committed configuration, as stored in {@code raft-meta.conf}; empty before the first. */
   public static Optional<byte[]> read(Path log) throws IOException {
     Path file = log.resolve("raft-meta.conf");
     return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
   }
 
-  /** Takes a peer's configuration over where it is newer than the one here. */
+  /** Adopts a peer's configuration if it is newer than the local one. */
   static void adopt(Path log, byte[] theirs) throws IOException {
     Optional<byte[]> own = read(log);
     long index = own.map(bytes -> configuration(bytes).orElse(-1)).orElse(-1L);

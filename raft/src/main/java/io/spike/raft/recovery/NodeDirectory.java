@@ -18,12 +18,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of one node, locked while this object lives. A file {@code owner} names group and node, so that the
- * directory of another cluster, or of another node with its vote, is never taken for ours; and, once the node was replaced,
- * its generation.
+ * A node's Raft directory, locked while this object is open. The file {@code owner} names the group, the node and,
+ * after a replacement, its generation, so that another cluster's directory, or another node's vote, is never mistaken
+ * for ours.
  *
- * <p>Layout: {@code owner}, {@code lock}, perhaps {@link Marker}s, and per group {@code <uuid>/current} (Ratis' log and vote),
- * {@code <uuid>/sm} (nothing but snapshots) and {@code <uuid>/tmp} (emptied at start).
+ * <p>Layout: {@code owner}, {@code lock}, any {@link Marker}s, and per group {@code <uuid>/current} (Ratis' log and
+ * vote), {@code <uuid>/sm} (only snapshots) and {@code <uuid>/tmp} (emptied at start).
  */
 public final class NodeDirectory implements AutoCloseable {
 
@@ -66,12 +66,12 @@ public final class NodeDirectory implements AutoCloseable {
     try {
       return lockFile.tryLock();
     } catch (OverlappingFileLockException _) {
-      // Another node in this very process.
+      // Another node in this same process.
       return null;
     }
   }
 
-  /** Whether the directory is ours already; throws when it is another's. */
+  /** Whether the directory is already ours; throws if it has another owner. */
   public static boolean refuseForeign(RaftSettings settings) throws IOException {
     Path root = settings.directory();
     Path owner = root.resolve("owner");
@@ -95,7 +95,7 @@ public final class NodeDirectory implements AutoCloseable {
     return lines;
   }
 
-  /** Who this directory makes its node to Raft. */
+  /** The Raft identity stored in this directory. */
   public PeerName self() throws IOException {
     Path owner = settings.directory().resolve("owner");
     List<String> lines = Files.readAllLines(owner);
@@ -104,11 +104,12 @@ public final class NodeDirectory implements AutoCloseable {
           ? new PeerName(settings.self(), 0)
           : new PeerName(settings.self(), Integer.parseInt(lines.get(2).substring(GENERATION.length())));
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw new IOException("file " + owner + " does not end with a generation but with '" + lines.get(2) + "'", e);
+      throw new IOException(
+          "file " + owner + " must end with a generation number, but ends with '" + lines.get(2) + "'", e);
     }
   }
 
-  /** From now on, durably, this directory makes its node another one to Raft. */
+  /** Durably changes the Raft identity stored in this directory. */
   public void become(PeerName next) throws IOException {
     write(settings, next.generation());
   }
@@ -125,14 +126,14 @@ public final class NodeDirectory implements AutoCloseable {
     Path root = settings.directory();
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(root, Files::isDirectory)) {
       for (Path entry : entries) {
-        throw new IOException("Raft directory " + root + " has a directory " + entry.getFileName()
-            + " but no file 'owner' that tells whose it is");
+        throw new IOException("Raft directory " + root + " contains directory " + entry.getFileName()
+            + " but no 'owner' file to identify its node");
       }
     }
     write(settings, 0);
   }
 
-  /** All that belongs to the group: what a replaced node starts without. */
+  /** All of the group's files, which a replaced node discards. */
   public Path group() {
     return group;
   }
@@ -142,7 +143,7 @@ public final class NodeDirectory implements AutoCloseable {
     return group.resolve("current");
   }
 
-  /** Nothing but snapshots. */
+  /** Holds only snapshots. */
   public Path snapshots() {
     return group.resolve("sm");
   }

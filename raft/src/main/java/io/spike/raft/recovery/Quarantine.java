@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files that were found damaged, or were given up, are kept beside the Raft directory, one set of each, for whoever wants to
- * look. Stateless but for that place.
+ * Keeps corrupt and discarded files next to the Raft directory for inspection, one set of each. Stateless except for
+ * that location.
  */
 public final class Quarantine {
 
@@ -21,27 +21,29 @@ public final class Quarantine {
 
   private final Path place;
 
-  /** For the files of this node. */
   public Quarantine(RaftSettings settings) {
     place = parent(settings.directory());
   }
 
-  /** Moves a damaged directory, as {@link #move} does; where to. */
+  /** Quarantines a corrupt directory with {@link #move}; returns the destination. */
   Path damaged(Path directory, String name) throws IOException {
     return move(directory, name + ".damaged");
   }
 
-  /** Moves a directory that its node gave up, as {@link #move} does; where to. */
+  /** Quarantines a directory that its node discarded with {@link #move}; returns the destination. */
   public Path replaced(Path directory, String name) throws IOException {
     return move(directory, name + ".replaced");
   }
 
-  /** Durable; what was kept in that place before goes, with a line in the log. Nothing is done for an absent directory. */
+  /**
+   * Moves the directory durably; an earlier one at the destination is deleted, which is logged. Does nothing if the
+   * directory is absent.
+   */
   private Path move(Path directory, String name) throws IOException {
     Path aside = place.resolve(name);
     if (Files.exists(directory)) {
       if (Files.exists(aside)) {
-        LOG.warn("{} was kept of an earlier damage and is deleted, to keep {} now", aside, directory);
+        LOG.warn("deleting previously quarantined {} to make room for {}", aside, directory);
         FileTrees.delete(aside);
       }
       Files.move(directory, aside, StandardCopyOption.ATOMIC_MOVE);
@@ -51,17 +53,18 @@ public final class Quarantine {
     return aside;
   }
 
-  /** Deletes all that is kept: it may hold what must be erased. */
+  /** Deletes all quarantined files, since they may hold data that must be erased. */
   public void delete() throws IOException {
     try (DirectoryStream<Path> kept = Files.newDirectoryStream(place, "*.{damaged,replaced}")) {
       for (Path aside : kept) {
-        LOG.warn("{} was kept of an earlier damage and is deleted: it may hold values that were destroyed", aside);
+        LOG.warn("deleting quarantined {} because it may contain destroyed values", aside);
         FileTrees.delete(aside);
       }
     }
   }
 
   private static Path parent(Path path) {
-    return Objects.requireNonNull(path.toAbsolutePath().getParent(), "a directory of a node is no root directory");
+    return Objects.requireNonNull(path.toAbsolutePath().getParent(),
+        "a node's directory must not be the file system root");
   }
 }

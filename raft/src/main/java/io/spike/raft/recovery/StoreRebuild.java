@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that a snapshot from which the Raft log here goes on can take the place of a damaged store, and moves the store
- * aside. What the store held is in that snapshot and that log: id and vote stay.
+ * Replaces a corrupt store: ensures that there is a snapshot from which the local Raft log can continue, and
+ * quarantines the store. That snapshot and log hold everything that the store did, so the node keeps its ID and vote.
  *
- * <p>Snapshots share files with the store, so each is read in full before it is trusted.
+ * <p>Snapshots share files with the store, so each is fully verified before it is trusted.
  */
 public final class StoreRebuild {
 
@@ -34,7 +34,6 @@ public final class StoreRebuild {
   private final ReplicaFiles<?> files;
   private final PeerBroadcast questions;
 
-  /** For the node in {@code directory}. */
   public StoreRebuild(RaftSettings settings, NodeDirectory directory, ReplicaFiles<?> files, PeerBroadcast questions) {
     this.settings = settings;
     this.directory = directory;
@@ -42,7 +41,7 @@ public final class StoreRebuild {
     this.questions = questions;
   }
 
-  /** Afterwards the store is absent, and the newest snapshot is sound and reaches the log; blocks until that is so. */
+  /** Blocks until the store is gone and the newest snapshot is intact and connects to the log. */
   public void run(String damage) throws IOException {
     SnapshotDirectory snapshots = new SnapshotDirectory(directory.snapshots(), directory.temporary());
     dropDamaged(snapshots);
@@ -55,14 +54,14 @@ public final class StoreRebuild {
       fetch(snapshots, needed);
     }
     Path aside = new Quarantine(settings).damaged(files.directory(), "store");
-    LOG.warn("{}; it is rebuilt from {} and the Raft log, and kept in {}", damage,
+    LOG.warn("{}; rebuilding the store from {} and the Raft log; the damaged copy is kept in {}", damage,
         snapshots.refresh().index() < 0
             ? "nothing"
             : (own ? "this node's snapshot " : "a peer's snapshot ") + snapshots.path(snapshots.newest()),
         aside);
   }
 
-  /** Ratis goes on from the newest one, so no damaged one may be left; the newest damaged one is kept elsewhere. */
+  /** Ratis resumes from the newest snapshot, so no corrupt one may remain; the newest corrupt one is quarantined. */
   private void dropDamaged(SnapshotDirectory snapshots) throws IOException {
     for (RaftPosition at : snapshots.list()) {
       Path snapshot = snapshots.path(at);
@@ -72,7 +71,7 @@ public final class StoreRebuild {
         files.verify(snapshot, scratch);
       } catch (DamagedException e) {
         Path aside = new Quarantine(settings).damaged(snapshot, "snapshot");
-        LOG.warn("snapshot {} is damaged and is not used: {}; kept in {}", snapshot, e.getMessage(), aside);
+        LOG.warn("ignoring damaged snapshot {}: {}; moved to {}", snapshot, e.getMessage(), aside);
       } finally {
         FileTrees.delete(scratch);
       }
@@ -82,18 +81,18 @@ public final class StoreRebuild {
   private void fetch(SnapshotDirectory snapshots, long needed) throws IOException {
     SnapshotFetcher fetcher = new SnapshotFetcher(snapshots, directory.temporary(), settings.snapshotBytesPerSecond(),
         new Inheritance(settings), questions::connect);
-    LOG.warn("no sound snapshot of this node reaches the first entry of its Raft log, {}: a peer is asked for one",
+    LOG.warn("no intact local snapshot reaches the first Raft log entry, {}; requesting one from a peer",
         needed + 1);
     while (true) {
       try {
         fetcher.fetch(needed - 1, questions.names());
         break;
       } catch (IOException e) {
-        LOG.warn("no peer gives a snapshot that covers Raft index {}: {}", needed, e.getMessage());
+        LOG.warn("no peer provided a snapshot that covers Raft index {}: {}", needed, e.getMessage());
         pause();
       }
     }
-    // It may reach beyond the log here, and then cover a change of the voters that would never be seen.
+    // The snapshot may extend beyond the local log, and so hide a membership change that this node would never see.
     List<PeerBroadcast.Answer> answers = questions.ask(PeerRpc.Kind.VOTERS, new byte[0]);
     for (PeerBroadcast.Answer answer : answers) {
       if (answer.granted()) {

@@ -1,4 +1,4 @@
-/** The files of a node, checked and healed before it starts. */
+/** Checks and repairs a node's files before it starts. */
 @NullMarked
 package io.spike.raft.recovery;
 

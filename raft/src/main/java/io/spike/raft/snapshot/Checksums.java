@@ -10,24 +10,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CRC-32C of a snapshot's files. RocksDB never changes a table once it is written, and snapshots share tables by hard links, so each
- * is read for the first snapshot that has it, and not for the next ones. Not thread-safe.
+ * Caches the CRC-32C of snapshot files. RocksDB tables are immutable and snapshots share them through hard links, so
+ * each table is read only for the first snapshot that has it. Not thread-safe.
  */
 final class Checksums {
 
-  /** A file whatever its name: a store that was replaced has other tables under the old names. */
+  /** Identifies a file independently of its name: a replaced store has different tables under the old names. */
   private record Table(@Nullable Object file, long size, FileTime written) {}
 
   private Map<Table, Integer> previous = Map.of();
   private Map<Table, Integer> current = new HashMap<>();
 
-  /** Forgets tables that the snapshot looked at last did not have. */
+  /** Evicts tables that were not in the last snapshot. */
   void nextSnapshot() {
     previous = current;
     current = new HashMap<>();
   }
 
-  /** Reads the file, unless it is a table of the snapshot before. */
+  /** The file's checksum; reads the file unless it is a table of the previous snapshot. */
   int of(Path file) throws IOException {
     if (!file.toString().endsWith(".sst")) {
       return Manifest.crc(file);

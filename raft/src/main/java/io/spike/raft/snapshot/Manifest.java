@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * The files of one snapshot, as they travel: u64 term, u64 index, u32 count, then per file the name (modified UTF-8 with
- * u16 length), u64 size and u32 CRC-32C.
+ * The file list of one snapshot. Wire format: u64 term, u64 index, u32 count, then per file the name (modified UTF-8
+ * with u16 length), u64 size and u32 CRC-32C.
  *
- * @param at the position the snapshot covers
- * @param files in order of their names
+ * @param at the position that the snapshot covers
+ * @param files sorted by name
  */
 public record Manifest(RaftPosition at, List<Entry> files) {
 
@@ -33,11 +33,12 @@ public record Manifest(RaftPosition at, List<Entry> files) {
    * @param checksum CRC-32C of the content
    */
   public record Entry(String name, long size, int checksum) {
-    /** Refuses a name that leads out of the snapshot, and sizes that cannot be. */
+    /** Rejects names that escape the snapshot directory, and invalid sizes. */
     public Entry {
       Path path = Path.of(name);
       if (name.isEmpty() || path.isAbsolute() || !path.normalize().equals(path) || path.startsWith("..")) {
-        throw new IllegalArgumentException("snapshot file name '" + name + "' leads elsewhere");
+        throw new IllegalArgumentException(
+            "snapshot file name '" + name + "' is not a normalized path inside the snapshot");
       }
       if (size < 0) {
         throw new IllegalArgumentException("snapshot file '" + name + "' has a negative size");
@@ -50,13 +51,13 @@ public record Manifest(RaftPosition at, List<Entry> files) {
     }
   }
 
-  /** Tells the CRC-32C of a file. */
+  /** Computes the CRC-32C of a file. */
   @FunctionalInterface
   interface Checksum {
     int of(Path file) throws IOException;
   }
 
-  /** Of all files in {@code directory}. */
+  /** The manifest of all files in {@code directory}. */
   static Manifest of(RaftPosition at, Path directory, Checksum checksum) throws IOException {
     List<Entry> entries = new ArrayList<>();
     List<Path> files;
@@ -80,7 +81,6 @@ public record Manifest(RaftPosition at, List<Entry> files) {
     return (int) sum.getValue();
   }
 
-  /** What {@link #decode} reads. */
   public byte[] encode() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
@@ -101,7 +101,7 @@ public record Manifest(RaftPosition at, List<Entry> files) {
     RaftPosition at = new RaftPosition(in.readLong(), in.readLong());
     int count = in.readInt();
     if (count < 0 || count > MAX_FILES) {
-      throw new IOException("a snapshot of " + count + " files is not believed");
+      throw new IOException("invalid file count in snapshot manifest: " + count);
     }
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < count; i++) {

@@ -30,16 +30,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The snapshots of one node, {@code snapshot.<term>_<index>} each. One appears whole and durable, by a rename, or not at
- * all. Thread-safe.
+ * A node's snapshots, each named {@code snapshot.<term>_<index>}. A snapshot appears atomically and durably, by a
+ * rename. Thread-safe.
  */
 public final class SnapshotDirectory implements StateMachineStorage {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotDirectory.class);
-  /** What is only waiting to be deleted, in the scratch directory. */
+  /** Prefix of snapshots in the scratch directory that are waiting to be deleted. */
   private static final String RETIRED = "retired.";
   private static final Pattern NAME = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
-  /** One that a peer read from this recently is not deleted. */
+  /** A snapshot that a peer has read from within this time is not deleted. */
   private static final long IN_USE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final Path directory;
@@ -51,26 +51,26 @@ public final class SnapshotDirectory implements StateMachineStorage {
   /** Guarded by this. */
   private int retirements;
 
-  /** Finds what is there; neither directory need exist. */
+  /** Scans for existing snapshots; neither directory need exist. */
   public SnapshotDirectory(Path directory, Path temporary) throws IOException {
     this.directory = directory;
     this.temporary = temporary;
     refresh();
   }
 
-  /** The newest one on disk, as last looked at; {@link RaftPosition#NONE} for none. */
+  /** The newest snapshot as of the last scan; {@link RaftPosition#NONE} for none. */
   public RaftPosition newest() {
     return newest;
   }
 
-  /** Looks at the disk again; the newest one. */
+  /** Rescans the disk and returns the newest snapshot. */
   public RaftPosition refresh() throws IOException {
     List<RaftPosition> all = list();
     newest = all.isEmpty() ? RaftPosition.NONE : all.getLast();
     return newest;
   }
 
-  /** Where the snapshot of that position lies, or would. */
+  /** The path of the snapshot at that position, whether or not it exists. */
   public Path path(RaftPosition at) {
     return directory.resolve("snapshot." + at.term() + "_" + at.index());
   }
@@ -80,7 +80,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     lastUse.put(at, System.nanoTime());
   }
 
-  /** Snapshot of the replica as it stands; does nothing when the newest one covers that already. */
+  /** Snapshots the replica's current state, unless the newest snapshot already covers it. */
   public RaftPosition take(Replica replica) throws IOException {
     RaftPosition applied = replica.applied();
     if (applied.index() < 0 || applied.index() <= newest.index()) {
@@ -108,7 +108,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     FileTrees.force(directory);
   }
 
-  /** Deletes all but the newest one; false when one is left because a peer is reading it. */
+  /** Deletes all but the newest snapshot; false if another one remains because a peer is reading it. */
   boolean keepNewest() throws IOException {
     retire(1);
     deleteRetired();
@@ -120,7 +120,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     return hasRetired;
   }
 
-  /** Deletes the files of snapshots that are none any more, which may take a while. */
+  /** Deletes the files of retired snapshots, which may take a while. */
   void deleteRetired() throws IOException {
     deleting.lock();
     try {
@@ -156,13 +156,14 @@ public final class SnapshotDirectory implements StateMachineStorage {
 
   @Override
   public void init(RaftStorage storage) {
-    // Directory and contents were looked at by the constructor.
+    // The constructor has already scanned the directory.
   }
 
   /**
-   * The position of the newest one, without its files: Ratis sends none, a node that needs a snapshot fetches it over our own
-   * port. Never looks at the disk, never throws: Ratis 3.3.0 asks with every append of entries, and a follower that meets an
-   * exception there counts that append as under way for ever, and takes part in no election any more ({@link StuckFollower}).
+   * The newest snapshot's position, without its files: Ratis sends none, since a node fetches snapshots through our own
+   * service. Never touches the disk and never throws. Ratis 3.3.0 calls this on every append, and a follower that gets
+   * an exception there counts the append as in progress forever and takes part in no more elections ({@link
+   * StuckFollower}).
    */
   @Override
   public @Nullable SnapshotInfo getLatestSnapshot() {
@@ -177,7 +178,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     // Ratis clears the directory itself.
   }
 
-  /** Called on the thread that applies: old snapshots are none any more, but {@link #deleteRetired} deletes their files. */
+  /** Runs on the apply thread, so it only retires old snapshots; {@link #deleteRetired} deletes their files. */
   @Override
   public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
     retire(Math.max(1, policy.getNumSnapshotsRetained()));
@@ -193,7 +194,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
         Files.move(path(at), temporary.resolve(RETIRED + retirements++), StandardCopyOption.ATOMIC_MOVE);
         lastUse.remove(at);
         hasRetired = true;
-        LOG.debug("{} is a snapshot no more", path(at));
+        LOG.debug("retired snapshot {}", path(at));
       }
     }
   }

@@ -32,25 +32,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a snapshot of a peer onto this disk. What was fetched stays in the scratch directory when the connection breaks,
- * and the next attempt goes on behind it, as far as the snapshot that it finds has the same files; files that an own snapshot has with
- * the same size and checksum are linked, not fetched. One fetch at a time.
+ * Downloads a peer's snapshot. If the connection breaks, the partial download stays in the scratch directory, and the
+ * next attempt resumes it for the files that its snapshot shares. Files that a local snapshot has with the same size
+ * and checksum are hard-linked instead of fetched. One fetch at a time.
  *
- * <p>A file appears under its name by a rename, and is never written again: it may be shared with an own snapshot, and the live store.
+ * <p>A file gets its final name by a rename and is never written again, since it may be shared with a local snapshot
+ * and the live store.
  */
 public final class SnapshotFetcher {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
   private static final int ATTEMPTS = 5;
   private static final int PIECE_ATTEMPTS = 5;
-  /** Reading a large store for its checksums may take a while; a peer that has ended is noticed long before. */
+  /** Checksumming a large store may take a while; a dead peer is noticed much sooner. */
   private static final Duration LIST_LIMIT = Duration.ofMinutes(15);
   private static final Duration PIECE_LIMIT = Duration.ofSeconds(20);
-  /** Names of all that a fetch leaves in the scratch directory. */
+  /** Glob for all files that a fetch leaves in the scratch directory. */
   private static final String REMAINS = "install.*";
-  /** Whole files of the snapshot that is being fetched. */
+  /** Holds the completed files of the snapshot being fetched. */
   private static final String WHOLE = "install.files";
-  /** Start of the name of the one file that is not whole yet; its size and checksum follow. */
+  /** Name prefix of the one incomplete file; its size and checksum follow. */
   private static final String PART = "install.part.";
 
   private final SnapshotDirectory snapshots;
@@ -61,8 +62,8 @@ public final class SnapshotFetcher {
 
   /**
    * @param temporary scratch directory on the same file system as the snapshots
-   * @param inheritance is told before anything is fetched
-   * @param connect opens a channel of its own, so that bulk data is not in front of questions
+   * @param inheritance notified before anything is fetched
+   * @param connect opens a separate channel, so that bulk data does not delay RPCs
    */
   public SnapshotFetcher(SnapshotDirectory snapshots, Path temporary, long bytesPerSecond, Inheritance inheritance,
       Function<String, PeerChannel> connect) {
@@ -74,24 +75,24 @@ public final class SnapshotFetcher {
   }
 
   /**
-   * Fetches and keeps a snapshot; blocks.
+   * Fetches and stores a snapshot; blocks.
    *
-   * @param moreThan it must cover a greater Raft index
-   * @param peers in the order in which to ask, the leader first
-   * @return what it covers
+   * @param moreThan the snapshot must cover a greater Raft index
+   * @param peers in the order in which to try them, the leader first
+   * @return the position that it covers
    */
   public RaftPosition fetch(long moreThan, List<String> peers) throws IOException {
-    IOException failure = new IOException("there is no peer to ask");
+    IOException failure = new IOException("no peer is available");
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       for (String peer : peers) {
         try (PeerChannel channel = connect.apply(peer)) {
           return fetchFrom(channel, moreThan);
         } catch (IOException | StatusRuntimeException | IllegalArgumentException e) {
           failure = new IOException("node " + peer + ": " + e.getMessage(), e);
-          LOG.info("snapshot beyond Raft index {} not fetched: {}", moreThan, failure.getMessage());
+          LOG.info("cannot fetch a snapshot newer than Raft index {}: {}", moreThan, failure.getMessage());
         }
         if (Thread.interrupted()) {
-          throw new IOException("given up, since another node leads or this one closes");
+          throw new IOException("cancelled because the leader changed or this node is shutting down");
         }
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200L << attempt));
@@ -104,12 +105,12 @@ public final class SnapshotFetcher {
         CallOptions.DEFAULT.withDeadlineAfter(LIST_LIMIT), SnapshotService.askNewest(moreThan)));
     RaftPosition at = manifest.at();
     if (at.index() <= moreThan) {
-      throw new IOException("its snapshot covers " + at.index() + ", not more than " + moreThan);
+      throw new IOException("the peer's snapshot at index " + at.index() + " is not newer than index " + moreThan);
     }
     if (Files.exists(snapshots.path(at))) {
       return at;
     }
-    inheritance.begin("a snapshot came from another node, which may not have erased what was destroyed");
+    inheritance.begin("a snapshot came from another node and may still contain destroyed values");
     Path target = temporary.resolve(WHOLE);
     Files.createDirectories(target);
     dropOthers(manifest, target);
@@ -124,12 +125,14 @@ public final class SnapshotFetcher {
     return at;
   }
 
-  /** Deletes what attempts that came to nothing have left. Not while one is under way. */
+  /** Deletes the leftovers of failed attempts. Do not call during a fetch. */
   public void dropRemains() throws IOException {
     dropBut(Set.of());
   }
 
-  /** An earlier attempt may have found another snapshot: what this one does not have would only fill the disk. */
+  /**
+   * An earlier attempt may have fetched a different snapshot; files that this one lacks would only waste disk space.
+   */
   private void dropOthers(Manifest manifest, Path target) throws IOException {
     Set<Path> wanted = manifest.files().stream().map(file -> target.resolve(file.name())).collect(Collectors.toSet());
     List<Path> there;
@@ -157,7 +160,10 @@ public final class SnapshotFetcher {
     }
   }
 
-  /** Where a file is until it is whole; its content names it, so that no other one's start is taken for its own. */
+  /**
+   * The path of an incomplete file. It is named by its content, so that another file's partial download is never
+   * resumed.
+   */
   private Path part(Manifest.Entry file) {
     return temporary.resolve(PART + file.size() + "." + HexFormat.of().toHexDigits(file.checksum()));
   }
@@ -179,7 +185,7 @@ public final class SnapshotFetcher {
     Path part = part(file);
     try (FileChannel out = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       if (out.size() >= file.size()) {
-        // All of it is there and does not match: from the start.
+        // Complete but wrong: start over.
         out.truncate(0);
       }
       long offset = out.size();
@@ -197,7 +203,7 @@ public final class SnapshotFetcher {
     }
     if (!file.matches(part)) {
       Files.delete(part);
-      throw new IOException("snapshot file " + file.name() + " arrived with a wrong checksum");
+      throw new IOException("checksum mismatch in downloaded snapshot file " + file.name());
     }
     Files.move(part, place, StandardCopyOption.ATOMIC_MOVE);
   }
@@ -210,7 +216,7 @@ public final class SnapshotFetcher {
     return copies;
   }
 
-  /** Asks this peer again before another one is asked, whose snapshot has other files: all would begin anew. */
+  /** Retries this peer before trying another, whose snapshot has different files and would restart the download. */
   private static byte[] piece(PeerChannel channel, byte[] question) {
     for (int attempt = 1;; attempt++) {
       try {

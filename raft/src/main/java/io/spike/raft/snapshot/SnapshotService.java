@@ -21,14 +21,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Hands snapshots to peers: the newest one's file list, then pieces of its files at the pace at which they are asked for.
- * Thread-safe.
- */
+/** Serves snapshots to peers: the newest snapshot's manifest, then chunks of its files on request. Thread-safe. */
 public final class SnapshotService {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotService.class);
-  /** Largest piece in one answer. */
+  /** Largest chunk in one response. */
   static final int MAX_PIECE = 1 << 20;
 
   /** Makes a snapshot that covers more than an index, when this node can; may block for seconds. */
@@ -42,16 +39,15 @@ public final class SnapshotService {
   private final ReentrantLock lock = new ReentrantLock();
   /** Guarded by lock. */
   private final Checksums checksums = new Checksums();
-  /** The list last handed out, guarded by lock. */
+  /** The manifest last served; guarded by lock. */
   private @Nullable Manifest last;
 
-  /** Serves what {@code snapshots} has. */
   public SnapshotService(SnapshotDirectory snapshots, Fresh fresh) {
     this.snapshots = snapshots;
     this.fresh = fresh;
   }
 
-  /** The service, to be offered on the port of Raft. */
+  /** The service to register on the Raft port. */
   public ServerServiceDefinition definition() {
     return ServerServiceDefinition.builder(Grpc.SNAPSHOTS)
         .addMethod(Grpc.NEWEST, ServerCalls.asyncUnaryCall((question, answer) -> serve(answer, () -> newest(question))))
@@ -59,12 +55,12 @@ public final class SnapshotService {
         .build();
   }
 
-  /** The question for the newest snapshot that covers more than {@code index}. */
+  /** Encodes a request for the newest snapshot that covers more than {@code index}. */
   public static byte[] askNewest(long index) {
     return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
   }
 
-  /** The question for a piece of a file; the answer is shorter only at the file's end. */
+  /** Encodes a request for a chunk of a file; the response is shorter only at the end of the file. */
   static byte[] askRead(RaftPosition at, String name, long offset, int length) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
@@ -83,7 +79,8 @@ public final class SnapshotService {
     }
     RaftPosition at = snapshots.newest();
     if (at.index() <= moreThan) {
-      throw new IOException("the newest snapshot here covers " + at.index() + ", not more than " + moreThan);
+      throw new IOException(
+          "this node's latest snapshot at index " + at.index() + " is not newer than index " + moreThan);
     }
     snapshots.use(at);
     return manifest(at).encode();
@@ -95,7 +92,7 @@ public final class SnapshotService {
       if (last == null || !last.at().equals(at)) {
         checksums.nextSnapshot();
         last = Manifest.of(at, snapshots.path(at), file -> {
-          // Reading a large store takes longer than a snapshot is kept that nobody reads.
+          // Checksumming a large store takes longer than an unused snapshot is kept.
           snapshots.use(at);
           return checksums.of(file);
         });
@@ -109,7 +106,7 @@ public final class SnapshotService {
   private byte[] read(byte[] question) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(question));
     RaftPosition at = new RaftPosition(in.readLong(), in.readLong());
-    // The constructor refuses names that lead out of the snapshot.
+    // The constructor rejects names that escape the snapshot directory.
     Manifest.Entry wanted = new Manifest.Entry(in.readUTF(), 0, 0);
     long offset = in.readLong();
     int length = Math.clamp(in.readInt(), 0, MAX_PIECE);

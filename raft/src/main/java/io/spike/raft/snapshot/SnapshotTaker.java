@@ -22,13 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When this node takes a snapshot of its replica: by size or number of entries, on demand, for a peer that needs one.
- * Thread-safe.
+ * Takes snapshots of the replica: by size or entry count, on demand, and for peers that need one. Thread-safe.
  *
- * <p>The thread that applies must stand still while Ratis has a snapshot taken, so what can be done beside it is done before,
- * and what is left over afterwards, on a thread of this class: a platform thread, since RocksDB's calls would hold up virtual
- * ones. There is one, and so one snapshot at a time: Ratis answers a wish that comes while it takes one by that one, which may
- * lack what was applied meanwhile.
+ * <p>Apply is paused while Ratis takes a snapshot, so preparation and cleanup run before and after on this class's own
+ * thread. It is a platform thread, since RocksDB calls would pin a virtual one. Having a single thread allows only one
+ * snapshot at a time, which matters because Ratis answers a concurrent request with the snapshot in progress, which may
+ * lack entries applied meanwhile.
  */
 public final class SnapshotTaker implements AutoCloseable {
 
@@ -36,15 +35,17 @@ public final class SnapshotTaker implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration SOMETHING_TO_COVER = Duration.ofSeconds(10);
 
-  /** What taking a snapshot knows of the group. */
+  /** The group operations that snapshots need. */
   public interface Group {
-    /** Has Ratis take one unless the newest covers all that is applied; the Raft index it covers. */
+    /**
+     * Makes Ratis take a snapshot unless the newest covers everything applied; returns the Raft index that it covers.
+     */
     CompletableFuture<Long> snapshot(Duration limit) throws IOException;
 
     /** Whether this node leads. */
     boolean leads();
 
-    /** Has an empty entry appended, on the leader. */
+    /** Appends an empty entry, on the leader. */
     void nudge();
 
     /** Whether the replica is about to be replaced by a peer's snapshot. */
@@ -62,7 +63,7 @@ public final class SnapshotTaker implements AutoCloseable {
   private final AtomicBoolean dueUnderWay = new AtomicBoolean();
 
   /**
-   * @param waiters tell when the replica has moved on
+   * @param waiters signal when the replica has advanced
    * @param bytesSinceLast bytes of proposals applied since the last snapshot
    * @param executor completes the futures
    */
@@ -83,20 +84,20 @@ public final class SnapshotTaker implements AutoCloseable {
         });
   }
 
-  /** Takes one of what is applied now, unless the newest one covers it; the Raft index it covers. */
+  /** Snapshots the applied state, unless the newest snapshot covers it; returns the Raft index covered. */
   public CompletableFuture<Long> take() {
     Request request = new Request();
     worker.execute(request);
     return request.index;
   }
 
-  /** Takes one where so much was written since the last that it is due, and deletes what is old; asked again and again. */
+  /** Takes a snapshot if enough was written since the last one, and deletes old ones. Called periodically. */
   public void watch() {
     if (due() && !group.installing() && dueUnderWay.compareAndSet(false, true)) {
       take().whenComplete((_, error) -> {
         dueUnderWay.set(false);
         if (error != null) {
-          LOG.warn("a snapshot that was due was not taken: {}", error.getMessage());
+          LOG.warn("scheduled snapshot failed: {}", error.getMessage());
         }
       });
     }
@@ -119,8 +120,8 @@ public final class SnapshotTaker implements AutoCloseable {
   }
 
   /**
-   * Takes one of what is applied now and deletes every older one. Blocks; false while nothing was applied since the newest,
-   * or a peer reads an older one.
+   * Snapshots the applied state and deletes all older snapshots. Blocks. Returns false if nothing was applied since the
+   * newest, or a peer is reading an older one.
    */
   public boolean renew() throws IOException {
     long before = snapshots.newest().index();
@@ -129,28 +130,28 @@ public final class SnapshotTaker implements AutoCloseable {
         return false;
       }
     } catch (CompletionException e) {
-      throw new IOException("no snapshot could be taken: " + e.getMessage(), e);
+      throw new IOException("cannot take a snapshot: " + e.getMessage(), e);
     }
     return snapshots.keepNewest();
   }
 
-  /** Takes one since a peer needs one that covers more than {@code index}. Blocks. */
+  /** Takes a snapshot for a peer that needs one beyond {@code index}. Blocks. */
   public void coverMoreThan(long index) throws IOException {
     try {
       Deadline until = Deadline.in(SOMETHING_TO_COVER);
       while (replica.applied().index() <= index && group.leads() && !until.passed()) {
-        // Nothing was written since the entries were purged: make something to cover.
+        // Nothing was written since the entries were purged, so append an entry to cover.
         long next = replica.applied().index() + 1;
         group.nudge();
         waiters.await(next, until).join();
       }
       take().join();
     } catch (CompletionException e) {
-      throw new IOException("no fresh snapshot could be made: " + e.getMessage(), e);
+      throw new IOException("cannot take a new snapshot: " + e.getMessage(), e);
     }
   }
 
-  /** Takes no more; who waits for one is told so. Waits until the replica is left alone. */
+  /** Stops taking snapshots and fails pending requests. Waits until the replica is no longer in use. */
   @Override
   public void close() {
     for (Runnable task : worker.shutdownNow()) {
@@ -167,7 +168,7 @@ public final class SnapshotTaker implements AutoCloseable {
     }
   }
 
-  /** Somebody's wish that there be a snapshot of all that is applied when its turn comes. */
+  /** A queued request for a snapshot of everything that is applied by the time it runs. */
   private final class Request implements Runnable {
     private final CompletableFuture<Long> index = new CompletableFuture<>();
 
@@ -186,7 +187,7 @@ public final class SnapshotTaker implements AutoCloseable {
       }
     }
 
-    /** Asks again when the timer of an earlier request, answered long ago, has failed this one, as happens with Ratis 3.3.0. */
+    /** Retries if the stale timer of an earlier, completed request fails this one, as happens with Ratis 3.3.0. */
     private long ask() throws IOException, InterruptedException, ExecutionException {
       Deadline late = Deadline.in(LIMIT);
       while (true) {
@@ -207,12 +208,12 @@ public final class SnapshotTaker implements AutoCloseable {
       try {
         replica.prepareCopy();
       } catch (IOException | RuntimeException e) {
-        LOG.warn("a snapshot is taken unprepared: {}", e.getMessage());
+        LOG.warn("cannot prepare the store for a snapshot; taking it anyway: {}", e.getMessage());
       }
     }
 
     void closed() {
-      fail(new UnavailableException(Reason.CLOSED, "this node closes"));
+      fail(new UnavailableException(Reason.CLOSED, "this node is shutting down"));
     }
 
     private void fail(Throwable cause) {

@@ -1,4 +1,4 @@
-/** Snapshots: taken, served, fetched and put in place. */
+/** Taking, serving, fetching and installing snapshots. */
 @NullMarked
 package io.spike.raft.snapshot;
 

@@ -1,6 +1,6 @@
 package io.spike.raft.write;
 
-/** Why a Raft entry got no reply. Expected under faults: no stack trace. */
+/** A Raft entry got no reply. Expected under faults, so it has no stack trace. */
 public final class AppendFailure extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -8,9 +8,9 @@ public final class AppendFailure extends Exception {
   /** Whether the entry may have been, or may yet be, applied. */
   private final boolean unknown;
 
-  /** Why an entry was not appended, and whether it may have been after all. */
-  public AppendFailure(boolean unknown, String sentence) {
-    super(sentence, null, false, false);
+  /** Takes the reason for the failure, and whether the entry may have been appended anyway. */
+  public AppendFailure(boolean unknown, String message) {
+    super(message, null, false, false);
     this.unknown = unknown;
   }
 

@@ -5,8 +5,8 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * An entry that this node appends, with the outcomes of its proposals. Ratis hands this very object to the state machine of the
- * leader, which completes them.
+ * An entry that this node is appending, with a future for its proposals' outcomes. Ratis passes this same object to the
+ * leader's state machine, which completes the future.
  */
 public record Appending(ByteString entry, CompletableFuture<byte[]> outcomes) implements Message {
 
@@ -15,7 +15,7 @@ public record Appending(ByteString entry, CompletableFuture<byte[]> outcomes) im
     return entry;
   }
 
-  /** The size alone: Ratis writes messages to its log. */
+  /** Shows only the size, since Ratis logs messages. */
   @Override
   public String toString() {
     return entry.size() + " bytes";

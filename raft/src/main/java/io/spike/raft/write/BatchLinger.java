@@ -1,24 +1,24 @@
 package io.spike.raft.write;
 
 /**
- * For how many proposals the next Raft entry waits. Most callers who were just answered have their next proposal ready at once, and an
- * entry costs the same with one as with dozens: those who come back are worth a short wait. Whenever they do not, twice as many entries
- * go without one. Not thread-safe.
+ * Decides how many proposals the next Raft entry waits for. Most callers submit their next proposal right after a
+ * response, and an entry costs the same with one proposal as with dozens, so a short wait pays off. Each time the
+ * callers do not return, the number of entries that skip the wait doubles. Not thread-safe.
  */
 final class BatchLinger {
 
   private static final int MAX_WITHOUT = 63;
 
-  /** Entries that do not wait after the next wait in vain, and how many of them are left. */
+  /** The number of entries that skip the wait after an unsuccessful one, and how many of them are left. */
   private int without;
   private int left;
 
   /**
-   * Says what to wait for after an entry, just before its callers are answered.
+   * Computes what to wait for after an entry, just before its callers get their responses.
    *
-   * @param answered how many these are
-   * @param queued proposals that are there already
-   * @return how many should be there, all but a sixteenth of both; {@code queued}: nobody to wait for
+   * @param answered the number of those callers
+   * @param queued proposals already queued
+   * @return the queue size to wait for: 15/16 of their sum, or {@code queued} to not wait
    */
   int expected(int answered, int queued) {
     if (left > 0) {
@@ -29,7 +29,7 @@ final class BatchLinger {
     return all - all / 16;
   }
 
-  /** Notes whether those who were waited for have come. */
+  /** Records whether the expected proposals arrived. */
   void waited(boolean came) {
     without = came ? without / 2 : Math.min(2 * without + 1, MAX_WITHOUT);
     left = without;

@@ -19,15 +19,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packs proposals into Raft entries on the leader: one entry in flight, and all that arrives meanwhile goes into the
- * next. Thread-safe.
+ * Batches proposals into Raft entries on the leader. One entry is in flight, and everything that arrives meanwhile goes
+ * into the next. Thread-safe.
  *
- * <p>An entry costs the same with one proposal as with dozens. So the next one also waits for callers who were just answered, as long
- * as they come back soon, see {@link BatchLinger}; who writes alone waits for nobody.
+ * <p>An entry costs the same with one proposal as with dozens, so the next entry also lingers for callers that just got
+ * a response, as long as they tend to return quickly; see {@link BatchLinger}. A single writer never waits.
  */
 public final class Batcher {
 
-  /** So many go into one entry at most. */
+  /** Maximum proposals per entry. */
   public static final int MAX_PROPOSALS = 256;
   static final int MAX_BATCH_BYTES = 1 << 20;
   /** Leaves room for framing below the largest entry Ratis takes. */
@@ -49,19 +49,19 @@ public final class Batcher {
   private final BatchLinger returning = new BatchLinger();
   private int queuedBytes;
   private boolean inFlight;
-  /** How many proposals the next entry waits for, 0 when it does not. While it waits, {@code inFlight} stays. */
+  /** How many proposals the next entry is waiting for, 0 if it is not waiting. {@code inFlight} stays set meanwhile. */
   private int awaited;
-  /** Grows whenever a wait may have ended, so that a timer knows whether it is too late. */
+  /** Incremented whenever a wait may have ended, so that a stale timer can be recognized. */
   private long turn;
   private boolean held;
   private @Nullable CompletableFuture<@Nullable Void> idle;
 
   /**
    * @param append appends one entry; fails with {@link AppendFailure}
-   * @param leads whether this node leads and is ready
-   * @param stamps the time to stamp an entry with, nanoseconds since 1970; never fails, and need not be there at once
-   * @param later runs a task after a time, not on the thread that asks
-   * @param executor answers, so that callers never delay apply; begins what it is given in that order, or nearly so
+   * @param leads whether this node is the leader and ready
+   * @param stamps supplies an entry's timestamp, nanoseconds since 1970; never fails, but may complete later
+   * @param later runs a task after a delay, on another thread
+   * @param executor sends responses, so that callers never delay apply; must start tasks roughly in submission order
    */
   public Batcher(Function<byte[], CompletableFuture<byte[]>> append, BooleanSupplier leads,
       Supplier<CompletableFuture<Long>> stamps, BiConsumer<Runnable, Duration> later, Executor executor) {
@@ -72,7 +72,10 @@ public final class Batcher {
     this.executor = executor;
   }
 
-  /** The outcome of the proposal; fails with {@link UnavailableException}. What is chained to it must not block: it would hold up the log. */
+  /**
+   * Returns the proposal's outcome; fails with {@link UnavailableException}. Callbacks must not block, since they would
+   * stall the log.
+   */
   public CompletableFuture<byte[]> submit(byte[] proposal) {
     if (proposal.length > MAX_PROPOSAL_BYTES) {
       return CompletableFuture.failedFuture(new UnavailableException(Reason.TOO_LARGE,
@@ -87,7 +90,7 @@ public final class Batcher {
       }
       if (queue.size() >= MAX_QUEUED || queuedBytes > MAX_QUEUED_BYTES) {
         return CompletableFuture
-            .failedFuture(new UnavailableException(Reason.OVERLOADED, queue.size() + " proposals wait already"));
+            .failedFuture(new UnavailableException(Reason.OVERLOADED, queue.size() + " writes are already queued"));
       }
       queue.add(item);
       queuedBytes += proposal.length;
@@ -103,7 +106,9 @@ public final class Batcher {
     return item.outcome;
   }
 
-  /** Sends an entry, if only an empty one, unless one is in flight: its append tells followers how far is committed. */
+  /**
+   * Sends an entry, even an empty one, unless one is in flight; the append carries the commit index to the followers.
+   */
   public void nudge() {
     List<Item> batch;
     lock.lock();
@@ -120,7 +125,7 @@ public final class Batcher {
     send(batch);
   }
 
-  /** Starts no further entry, keeps queueing; completes when none is in flight. */
+  /** Stops sending entries but keeps queueing; completes when none is in flight. */
   public CompletableFuture<@Nullable Void> hold() {
     lock.lock();
     try {
@@ -142,7 +147,10 @@ public final class Batcher {
     }
   }
 
-  /** Goes on: what is queued is sent when this node leads, and else certainly refused, so that it goes elsewhere. */
+  /**
+   * Resumes. Queued proposals are sent if this node is the leader; otherwise they are definitely refused, so that they
+   * are retried elsewhere.
+   */
   public void release() {
     List<Item> batch = null;
     lock.lock();
@@ -159,13 +167,13 @@ public final class Batcher {
     }
   }
 
-  /** Refuses all that is queued, for certain; the entry in flight gets its own answer. */
-  public void refuseQueued(Reason reason, String sentence) {
+  /** Definitely refuses all queued proposals; the entry in flight gets its own result. */
+  public void refuseQueued(Reason reason, String message) {
     List<Item> all;
     lock.lock();
     try {
       if (held) {
-        // The transfer that holds them decides where they go.
+        // The leadership transfer that holds them decides where they go.
         return;
       }
       all = new ArrayList<>(queue);
@@ -174,14 +182,14 @@ public final class Batcher {
     } finally {
       lock.unlock();
     }
-    refuse(all, new UnavailableException(reason, sentence));
+    refuse(all, new UnavailableException(reason, message));
   }
 
   private boolean haveCome() {
     return queue.size() >= awaited || queuedBytes >= MAX_BATCH_BYTES;
   }
 
-  /** The next entry; empty when nothing is queued, and then none is in flight. */
+  /** The proposals for the next entry; empty if nothing is queued, in which case no entry is in flight. */
   private List<Item> take() {
     turn++;
     if (awaited > 0) {
@@ -218,7 +226,7 @@ public final class Batcher {
           try {
             answer(batch, reply, failure);
           } finally {
-            // Behind the callers just answered: some come back at once.
+            // Queued after the responses, since some of those callers resubmit immediately.
             executor.execute(() -> next(expected, took));
           }
         }));
@@ -233,14 +241,16 @@ public final class Batcher {
     }
   }
 
-  /** After an entry: starts the next one, or has it wait until so many proposals are there, no longer than that entry took. */
+  /**
+   * After an entry, starts the next one or waits for {@code expected} proposals, at most as long as that entry took.
+   */
   private void next(int expected, long nanos) {
     long after;
     boolean waits;
     lock.lock();
     try {
       after = turn;
-      // The first to come when nothing is in flight goes at once anyway.
+      // With nothing in flight, the first proposal to arrive is sent immediately anyway.
       waits = !held && expected > Math.max(queue.size(), 1) && queuedBytes < MAX_BATCH_BYTES;
       awaited = waits ? expected : 0;
     } finally {
@@ -277,7 +287,7 @@ public final class Batcher {
       if (leads.getAsBoolean()) {
         send(next);
       } else {
-        // Not by recursion: there may be many batches to refuse.
+        // Not recursive: there may be many batches to refuse.
         executor.execute(() -> send(next));
       }
     }
@@ -293,13 +303,13 @@ public final class Batcher {
       boolean unknown = !(cause instanceof AppendFailure failure) || failure.unknown();
       String why = String.valueOf(cause == null ? null : cause.getMessage());
       refuse(batch, new UnavailableException(unknown ? Reason.UNKNOWN_OUTCOME : Reason.NOT_LEADER, unknown,
-          "the leader did not get the entry committed: " + why));
+          "the leader could not commit the entry: " + why));
       return;
     }
     List<byte[]> outcomes = BatchFrame.outcomes(reply);
     if (outcomes.size() != batch.size()) {
-      // A node that is about to end answers so.
-      refuse(batch, new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "the store of this node is broken"));
+      // This is the reply of a node that is about to halt.
+      refuse(batch, new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "this node's store has failed"));
       return;
     }
     for (int i = 0; i < outcomes.size(); i++) {
@@ -312,6 +322,6 @@ public final class Batcher {
   }
 
   private static UnavailableException notLeader() {
-    return new UnavailableException(Reason.NOT_LEADER, "this node does not lead");
+    return new UnavailableException(Reason.NOT_LEADER, "this node is not the leader");
   }
 }

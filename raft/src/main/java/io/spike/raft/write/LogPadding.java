@@ -9,8 +9,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Pushes what the Raft log holds now out of it: Ratis purges whole closed segments behind a snapshot, and keeps a number of
- * entries, so as much is appended as closes every open segment and lies behind that number. Stateless but for its settings.
+ * Pads the Raft log so that its current entries can be purged. Ratis purges only whole closed segments covered by a
+ * snapshot, and keeps a number of trailing entries, so this appends enough to close every open segment and exceed that
+ * number. Stateless except for its settings.
  */
 public final class LogPadding {
 

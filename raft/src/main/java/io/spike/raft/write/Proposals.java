@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Takes proposals to whichever node leads. Thread-safe. */
+/** Routes proposals to the current leader. Thread-safe. */
 public final class Proposals {
 
   private final String self;
@@ -23,11 +23,11 @@ public final class Proposals {
   private final BooleanSupplier closing;
 
   /**
-   * @param self name of this node
-   * @param clients to the other members, by name
-   * @param batcher takes them while this node leads
-   * @param leader the name of the leader, as far as this node knows
-   * @param closing whether this node ends
+   * @param self this node's name
+   * @param clients clients of the other members, by name
+   * @param batcher receives proposals while this node is the leader
+   * @param leader the leader's name, as far as this node knows
+   * @param closing whether this node is shutting down
    */
   public Proposals(String self, Map<String, PeerClient> clients, Batcher batcher, Submitter submitter,
       Supplier<@Nullable String> leader, BooleanSupplier closing) {
@@ -47,7 +47,7 @@ public final class Proposals {
   private CompletableFuture<byte[]> propose(byte[] proposal, Duration limit) {
     String leads = leader.get();
     if (closing.getAsBoolean()) {
-      return failed(Reason.CLOSED, "this node closes");
+      return failed(Reason.CLOSED, "this node is shutting down");
     }
     if (self.equals(leads)) {
       return batcher.submit(proposal);
@@ -62,7 +62,7 @@ public final class Proposals {
     CompletableFuture<byte[]> answer = client.ask(PeerRpc.Kind.PROPOSE, proposal, limit);
     String now = leader.get();
     if (now != null && !now.equals(leads)) {
-      // The change was told of before this question was there to be given up.
+      // The leader change was signalled before this request was registered, so abandon it now.
       client.giveUpProposals();
     }
     return answer;
@@ -72,13 +72,13 @@ public final class Proposals {
   public boolean again(UnavailableException failure) {
     return switch (failure.reason()) {
       case NO_LEADER, NOT_LEADER, NO_MAJORITY, UNKNOWN_OUTCOME -> true;
-      // Another node's closing is no reason to give up; when it is ours, the next attempt says so.
+      // Another node's shutdown is no reason to give up; if it is this node's, the next attempt reports that.
       case CLOSED -> !closing.getAsBoolean();
       case OVERLOADED, TOO_LARGE, LAGGING -> false;
     };
   }
 
-  private static CompletableFuture<byte[]> failed(Reason reason, String sentence) {
-    return CompletableFuture.failedFuture(new UnavailableException(reason, sentence));
+  private static CompletableFuture<byte[]> failed(Reason reason, String message) {
+    return CompletableFuture.failedFuture(new UnavailableException(reason, message));
   }
 }

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries until it works or the deadline passes: what failed for want of a leader, or with unknown outcome, is tried again
- * at whoever leads then. Trying a proposal twice is safe since the store recognises it. Thread-safe.
+ * Retries until success or the deadline. An attempt that failed for lack of a leader, or with an unknown outcome, is
+ * retried on the current leader. Retrying a proposal is safe because the store deduplicates it. Thread-safe.
  */
 public final class Submitter {
 
@@ -30,8 +30,8 @@ public final class Submitter {
   private volatile boolean closed;
 
   /**
-   * @param executor completes the futures that fail, and starts further attempts
-   * @param timer says when
+   * @param executor completes failed futures and starts retries
+   * @param timer schedules retries
    */
   public Submitter(Executor executor, ScheduledExecutorService timer) {
     this.executor = executor;
@@ -39,11 +39,10 @@ public final class Submitter {
   }
 
   /**
-   * The result of the first attempt that succeeds, completed by whichever thread completes the attempt: what is chained to
-   * it must not block.
+   * The result of the first successful attempt. It completes on that attempt's thread, so callbacks must not block.
    *
-   * @param attempt one attempt, given how long it may take; fails with {@link UnavailableException}
-   * @param again which failures are worth another attempt
+   * @param attempt makes one attempt with the given timeout; fails with {@link UnavailableException}
+   * @param again which failures are retryable
    */
   public <T extends @Nullable Object> CompletableFuture<T> run(Deadline deadline,
       Function<Duration, CompletableFuture<T>> attempt,
@@ -57,7 +56,10 @@ public final class Submitter {
     return run.result;
   }
 
-  /** Fails the runs whose deadline has passed; called at short intervals, since a timer for each would cost a thread's wake. */
+  /**
+   * Fails the runs whose deadline has passed. Called at short intervals, since a timer per run would cost a thread
+   * wakeup each.
+   */
   public void expire() {
     for (Run<?> run : running) {
       if (run.deadline.passed()) {
@@ -66,7 +68,7 @@ public final class Submitter {
     }
   }
 
-  /** Ends every run, as nothing will answer or try again. */
+  /** Fails all runs, since no response or retry will follow. */
   public void close() {
     closed = true;
     running.forEach(Run::closed);
@@ -126,12 +128,12 @@ public final class Submitter {
       if (attempting) {
         unknownSeen = true;
       }
-      fail(last != null ? last : new UnavailableException(Reason.NO_LEADER, "no answer before the deadline"));
+      fail(last != null ? last : new UnavailableException(Reason.NO_LEADER, "no response before the deadline"));
     }
 
     private void closed() {
       unknownSeen |= attempting;
-      fail(new UnavailableException(Reason.CLOSED, "this node closes"));
+      fail(new UnavailableException(Reason.CLOSED, "this node is shutting down"));
     }
 
     private void fail(UnavailableException failure) {

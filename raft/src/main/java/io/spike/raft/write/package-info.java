@@ -1,4 +1,4 @@
-/** Proposals on their way into the Raft log, many in one entry. */
+/** The write path: routing proposals to the leader and batching them into Raft entries. */
 @NullMarked
 package io.spike.raft.write;
 

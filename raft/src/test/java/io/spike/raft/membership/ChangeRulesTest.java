@@ -68,8 +68,9 @@ class ChangeRulesTest {
 
   @Test
   void strangersTheLeaderAndARunningNodeAreRefused() {
-    assertThat(ChangeRules.mayGiveUp(peer("d"), THREE)).get().asString().contains("no member 'd'");
-    assertThat(ChangeRules.mayGiveUp(peer("a"), THREE)).get().asString().contains("leads");
+    assertThat(ChangeRules.mayGiveUp(peer("d"), THREE)).get().asString().contains("node 'd' is not a member");
+    assertThat(ChangeRules.mayGiveUp(peer("a"), THREE)).get().asString()
+        .contains("the current leader has the same node ID");
     View running = view(Set.of("a", "b", "c"), well("b", NEEDED), well("c", NEEDED));
     assertThat(ChangeRules.mayGiveUp(peer("c"), running)).get().asString().contains("running");
   }
@@ -78,8 +79,8 @@ class ChangeRulesTest {
   void oneChangeAtATime() {
     View joint = with(THREE,
         v -> new View(v.self(), v.members(), v.voters(), true, v.term(), v.needed(), v.reports()));
-    assertThat(ChangeRules.mayGiveUp(peer("c"), joint)).get().asString().contains("under way");
-    assertThat(ChangeRules.mayJoin(peer("c.1"), joint)).get().asString().contains("under way");
+    assertThat(ChangeRules.mayGiveUp(peer("c"), joint)).get().asString().contains("in progress");
+    assertThat(ChangeRules.mayJoin(peer("c.1"), joint)).get().asString().contains("in progress");
   }
 
   @Test
@@ -90,7 +91,7 @@ class ChangeRulesTest {
     PeerReport behind = well("b", NEEDED - 1);
     for (PeerReport unwell : List.of(silent("b"), otherTerm, otherGeneration, behind)) {
       assertThat(ChangeRules.mayGiveUp(peer("c"), view(voters, unwell, silent("c")))).as(unwell.toString()).get()
-          .asString().contains("no healthy majority without b");
+          .asString().contains("do not form a healthy quorum; unreachable or lagging: b");
     }
     // A group of two cannot do without one, a group of five can do without two.
     assertThat(ChangeRules.mayGiveUp(peer("b"), view(Set.of("a", "b"), silent("b")))).isPresent();
@@ -115,20 +116,20 @@ class ChangeRulesTest {
   @Test
   void whoJoinsRaisesTheNumberOfAMajority() {
     assertThat(ChangeRules.mayAdd(peer("d.7"), THREE)).as("three of four are well").isEmpty();
-    assertThat(ChangeRules.mayAdd(peer("c.7"), THREE)).get().asString().contains("is a member already");
+    assertThat(ChangeRules.mayAdd(peer("c.7"), THREE)).get().asString().contains("is already a member");
     View lost = view(Set.of("a", "b", "c", "d", "e"), well("b", NEEDED), well("c", NEEDED), silent("d"), silent("e"));
     assertThat(ChangeRules.mayAdd(peer("f.7"), lost)).as("four of six").isEmpty();
     View two = view(Set.of("a", "b"), silent("b"));
     assertThat(ChangeRules.mayAdd(peer("c.7"), two)).as("two of three").isEmpty();
     View even = view(Set.of("a", "b", "c"), silent("b"), silent("c"));
-    assertThat(ChangeRules.mayAdd(peer("d.7"), even)).get().asString().contains("b, c do not answer");
+    assertThat(ChangeRules.mayAdd(peer("d.7"), even)).get().asString().contains("b, c are unreachable");
   }
 
   @Test
   void whoLeavesMustNotBeNeeded() {
     assertThat(ChangeRules.mayRemove("c", THREE)).as("the dead one").isEmpty();
-    assertThat(ChangeRules.mayRemove("b", THREE)).get().asString().contains("c does not answer");
-    assertThat(ChangeRules.mayRemove("d", THREE)).get().asString().contains("there is no member 'd'");
+    assertThat(ChangeRules.mayRemove("b", THREE)).get().asString().contains("c is unreachable");
+    assertThat(ChangeRules.mayRemove("d", THREE)).get().asString().contains("node 'd' is not a member");
     assertThat(ChangeRules.mayRemove("a", view(Set.of("a")))).get().asString().contains("the only member");
   }
 

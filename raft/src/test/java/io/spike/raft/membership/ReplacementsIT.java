@@ -174,6 +174,6 @@ class ReplacementsIT {
   @Test
   void whatIsNoPleaIsRefused() {
     assertThatThrownBy(() -> new Busy().replacements.giveUp(new byte[2]).join())
-        .hasMessageContaining("the request for admission cannot be read");
+        .hasMessageContaining("malformed admission request");
   }
 }

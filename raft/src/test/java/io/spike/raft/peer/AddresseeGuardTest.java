@@ -89,7 +89,7 @@ class AddresseeGuardTest {
     Object vote = RequestVoteRequestProto.newBuilder().setServerRequest(to("nexus-3.1")).build();
     assertThat(heard(true, call, "a question", vote)).containsExactly("a question");
     assertThat(call.closed).singleElement()
-        .satisfies(status -> assertThat(status.getDescription()).contains("began alone"));
+        .satisfies(status -> assertThat(status.getDescription()).contains("started as a separate single-node cluster"));
   }
 
   @Test

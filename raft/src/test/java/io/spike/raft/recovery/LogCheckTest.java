@@ -112,7 +112,7 @@ public class LogCheckTest {
     Files.write(log.resolve("log_0-1"), segment(10, 20));
     assertThat(LogCheck.damage(log)).isEmpty();
     Files.write(voters, new byte[]{1, 2, 3});
-    assertThat(LogCheck.damage(log)).get().asString().contains("members of the group");
+    assertThat(LogCheck.damage(log)).get().asString().contains("member list");
     Files.delete(voters);
 
     byte[] torn = segment(700, 5000);
@@ -129,7 +129,7 @@ public class LogCheckTest {
     Files.move(log.resolve("log_inprogress_2"), log.resolve("log_inprogress_5"));
     assertThat(LogCheck.damage(log)).get().asString().contains("log_inprogress_5").contains("files are missing");
     Files.writeString(meta, "term=x\n");
-    assertThat(LogCheck.damage(log)).get().asString().contains("raft-meta does not hold");
+    assertThat(LogCheck.damage(log)).get().asString().contains("raft-meta does not contain");
   }
 
   /** Entries of one term each, from {@code first} on. */

@@ -258,10 +258,11 @@ class SnapshotTakerIT {
       node.taker.close();
       for (CompletableFuture<Long> request : waiting) {
         assertThatThrownBy(request::join).hasCauseInstanceOf(UnavailableException.class)
-            .hasMessageContaining("this node closes");
+            .hasMessageContaining("this node is shutting down");
       }
-      assertThatThrownBy(() -> node.taker.take().join()).hasMessageContaining("this node closes");
-      assertThatThrownBy(node.taker::renew).isInstanceOf(IOException.class).hasMessageContaining("this node closes");
+      assertThatThrownBy(() -> node.taker.take().join()).hasMessageContaining("this node is shutting down");
+      assertThatThrownBy(node.taker::renew).isInstanceOf(IOException.class)
+          .hasMessageContaining("this node is shutting down");
     }
   }
 

@@ -34,7 +34,9 @@ class LogPaddingIT {
         assertThat(holds(cluster, directory, name)).as("before, %s", name).isTrue();
       }
       long index = cluster.node(cluster.leader()).status().applied();
-      cluster.node(cluster.leader()).fillLog();
+      // Padding fails if leadership changes meanwhile, as it may on a busy machine. The erasure task then retries on the new leader.
+      Awaitility.await().atMost(Duration.ofSeconds(60)).ignoreException(UnavailableException.class)
+          .untilAsserted(() -> cluster.node(cluster.leader()).padLog());
       for (String name : cluster.names()) {
         RaftNode node = cluster.node(name);
         Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
@@ -53,8 +55,8 @@ class LogPaddingIT {
   void aFollowerDoesNotFill(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       RaftNode follower = cluster.node(cluster.follower());
-      assertThatThrownBy(follower::fillLog).isInstanceOf(UnavailableException.class).hasMessage(
-          "this node does not lead");
+      assertThatThrownBy(follower::padLog).isInstanceOf(UnavailableException.class).hasMessage(
+          "this node is not the leader");
     }
   }
 

@@ -9,8 +9,8 @@ import io.spike.store.proposal.Refusal;
 import java.util.Optional;
 
 /**
- * Whether the log takes records of a node: each number once, in the order of starts and numbers; and whether some are old enough to go.
- * Pure, and needs no key.
+ * Decides whether to accept a node's access records (each number once, ordered by process start and number) and whether
+ * records are old enough to remove. Pure; needs no key.
  */
 final class AccessDecider {
 
@@ -21,7 +21,8 @@ final class AccessDecider {
   static Decision decide(AuditEvent event, LogView log) {
     AccessHead head = AccessHead.find(log.head());
     return switch (event) {
-      // Under the name of a node's records, or of retention, it would take the place of that head, and they would come twice.
+      // Under the name of a node's records or of the retention stream, it would overwrite that head and records would
+      // be accepted twice.
       case AuditEvent.AccessDenied e -> head.equals(AccessHead.EMPTY) && !RetentionHead.is(log.head())
           ? Decision.accept(e)
           : Decision.refuse(new Refusal.Malformed());
@@ -39,7 +40,7 @@ final class AccessDecider {
     return days >= 0 && days <= AuditEvent.RetentionChanged.MAX_DAYS;
   }
 
-  /** Takes all of them or none: each of this tenant and kind, old enough, and behind those that went before. */
+  /** All or nothing: each entry must be of this tenant and kind, old enough, and after those already removed. */
   private static Decision remove(RetentionHead head, AuditEvent.RecordsRemoved event, LogView log) {
     if (event.entries().isEmpty() || event.entries().size() > RetentionHead.MAX_REMOVED) {
       return Decision.refuse(new Refusal.Malformed());
@@ -59,7 +60,7 @@ final class AccessDecider {
     return Decision.accept(event);
   }
 
-  /** Takes them when none of them is there. Numbers may be missing before the first, and stay so: the log shows the gap. */
+  /** Accepts the records if none is in the log yet. A gap before the first is allowed and stays visible in the log. */
   private static Decision decide(AccessHead head, AuditEvent.AccessRecorded event) {
     return head.covers(event.start(), event.first())
         ? Decision.refuse(new Refusal.NothingNew())

@@ -16,19 +16,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The records of one entry, and what the entry says of them in the clear: the head of the Merkle tree over their salted
- * commitments, so that each can be opened to somebody without the others.
+ * The access records of one entry. The entry publishes the Merkle root of their salted commitments, so one record can
+ * be disclosed without the others.
  *
- * @param first number of the first; the others follow without a gap
- * @param seed 32 random bytes from which the salts follow, not copied
- * @param records as {@link AccessRecord#encode} wrote them, at least one, not copied; empty where an earlier one stands for the answer
+ * @param first number of the first record; the others are consecutive
+ * @param seed 32 random bytes from which the salts are derived, not copied
+ * @param records at least one, from {@link AccessRecord#encode}, not copied; a record is empty if it was folded into an
+ *     earlier one
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
 
   private static final int SEED = 32;
   private static final byte[] LABEL = "spike/v1/record".getBytes(US_ASCII);
-  /** As of any value, which these records are: docs/verify.md, "Parts". */
+  /** The same prefix as for any value: docs/verify.md, "Parts". */
   private static final byte[] COMMITTED = {2, 2};
 
   /** With fresh salts. */
@@ -36,17 +37,17 @@ public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
     return new AccessFrame(first, Crypto.random(SEED), records);
   }
 
-  /** Number of the last one. */
+  /** Number of the last record. */
   public long last() {
     return first + records.size() - 1;
   }
 
-  /** Whether the record at this place, from 0, is empty: an earlier one of this entry counts its answer, which was like its own. */
+  /** Whether the record at this 0-based index is empty because an equivalent earlier record in this entry counts it. */
   public boolean isFolded(int place) {
     return records.get(place).length == 0;
   }
 
-  /** The salt of the record of this number, 32 bytes: says nothing of the others'. */
+  /** The 32-byte salt of this record; reveals nothing about the other salts. */
   public byte[] salt(long number) {
     return Crypto.sha256(LABEL, seed, ByteBuffer.allocate(8).putLong(number).array());
   }
@@ -77,7 +78,7 @@ public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
     return tree().root(records.size());
   }
 
-  /** What is encrypted: protobuf. */
+  /** The protobuf plaintext. */
   public byte[] encode() {
     return Accesses.newBuilder().setSeed(UnsafeByteOperations.unsafeWrap(seed))
         .addAllRecords(records.stream().map(UnsafeByteOperations::unsafeWrap).toList()).build().toByteArray();
@@ -90,11 +91,11 @@ public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
       return new AccessFrame(first, in.getSeed().toByteArray(),
           in.getRecordsList().stream().map(ByteString::toByteArray).toList());
     } catch (InvalidProtocolBufferException _) {
-      throw new UnopenableException("the records of answers are none");
+      throw new UnopenableException("malformed access records");
     }
   }
 
-  /** How many, never what they say. */
+  /** Shows the count, never the contents. */
   @Override
   public String toString() {
     return "AccessFrame[" + first + " to " + last() + "]";

@@ -6,12 +6,12 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of a node's records in one tenant: how far the log has them. One for each node and tenant, however often the node
- * was started, since starts are recorded in their order. Immutable.
+ * How far the log has one node's access records in one tenant. There is one head per node and tenant across restarts,
+ * since process starts are recorded in order. Immutable.
  *
  * @param last sequence of the stream's newest entry, 0 for none
- * @param start the newest start of which there are records, 0 for none
- * @param number the highest number among them
+ * @param start the newest process start that has records, 0 for none
+ * @param number the highest record number of that start
  */
 public record AccessHead(long last, long start, long number) {
 
@@ -26,7 +26,7 @@ public record AccessHead(long last, long start, long number) {
     return new AccessHead(header.sequence(), event.start(), event.last());
   }
 
-  /** Whether the log has this record, or has gone on without it. */
+  /** Whether the log has this record or has already skipped past it. */
   public boolean covers(long ofStart, long ofNumber) {
     return ofStart < start || ofStart == start && ofNumber <= number;
   }
@@ -37,7 +37,10 @@ public record AccessHead(long last, long start, long number) {
         .putLong(number).array();
   }
 
-  /** The head under the name of a node's records; empty where there is none, or only denials were written under that name. */
+  /**
+   * Decodes the head stored under a node's record stream name; empty if there is none or only denials were written
+   * under that name.
+   */
   public static AccessHead find(byte @Nullable [] stored) {
     return stored == null || ByteBuffer.wrap(stored).getShort() != FORMAT ? AccessHead.EMPTY : decode(stored);
   }
@@ -45,7 +48,7 @@ public record AccessHead(long last, long start, long number) {
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */
   public static AccessHead decode(byte[] stored) {
     ByteBuffer in = ByteBuffer.wrap(stored);
-    Fields.requireFormat(in, FORMAT, "head of a node's records");
+    Fields.requireFormat(in, FORMAT, "access record head");
     return new AccessHead(in.getLong(), in.getLong(), in.getLong());
   }
 }

@@ -5,19 +5,19 @@ import io.spike.store.crypto.UnopenableException;
 import io.spike.store.proto.Access;
 
 /**
- * One answer of a node, or several like ones, as the log keeps them. No value, key or shard.
+ * An audit record of one response, or of several equivalent ones. Contains no value, key or shard.
  *
  * @param actor the caller's SPIFFE ID
- * @param operation what was asked for, a word such as {@code cipher encrypt}
- * @param path what it was about, as sent
+ * @param operation the requested operation, such as {@code cipher encrypt}
+ * @param path the request path, as sent
  * @param policy the policy or built-in role that allowed it
- * @param address of the caller
- * @param request its id, as sent or given
- * @param time when the request came, clock of the node, nanoseconds since 1970
- * @param outcome stable code of what went wrong; empty when it was done
- * @param version of the secret that was read or written, 0 for none
- * @param count how many answers this stands for, which differ in time and request id alone; the id is the first one's
- * @param last when the last of them came, as {@code time}
+ * @param address the caller's address
+ * @param request the request ID, as sent or assigned
+ * @param time arrival time by the node's clock, nanoseconds since 1970
+ * @param outcome stable error code; empty on success
+ * @param version the secret version read or written, 0 for none
+ * @param count number of responses represented, which differ only in time and request ID; the ID is the first one's
+ * @param last arrival time of the last of them
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  */
 public record AccessRecord(String actor, String operation, String path, String policy, String address, String request,
@@ -29,13 +29,13 @@ public record AccessRecord(String actor, String operation, String path, String p
     this(actor, operation, path, policy, address, request, time, outcome, version, count, last, "");
   }
 
-  /** One answer about no version. */
+  /** A single response that involves no version. */
   public AccessRecord(String actor, String operation, String path, String policy, String address, String request,
       long time, String outcome) {
     this(actor, operation, path, policy, address, request, time, outcome, 0, 1, time);
   }
 
-  /** Protobuf, the same bytes for the same record. */
+  /** Deterministic protobuf encoding. */
   public byte[] encode() {
     Access.Builder out = Access.newBuilder().setActor(actor).setOperation(operation).setPath(path).setPolicy(policy)
         .setClientAddress(address).setRequest(request).setTime(time).setOutcome(outcome).setVersion(version)
@@ -51,16 +51,16 @@ public record AccessRecord(String actor, String operation, String path, String p
           in.getRequest(), in.getTime(), in.getOutcome(), in.getVersion(), Math.max(1, in.getCount()),
           in.getLast() == 0 ? in.getTime() : in.getLast(), in.getPresenter());
     } catch (InvalidProtocolBufferException _) {
-      throw new UnopenableException("the record of an answer is not one");
+      throw new UnopenableException("malformed access record");
     }
   }
 
-  /** What like answers have in common: all but time and request id. */
+  /** The fields that equivalent records share: all except time and request ID. */
   public AccessRecord kind() {
     return new AccessRecord(actor, operation, path, policy, address, "", 0, outcome, version, 1, 0, presenter);
   }
 
-  /** Both together, of one {@link #kind}; the request id is this one's. */
+  /** Merges two records of the same {@link #kind}, keeping this one's request ID. */
   public AccessRecord and(AccessRecord other) {
     return new AccessRecord(actor, operation, path, policy, address, request, Math.min(time, other.time), outcome,
         version, count + other.count, Math.max(last, other.last), presenter);
@@ -71,7 +71,7 @@ public record AccessRecord(String actor, String operation, String path, String p
     return spiffeId.equals(actor) || spiffeId.equals(presenter);
   }
 
-  /** Without what it was about. */
+  /** Omits the path. */
   @Override
   public String toString() {
     return "AccessRecord[" + request + ", " + operation + "]";

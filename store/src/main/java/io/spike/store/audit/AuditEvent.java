@@ -20,15 +20,15 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** What was denied or answered, and how long the log tells of it. Each is proposed as it will stand in the log. */
+/** Audit events: denials, access records and their retention. Each event is also its own command. */
 public sealed interface AuditEvent extends Event, Command {
 
   /**
    * {@code count} calls of one actor were denied.
    *
-   * @param node that denied; empty where the entry does not say it, as of those of feature level 1
-   * @param first clock of that node at the first, nanoseconds since 1970
-   * @param last the same of the last
+   * @param node the node that denied them; empty if not recorded, as at feature level 1
+   * @param first time of the first denial by that node's clock, nanoseconds since 1970
+   * @param last time of the last denial
    */
   record AccessDenied(String node, int count, long first, long last) implements AuditEvent {
 
@@ -57,14 +57,14 @@ public sealed interface AuditEvent extends Event, Command {
   }
 
   /**
-   * A node answered callers of the entry's tenant, and kept a record of each answer: these are in the entry's value.
+   * A node's access records for callers of the entry's tenant. The records are in the entry's value.
    *
-   * @param node its name
-   * @param start of the node's process; a later one is larger
-   * @param first number of the first record, counted from 1 for each start and tenant; what is missing between two entries is
-   *     missing in the log
-   * @param last number of the last
-   * @param root of the tree over the commitments of the records, RFC 9162, section 2.1; 32 bytes, not copied
+   * @param node the node's name
+   * @param start identifies the node's process start; later starts are larger
+   * @param first number of the first record, counted from 1 per start and tenant; a gap between two entries means
+   *     missing records
+   * @param last number of the last record
+   * @param root Merkle root of the records' commitments (RFC 9162, section 2.1); 32 bytes, not copied
    */
   record AccessRecorded(String node, long start, long first, long last, byte[] root) implements AuditEvent {
 
@@ -87,10 +87,10 @@ public sealed interface AuditEvent extends Event, Command {
   }
 
   /**
-   * The log tells of the answers and denials of the entry's tenant for so many days of log time.
+   * Sets the tenant's audit retention, in days of log time.
    *
-   * @param answers days, 0 for ever
-   * @param denials the same
+   * @param answers days for access records, 0 for unlimited
+   * @param denials days for denials, 0 for unlimited
    */
   record RetentionChanged(int answers, int denials) implements AuditEvent {
 
@@ -124,9 +124,9 @@ public sealed interface AuditEvent extends Event, Command {
   }
 
   /**
-   * Entries of this tenant lost what they told, since it was too old. The entries stay, and their commitments.
+   * Expired records were removed from entries of this tenant. The entries and their commitments remain.
    *
-   * @param which all of them are of
+   * @param which the kind of all these records
    * @param entries sequences, ascending, at least one
    */
   record RecordsRemoved(RetentionHead.Records which, List<Long> entries) implements AuditEvent {
@@ -186,7 +186,7 @@ public sealed interface AuditEvent extends Event, Command {
     }
   }
 
-  /** Reads what {@link #facts} gave, of a kind of the audit. */
+  /** Decodes the {@link #facts} of an audit entry kind. */
   static AuditEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case ACCESS_DENIED -> new AccessDenied("", in.getInt(), in.getLong(), in.getLong());
@@ -205,7 +205,7 @@ public sealed interface AuditEvent extends Event, Command {
       }
       case RETENTION_CHANGED -> new RetentionChanged(in.getInt(), in.getInt());
       case RECORDS_REMOVED -> new RecordsRemoved(RetentionHead.Records.of(in.get()), Fields.numbers(in));
-      default -> throw new IllegalArgumentException("kind " + kind + " is not of the audit");
+      default -> throw new IllegalArgumentException("kind " + kind + " is not an audit event");
     };
   }
 
@@ -228,7 +228,7 @@ public sealed interface AuditEvent extends Event, Command {
         new RetentionChanged(in.getChangeRetention().getAnswers(), in.getChangeRetention().getDenials());
       case REMOVE_RECORDS -> new RecordsRemoved(RetentionHead.Records.of(in.getRemoveRecords().getWhich()),
           List.copyOf(in.getRemoveRecords().getEntriesList()));
-      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not of the audit");
+      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not an audit command");
     };
   }
 }

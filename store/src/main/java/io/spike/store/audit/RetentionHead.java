@@ -10,21 +10,21 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of a tenant's stream of retention: how long its log tells of answers and of denials. Immutable.
+ * The head of a tenant's retention stream: how long access records and denials are kept. Immutable.
  *
  * @param last sequence of the stream's newest entry, 0 for none
- * @param answers days that records of answers stay, 0 for ever
- * @param denials the same of denials
- * @param answersRemoved sequence of the newest entry whose answers were removed, 0 for none
- * @param denialsRemoved the same of denials
+ * @param answers days that access records are kept, 0 for unlimited
+ * @param denials days that denials are kept, 0 for unlimited
+ * @param answersRemoved sequence of the newest entry whose access records were removed, 0 for none
+ * @param denialsRemoved the same for denials
  */
 public record RetentionHead(long last, int answers, int denials, long answersRemoved, long denialsRemoved) {
 
-  /** What can be removed from the log when it is old. */
+  /** The kinds of record that can expire. */
   public enum Records {
-    /** What nodes answered. */
+    /** Access records. */
     ANSWERS(1),
-    /** Who was denied what. */
+    /** Denial records. */
     DENIALS(2);
 
     private final int code;
@@ -33,7 +33,7 @@ public record RetentionHead(long last, int answers, int denials, long answersRem
       this.code = code;
     }
 
-    /** Whether entries of this kind tell of some. */
+    /** Whether entries of this kind hold such records. */
     public boolean areIn(EntryKind kind) {
       return switch (kind) {
         case ACCESS_RECORDED -> this == ANSWERS;
@@ -47,43 +47,43 @@ public record RetentionHead(long last, int answers, int denials, long answersRem
       return code;
     }
 
-    /** That of a stored code; throws {@link IllegalArgumentException} for an unknown one. */
+    /** Looks up a stored code; throws {@link IllegalArgumentException} for an unknown one. */
     public static Records of(int code) {
       return switch (code) {
         case 1 -> ANSWERS;
         case 2 -> DENIALS;
-        default -> throw new IllegalArgumentException("there are no records of number " + code);
+        default -> throw new IllegalArgumentException("unknown audit record type " + code);
       };
     }
   }
 
-  /** Entries that one may remove records of, so that apply is quick: it looks at each. */
+  /** Maximum entries per removal. Apply reads each one, so this keeps it fast. */
   public static final int MAX_REMOVED = 500;
   /** Formats 1 and 2 of subject audit are those of callers' and nodes' streams. */
   private static final int FORMAT = 3;
 
-  /** Before the first entry: all stays. */
+  /** Before the first entry: unlimited retention. */
   public static final RetentionHead EMPTY = new RetentionHead(0, 0, 0, 0, 0);
   /** The stream's name in every tenant: SHA-256 of a label, cut to 16 bytes. */
   public static final Blinded STREAM = Blinded.of(
       Arrays.copyOf(Crypto.sha256("spike/v1/retention".getBytes(StandardCharsets.US_ASCII)), Blinded.BYTES));
 
-  /** Days that such records stay, 0 for ever. */
+  /** Retention of such records in days, 0 for unlimited. */
   public int days(Records which) {
     return which == Records.ANSWERS ? answers : denials;
   }
 
-  /** Sequence of the newest entry that lost such records, 0 for none. */
+  /** Sequence of the newest entry from which such records were removed, 0 for none. */
   public long removed(Records which) {
     return which == Records.ANSWERS ? answersRemoved : denialsRemoved;
   }
 
-  /** The state after an entry that sets how long they stay. */
+  /** The state after a retention change. */
   RetentionHead after(long sequence, AuditEvent.RetentionChanged event) {
     return new RetentionHead(sequence, event.answers(), event.denials(), answersRemoved, denialsRemoved);
   }
 
-  /** The state after an entry that removes some. */
+  /** The state after a removal of records. */
   RetentionHead after(long sequence, AuditEvent.RecordsRemoved event) {
     long newest = event.entries().getLast();
     return event.which() == Records.ANSWERS
@@ -97,7 +97,7 @@ public record RetentionHead(long last, int answers, int denials, long answersRem
         .putInt(denials).putLong(answersRemoved).putLong(denialsRemoved).array();
   }
 
-  /** Whether a stored head of subject audit is one of these. */
+  /** Whether a stored head of the audit subject is a retention head. */
   static boolean is(byte @Nullable [] stored) {
     return stored != null && ByteBuffer.wrap(stored).getShort() == FORMAT;
   }
@@ -110,7 +110,7 @@ public record RetentionHead(long last, int answers, int denials, long answersRem
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */
   public static RetentionHead decode(byte[] stored) {
     ByteBuffer in = ByteBuffer.wrap(stored);
-    Fields.requireFormat(in, FORMAT, "head of retention");
+    Fields.requireFormat(in, FORMAT, "retention head");
     return new RetentionHead(in.getLong(), in.getInt(), in.getInt(), in.getLong(), in.getLong());
   }
 }

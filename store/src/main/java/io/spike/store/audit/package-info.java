@@ -1,4 +1,4 @@
-/** What nodes answered: one record, the records of one entry and their commitments, and which of them the log takes. */
+/** Audit entries: access records and their commitments, denials, retention, and the rules for accepting them. */
 @NullMarked
 package io.spike.store.audit;
 

@@ -24,42 +24,42 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The form of a backup: a line that names it, then each {@link LogPart} behind its length (u32), a zero, the signed head of the log
- * (u32 length and text, empty where nobody had the key), a signature over the SHA-256 of all before it (64 bytes, zeros where there is
- * none), and the SHA-256 of all before that. Stateless.
+ * The backup file format: a header line; each {@link LogPart} prefixed by its length (u32); a zero; the log's signed
+ * checkpoint (u32 length and text, empty if no key was available); a signature over the SHA-256 of everything before it
+ * (64 bytes, zeros if unsigned); and the SHA-256 of everything before that. Stateless.
  *
- * <p>What is in it is what a node has on its disk: ciphertext and blinded names, with keys that the root key wraps.
+ * <p>It contains what a node has on disk: ciphertext, blinded names, and keys wrapped by the root key.
  */
 public final class BackupFile {
 
   private static final byte[] MAGIC = "spike backup 1\n".getBytes(UTF_8);
-  /** No part is larger: a row has a value of 1 MiB at most, and what is around it. */
+  /** Maximum chunk size: a row holds a value of at most 1 MiB plus overhead. */
   private static final int LARGEST_PART = 4 << 20;
   private static final int LONGEST_HEAD = 4096;
   private static final int HASH = 32;
 
-  /** Signs for the log. */
+  /** Signs with the log key. */
   public interface Signer {
-    /** The head of the tree. */
+    /** Signs the tree head. */
     SignedCheckpoint sign(io.spike.store.checkpoint.Checkpoint head);
 
-    /** Anything that can be taken for no other text that this key signs. */
+    /** Signs a text, which must be distinguishable from everything else this key signs. */
     byte[] sign(byte[] text);
   }
 
-  /** Takes the parts of a backup while it is read. */
+  /** Receives the chunks of a backup as it is read. */
   @FunctionalInterface
   public interface Reader {
-    /** One more: the proposal that fills an empty log with it. */
+    /** Receives the next chunk and the proposal that restores it into an empty log. */
     void take(LogPart part, byte[] proposal) throws IOException;
   }
 
   private BackupFile() {}
 
   /**
-   * Writes one; does not close {@code file}.
+   * Writes a backup; does not close {@code file}.
    *
-   * @param signer empty where there is no key, as on a node that lost the others
+   * @param signer empty if there is no key, as on a node that lost its peers
    */
   public static Backup write(LogCopy log, Optional<Signer> signer, OutputStream file) throws IOException {
     MessageDigest digest = Crypto.sha256();
@@ -88,16 +88,17 @@ public final class BackupFile {
     try {
       return key.sign(check.checkpoint()).note();
     } catch (DamagedException e) {
-      throw new IllegalStateException("a copy of the log has no end", e);
+      throw new IllegalStateException("the log copy has no final chunk", e);
     }
   }
 
   /**
-   * Reads one to its end and checks all that can be without a key: sums, the Merkle tree, the signatures. What {@code reader} was given
-   * is not to be trusted before this returns.
+   * Reads a whole backup and checks everything that needs no key: checksums, the Merkle tree and signatures. Do not
+   * trust what {@code reader} received until this returns.
    *
    * @param file not closed
-   * @throws DamagedException with one clause when it is no backup, or not whole, or not what was signed
+   * @throws DamagedException if the file is not a backup, is incomplete, or does not match its signature; the message
+   *     is one clause
    */
   public static Backup read(InputStream file, Reader reader) throws IOException {
     MessageDigest digest = Crypto.sha256();
@@ -105,13 +106,13 @@ public final class BackupFile {
     PartsCheck check = new PartsCheck();
     try {
       if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
-        throw new DamagedException("it is no backup", null);
+        throw new DamagedException("the file is not a backup", null);
       }
       for (int length = length(in, LARGEST_PART); length > 0; length = length(in, LARGEST_PART)) {
         byte[] bytes = new byte[length];
         in.readFully(bytes);
         LogPart part = LogPart.decode(bytes)
-            .orElseThrow(() -> new DamagedException("a part of it cannot be read", null));
+            .orElseThrow(() -> new DamagedException("the backup contains a malformed chunk", null));
         check.take(part);
         reader.take(part, bytes);
       }
@@ -124,24 +125,24 @@ public final class BackupFile {
       byte[] hash = new byte[HASH];
       in.readFully(hash);
       if (!Arrays.equals(expected, hash)) {
-        throw new DamagedException("its checksum is wrong", null);
+        throw new DamagedException("the backup's checksum does not match", null);
       }
       if (in.read() >= 0) {
-        throw new DamagedException("there is something behind its end", null);
+        throw new DamagedException("the backup has trailing data", null);
       }
       if (head.length > 0) {
         requireSigned(check, new String(head, UTF_8), text, signature);
       }
       return backup(check, head.length > 0, hash);
     } catch (EOFException e) {
-      throw new DamagedException("it ends too early", e);
+      throw new DamagedException("the backup is truncated", e);
     }
   }
 
-  private static int length(DataInputStream in, int most) throws IOException {
+  private static int length(DataInputStream in, int max) throws IOException {
     int length = in.readInt();
-    if (length < 0 || length > most) {
-      throw new DamagedException("a part of it has no possible length", null);
+    if (length < 0 || length > max) {
+      throw new DamagedException("the backup contains a chunk with an invalid length", null);
     }
     return length;
   }
@@ -153,11 +154,11 @@ public final class BackupFile {
         .filter(note -> note.isSignedBy(key)).map(SignedCheckpoint::checkpoint)
         .map(signed -> signed.text()).equals(Optional.of(check.checkpoint().text()));
     if (!good || !Ed25519.verify(key, text, signature)) {
-      throw new DamagedException("it is not what the key of its log signed", null);
+      throw new DamagedException("the backup's signature does not match its log key", null);
     }
   }
 
-  /** What is signed of all that was written so far; no checkpoint begins like it. */
+  /** The text to sign for everything written so far. Its prefix differs from that of any checkpoint. */
   private static byte[] signedText(MessageDigest digest) {
     byte[] hash = copy(digest).digest();
     byte[] text = Arrays.copyOf(MAGIC, MAGIC.length + hash.length);
@@ -169,7 +170,7 @@ public final class BackupFile {
     try {
       return (MessageDigest) digest.clone();
     } catch (CloneNotSupportedException e) {
-      throw new IllegalStateException("SHA-256 of this JDK cannot be read half way", e);
+      throw new IllegalStateException("this JDK's SHA-256 digest cannot be cloned", e);
     }
   }
 

@@ -1,4 +1,4 @@
-/** Backups: a log in one file, with what proves it. */
+/** Backups: the log in a single file, with checksums and signatures. */
 @NullMarked
 package io.spike.store.backup;
 

@@ -9,17 +9,18 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 
-/** Decides whether a checkpoint is true and due, from its arguments alone. */
+/** Decides whether a checkpoint is valid and due. Pure. */
 public final class CheckpointDecider {
 
-  /** The least log time between two checkpoints, nanoseconds. */
+  /** Minimum log time between two checkpoints, in nanoseconds. */
   public static final long INTERVAL = 1_000_000_000;
 
   private CheckpointDecider() {}
 
   /**
-   * A checkpoint must be over entries that are applied, be right and signed by the cluster's log key, or it is wrong; must
-   * be larger than the newest, a second after it, and cover more than the log's entries about itself, or it is not due.
+   * A checkpoint is valid if it covers only applied entries, has the correct root and is signed by the cluster's log
+   * key. It is due if it is larger than the latest one, at least a second later, and covers more than the log's entries
+   * about itself.
    */
   static Decision decide(LogEvent.Checkpointed event, LogView log) {
     Optional<SignedCheckpoint> signed = SignedCheckpoint.parse(event.checkpoint());

@@ -11,10 +11,12 @@ import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
 import java.util.Optional;
 
-/** What is proposed about the log itself. */
+/** Commands about the log itself. */
 public sealed interface LogCommand extends Command permits LogEvent.Checkpointed, LogCommand.RecordStateRoot {
 
-  /** Record the state root, and have all nodes compare it; and the bytes of some rows too, if a range is given. */
+  /**
+   * Records the state root for all nodes to compare. If a range is given, they also compare those rows byte by byte.
+   */
   record RecordStateRoot(Optional<ScrubRange> scrub) implements LogCommand {
 
     @Override
@@ -57,7 +59,7 @@ public sealed interface LogCommand extends Command permits LogEvent.Checkpointed
             ? Optional.empty()
             : Optional.of(new ScrubRange(body.getFamily(), body.getFrom().toByteArray(), body.getLimit())));
       }
-      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not about the log");
+      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not a log command");
     };
   }
 }

@@ -15,10 +15,13 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What the log says of itself. */
+/** Events about the log itself. */
 public sealed interface LogEvent extends Event {
 
-  /** The Merkle tree's head at some size up to this entry's predecessor, signed: a C2SP tlog-checkpoint. Proposed as it is. */
+  /**
+   * A signed Merkle tree head (C2SP tlog-checkpoint) that covers at most the entries before this one. Also its own
+   * command.
+   */
   record Checkpointed(String checkpoint) implements LogEvent, LogCommand {
 
     @Override
@@ -54,11 +57,11 @@ public sealed interface LogEvent extends Event {
   }
 
   /**
-   * What everything before this entry added up to. Apply fills it in, so that it cannot be claimed falsely.
+   * The state root before this entry. Apply computes it, so a proposer cannot forge it.
    *
-   * @param sequence of the entry before
+   * @param sequence sequence of the previous entry
    * @param root R(sequence), 32 bytes, not copied
-   * @param scrub rows whose bytes all nodes compare as well, as they are after the Raft entry that brought this one
+   * @param scrub rows that all nodes also compare byte by byte, as of the end of the Raft entry that contains this one
    */
   record StateRootRecorded(long sequence, byte[] root, Optional<ScrubRange> scrub) implements LogEvent {
 
@@ -88,10 +91,10 @@ public sealed interface LogEvent extends Event {
         fold.put(old.evolve(header, e).encode());
       }
       case StateRootRecorded e -> {
-        // Apply takes the root from this very state; in a replay of the event log it may not add up.
+        // Apply takes the root from this same state, so a mismatch can only show up in a replay of the event log.
         if (e.sequence() != fold.sequence() || !Arrays.equals(e.root(), fold.root())) {
-          throw new IllegalStateException("entry " + header.sequence() + " records the state root of " + e.sequence()
-              + ", which is not what the entries before it add up to");
+          throw new IllegalStateException("entry " + header.sequence() + " records a state root for sequence "
+              + e.sequence() + " that does not match the preceding entries");
         }
         StateRootHead old = head == null ? StateRootHead.EMPTY : StateRootHead.decode(head);
         fold.put(old.evolve(header, e).encode());
@@ -99,13 +102,13 @@ public sealed interface LogEvent extends Event {
     }
   }
 
-  /** Reads what {@link #facts} gave, of a kind about the log. */
+  /** Decodes the {@link #facts} of an entry kind about the log. */
   static LogEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case CHECKPOINTED -> new Checkpointed(Fields.text(in));
       case STATE_ROOT_RECORDED ->
         new StateRootRecorded(in.getLong(), Fields.bytes(in, 32), ScrubRangeCodec.decode(in));
-      default -> throw new IllegalArgumentException("kind " + kind + " is not about the log");
+      default -> throw new IllegalArgumentException("kind " + kind + " is not a log event");
     };
   }
 }

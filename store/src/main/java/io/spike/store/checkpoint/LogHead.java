@@ -25,7 +25,7 @@ public record LogHead(long last, long size, long time, String checkpoint) {
   public LogHead evolve(Header header, LogEvent.Checkpointed event) {
     String note = event.checkpoint();
     long covered = SignedCheckpoint.parse(note)
-        .orElseThrow(() -> new IllegalArgumentException("entry " + header.sequence() + " holds no checkpoint"))
+        .orElseThrow(() -> new IllegalArgumentException("entry " + header.sequence() + " contains no checkpoint"))
         .checkpoint().size();
     return new LogHead(header.sequence(), covered, header.logTime(), note);
   }

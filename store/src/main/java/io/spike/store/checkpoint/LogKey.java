@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** How C2SP signed-note names and writes an Ed25519 key. Stateless. */
+/** The C2SP signed-note name and encoding of an Ed25519 key. Stateless. */
 public final class LogKey {
 
   /** Bytes of a key hash. */
@@ -32,7 +32,9 @@ public final class LogKey {
     return name + "+" + HexFormat.of().formatHex(hash(name, publicKey));
   }
 
-  /** The raw public key of {@link #vkey}; empty where {@code vkey} is not one of a log of this name. Never throws. */
+  /**
+   * The raw public key in a {@link #vkey}; empty if {@code vkey} is not a verifier key for this log name. Never throws.
+   */
   public static Optional<byte[]> publicKey(String name, String vkey) {
     try {
       byte[] typed = Base64.getDecoder().decode(vkey.substring(name.length() + 1 + 2 * HASH + 1));

@@ -4,7 +4,7 @@ import io.spike.store.entry.ScrubRange;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Between a {@link ScrubRange}, or none, and its stored form. Stateless. */
+/** Encodes and decodes an optional {@link ScrubRange}. Stateless. */
 final class ScrubRangeCodec {
 
   private static final byte NONE = 0;
@@ -21,7 +21,7 @@ final class ScrubRangeCodec {
         .putShort((short) range.from().length).put(range.from()).array();
   }
 
-  /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for what is no range. */
+  /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an invalid range. */
   static Optional<ScrubRange> decode(ByteBuffer in) {
     int family = Byte.toUnsignedInt(in.get());
     if (family == NONE) {

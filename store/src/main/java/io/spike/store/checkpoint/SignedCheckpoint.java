@@ -26,10 +26,10 @@ public record SignedCheckpoint(Checkpoint checkpoint, byte[] keyHash, byte[] sig
           + "\u2014 (\\S+) ([A-Za-z0-9+/]{91}=)\n");
 
   /**
-   * Signs.
+   * Signs a checkpoint.
    *
-   * @param publicKey raw, of the same pair
-   * @param pkcs8 the private key; still the caller's
+   * @param publicKey the raw public key of the pair
+   * @param pkcs8 the private key; the caller keeps ownership
    */
   public static SignedCheckpoint sign(Checkpoint checkpoint, byte[] publicKey, SecretBytes pkcs8) {
     return new SignedCheckpoint(checkpoint, LogKey.hash(checkpoint.origin(), publicKey),

@@ -4,20 +4,20 @@ import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
 
-/** Decides whether a state root is due, from its arguments alone. */
+/** Decides whether a state root is due. Pure. */
 public final class StateRootDecider {
 
-  /** The least log time between two state roots, nanoseconds. */
+  /** Minimum log time between two state roots, in nanoseconds. */
   public static final long INTERVAL = 1_000_000_000;
 
   private StateRootDecider() {}
 
   /**
-   * A state root is due a second after the newest, when entries were added since that are not about the log itself, or when
-   * bytes are to be compared too: what was written once can go bad at any time.
+   * A state root is due a second after the latest one, if entries other than those about the log itself were added
+   * since, or if a scrub is requested: stored data can become corrupt at any time.
    *
-   * <p>The root is that of the state, whoever proposes: there is no claim that could be wrong, and nothing here by which nodes
-   * that hold the same state could come to different answers.
+   * <p>The root comes from the state, not from the proposer, so it cannot be forged and nodes with the same state
+   * always decide alike.
    */
   static Decision decide(LogCommand.RecordStateRoot command, LogView log) {
     byte[] stored = log.head();

@@ -1,4 +1,7 @@
-/** The log itself: signed heads of its Merkle tree (C2SP tlog-checkpoint), and state roots, the points at which nodes compare what they hold. */
+/**
+ * Entries about the log itself: signed Merkle tree heads (C2SP tlog-checkpoint), and state roots, at which nodes
+ * compare their state.
+ */
 @NullMarked
 package io.spike.store.checkpoint;
 

@@ -14,39 +14,39 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of the cluster's stream. Immutable; arrays are not copied and must not be changed.
+ * The head of the cluster's stream. Immutable; arrays are not copied and must not be modified.
  *
  * @param clusterId 16 bytes
  * @param root the current root key
- * @param rotation the rotation under way, which began with {@code root}; null for none
- * @param distributed whether all Keepers are known to have held their shard of the first deal
- * @param featureLevel the highest stored form in use
- * @param clusterEpoch the current one, from 1
- * @param largestTenant the largest tenant number given
+ * @param rotation the rotation in progress, which introduced {@code root}; null for none
+ * @param distributed whether every Keeper is known to have held its shard of the first share set
+ * @param featureLevel the newest storage format in use
+ * @param clusterEpoch the current cluster epoch, from 1
+ * @param largestTenant the largest tenant number assigned
  * @param logPublicKey raw Ed25519
  * @param sealPublicKey raw X25519
  * @param last sequence of the newest entry of this stream
- * @param removed sequence of the newest entry that removed a value, or wrapped keys, for good; 0 for none
- * @param sealed whether an operator sealed it, so that no node may hold a key
- * @param recoverable the root epoch whose recovery shards were handed out last, 0 for none
- * @param kept sequence of the last entry that each cluster epoch from the second on took over, in their order
+ * @param removed sequence of the newest entry that permanently removed a value or wrapped keys; 0 for none
+ * @param sealed whether an operator sealed the cluster, so that no node may hold a key
+ * @param recoverable the latest root epoch for which recovery shards were issued, 0 for none
+ * @param kept for each cluster epoch from the second on, the sequence of the last entry that it inherited
  */
 public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotation, boolean distributed,
     int featureLevel, long clusterEpoch, int largestTenant, byte[] logPublicKey, byte[] sealPublicKey, long last,
     long removed, boolean sealed, int recoverable, List<Long> kept) {
 
   private static final int FORMAT = 1;
-  /** The same, followed by what only an operator's acts bring. */
+  /** The previous format plus the fields that operator actions set. */
   private static final int FORMAT_OPERATED = 2;
-  /** The same, followed by what rotations of the root key bring. */
+  /** The previous format plus the fields for root key rotations. */
   private static final int FORMAT_ROTATED = 3;
-  /** The same, followed by what later cluster epochs took over. */
+  /** The previous format plus the last inherited entry of each later cluster epoch. */
   private static final int FORMAT_CONTINUED = 4;
-  /** Sequence of the entry that brings the first root key. */
+  /** Sequence of the entry that introduces the first root key. */
   private static final long FIRST = 1;
 
   /**
-   * The cluster as a command finds it.
+   * The cluster state that a command sees.
    *
    * @throws IllegalStateException before *Initialized*
    */
@@ -63,10 +63,10 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
   }
 
   /**
-   * The state after one more entry of this stream; takes every event ever accepted.
+   * The state after the next entry of this stream; must handle every event that was ever accepted.
    *
-   * @param old the state so far, null before the first
-   * @param rows how many rows of wrapped keys there were before it
+   * @param old the state so far, null before the first entry
+   * @param rows number of wrapped-key rows before the entry
    */
   static Cluster evolve(@Nullable Cluster old, Header header, ClusterEvent event, long rows) {
     return switch (event) {
@@ -97,32 +97,32 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     return root.number();
   }
 
-  /** n of the current deal. */
+  /** n of the current share set. */
   public int shares() {
     return root.shares();
   }
 
-  /** k of the current deal. */
+  /** k of the current share set. */
   public int threshold() {
     return root.threshold();
   }
 
-  /** Tells the right root key. */
+  /** The key-check value of the current root key. */
   public byte[] keyCheck() {
     return root.keyCheck();
   }
 
-  /** Of shards 1..n of the current deal. */
+  /** Commitments of shards 1..n of the current share set. */
   public List<byte[]> shardCommitments() {
     return root.shardCommitments();
   }
 
-  /** The root epochs whose keys open the store, the current one first. */
+  /** The root epochs whose keys can unseal the store, current first. */
   public List<RootEpoch> openEpochs() {
     return Stream.concat(Stream.of(root), Optional.ofNullable(rotation).map(Rotation::from).stream()).toList();
   }
 
-  /** The state after *ShardsDistributed*: of the first deal, or of that of the rotation under way. */
+  /** The state after *ShardsDistributed*, for the first share set or that of the rotation in progress. */
   private Cluster withDistributed(Header header) {
     return new Cluster(clusterId, root, rotation == null ? null : rotation.withDistributed(), true, featureLevel,
         clusterEpoch, largestTenant, logPublicKey, sealPublicKey, header.sequence(), removed, sealed, recoverable,
@@ -132,7 +132,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
   /**
    * The state after *RootRotationStarted*.
    *
-   * @param rows how many rows of wrapped keys there were before it
+   * @param rows number of wrapped-key rows before the entry
    */
   private Cluster withRotation(Header header, ClusterEvent.RootRotationStarted event, long rows) {
     RootEpoch next = new RootEpoch(event.rootEpoch(), event.shares(), event.threshold(), event.keyCheck(),
@@ -142,14 +142,14 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
         recoverable, kept);
   }
 
-  /** The state after *KeysRewrapped*, which took the place of so many rows. */
+  /** The state after a *KeysRewrapped* that replaced {@code rows} rows. */
   private Cluster withRewrapped(Header header, int rows) {
     return new Cluster(clusterId, root, rotation == null ? null : rotation.withRewrapped(rows), distributed,
         featureLevel, clusterEpoch, largestTenant, logPublicKey, sealPublicKey, header.sequence(), removed, sealed,
         recoverable, kept);
   }
 
-  /** The state after *RootRotationClosed*: what the old root key wrapped is removed for good. */
+  /** The state after *RootRotationClosed*, which permanently removes what the old root key wrapped. */
   private Cluster withRotationClosed(Header header) {
     return new Cluster(clusterId, root, null, distributed, featureLevel, clusterEpoch, largestTenant, logPublicKey,
         sealPublicKey, header.sequence(), header.sequence(), sealed, recoverable, kept);
@@ -170,8 +170,8 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
   }
 
   /**
-   * Whether a position of this log, or of what it took over, can have had this epoch and sequence: what came behind the last
-   * entry that a later epoch kept is lost.
+   * Whether a position with this epoch and sequence can be part of this log's history. Entries after the last one that
+   * a later epoch inherited are lost.
    */
   public boolean keeps(long epoch, long sequence) {
     if (epoch < 1 || epoch > clusterEpoch) {
@@ -181,7 +181,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
         .allMatch(last -> sequence <= last);
   }
 
-  /** Notes that a tenant of this number came to be; the stream of the cluster has no entry of that. */
+  /** Records that a tenant with this number was created; the cluster's stream has no entry for that. */
   public static void addTenant(Fold fold, int number) {
     byte[] head = fold.head(Subject.CLUSTER, Blinded.NONE);
     Cluster cluster = existing(head == null ? null : Cluster.decode(head));
@@ -205,7 +205,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
         sealPublicKey, header.sequence(), removed, now, recoverable, kept);
   }
 
-  /** The state after an entry that changes nothing of it. */
+  /** The state after an entry that changes nothing else. */
   private Cluster withLast(Header header) {
     return withSealed(header, sealed);
   }
@@ -216,7 +216,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
         sealPublicKey, header.sequence(), removed, sealed, event.rootEpoch(), kept);
   }
 
-  /** The stored head, as docs/verify.md lays it out: in the oldest format that can say it. */
+  /** The stored head as specified in docs/verify.md, in the oldest format that can represent it. */
   public byte[] encode() {
     int format = format();
     ByteBuffer out = ByteBuffer.allocate(2 + 16 + epochBytes(root) + 1 + 2 + 8 + 4 + 32 + 32 + 8 + 8

@@ -5,14 +5,14 @@ import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
 
-/** Whether what is proposed may happen to the cluster, from its arguments alone. */
+/** Decides cluster commands. Pure. */
 final class ClusterDecider {
 
   private ClusterDecider() {}
 
   static Decision decide(ClusterEvent event, LogView log) {
     return switch (event) {
-      // That there is no cluster yet was asked before.
+      // The caller has already checked that the cluster is not initialized.
       case ClusterEvent.Initialized e -> Decision.accept(e);
       case ClusterEvent.ShardsDistributed e -> distribute(Cluster.of(log), e);
       case ClusterEvent.FeatureLevelRaised e -> raiseFeatureLevel(Cluster.of(log), e, log.newestLevel());
@@ -23,10 +23,10 @@ final class ClusterDecider {
           : Decision.refuse(new Refusal.StaleEpoch());
       case ClusterEvent.RootRotationStarted e -> RotationDecider.start(Cluster.of(log), e, log.rootEpoch(), log.keys());
       case ClusterEvent.KeysRewrapped e -> RotationDecider.rewrap(Cluster.of(log), e, log.keys(), log::keys);
-      // Whether the group can do without a member, or with one more, was asked before.
+      // Whether the membership change is safe was checked before it was proposed.
       case ClusterEvent.MemberChanged e -> Decision.accept(e);
       case ClusterEvent.RootRotationClosed e -> RotationDecider.close(Cluster.of(log), e, log.keys());
-      // It comes with the backup that fills an empty log, and in no other way.
+      // Written only when a backup is restored into an empty log.
       case ClusterEvent.EpochStarted _ -> Decision.refuse(new Refusal.NothingNew());
     };
   }
@@ -39,28 +39,28 @@ final class ClusterDecider {
         : known ? Decision.refuse(new Refusal.AlreadyInitialized()) : Decision.accept(event);
   }
 
-  /** Before all Keepers hold their shard, a cluster that was sealed might never be opened again. */
+  /** A cluster sealed before all Keepers hold their shards might never be unsealed again. */
   private static Decision seal(Cluster cluster, ClusterEvent.Sealed event) {
     return !cluster.distributed()
         ? Decision.refuse(new Refusal.NotReady())
         : cluster.sealed() ? Decision.refuse(new Refusal.NothingNew()) : Decision.accept(event);
   }
 
-  /** A restore is an operator's act that stands in the log, sealed cluster or not. */
+  /** Use of recovery shards is an operator action and is always recorded, even if the cluster is not sealed. */
   private static Decision unseal(Cluster cluster, ClusterEvent.Unsealed event) {
     return cluster.sealed() || event.source() == KeySource.RECOVERY_SHARDS
         ? Decision.accept(event)
         : Decision.refuse(new Refusal.NothingNew());
   }
 
-  /** One level at a time, so that a proposal cannot lead a log beyond what any version knows. */
+  /** One level at a time, so that a proposal cannot raise the log beyond what any version supports. */
   private static Decision raiseFeatureLevel(Cluster cluster, ClusterEvent.FeatureLevelRaised event, int newest) {
     if (event.level() != cluster.featureLevel() + 1) {
       return Decision.refuse(new Refusal.NothingNew());
     }
     if (event.level() > newest) {
-      throw new NewerLogException("the log goes on at feature level " + event.level() + ", this version knows up to "
-          + newest + ": it must be upgraded");
+      throw new NewerLogException("the log was raised to feature level " + event.level()
+          + ", but this version supports only up to " + newest + "; upgrade this node");
     }
     return Decision.accept(event);
   }

@@ -20,20 +20,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** What happens to the cluster: its identity, keys, seal and feature level. Each is proposed as it will stand in the log. */
+/** Cluster events: identity, keys, seal and feature level. Each event is also its own command. */
 public sealed interface ClusterEvent extends Event, Command {
 
   /**
-   * The cluster got its identity.
+   * The cluster was initialized.
    *
    * @param clusterId 16 bytes
    * @param shares n
    * @param threshold k
    * @param keyCheck 32 bytes, HMAC under a key derived from the root key
-   * @param shardCommitments n times 32 bytes, of shards 1..n
+   * @param shardCommitments 32 bytes for each of shards 1..n
    * @param logPublicKey raw Ed25519, 32 bytes
    * @param sealPublicKey raw X25519, 32 bytes
-   * @param featureLevel the highest form this log holds, 1 at first
+   * @param featureLevel the newest format this log holds, initially 1
    */
   record Initialized(byte[] clusterId, int shares, int threshold, byte[] keyCheck, List<byte[]> shardCommitments,
       byte[] logPublicKey, byte[] sealPublicKey, int featureLevel) implements ClusterEvent {
@@ -59,7 +59,7 @@ public sealed interface ClusterEvent extends Event, Command {
     }
   }
 
-  /** All Keepers hold their shard of the deal of {@code rootEpoch}. */
+  /** Every Keeper holds its shard of the share set of {@code rootEpoch}. */
   record ShardsDistributed(int rootEpoch) implements ClusterEvent {
 
     @Override
@@ -78,7 +78,7 @@ public sealed interface ClusterEvent extends Event, Command {
     }
   }
 
-  /** The log may hold what versions that know {@code level} can read, and no older ones. */
+  /** The log may now hold entries that only versions supporting {@code level} can read. */
   record FeatureLevelRaised(int level) implements ClusterEvent {
 
     @Override
@@ -97,7 +97,7 @@ public sealed interface ClusterEvent extends Event, Command {
     }
   }
 
-  /** All nodes wipe their keys, and take none again until {@link Unsealed}. */
+  /** All nodes wipe their keys and accept none until {@link Unsealed}. */
   record Sealed() implements ClusterEvent {
 
     @Override
@@ -135,7 +135,7 @@ public sealed interface ClusterEvent extends Event, Command {
     }
   }
 
-  /** Recovery shards of the deal of {@code rootEpoch} were handed out, all of them. */
+  /** All recovery shards of the share set of {@code rootEpoch} were issued. */
   record RecoveryShardsGiven(int rootEpoch) implements ClusterEvent {
 
     @Override
@@ -155,15 +155,15 @@ public sealed interface ClusterEvent extends Event, Command {
   }
 
   /**
-   * Another root key is current. The entry's keys hold its deal, each of the two root keys wrapped under the other, and the
-   * old deal, for until the rotation is closed.
+   * A new root key is current. Until the rotation is closed, the entry's keys hold the new and old share sets and each
+   * root key wrapped by the other.
    *
-   * @param rootEpoch the new one
+   * @param rootEpoch the new epoch
    * @param shares n
    * @param threshold k
-   * @param keyCheck 32 bytes, of the new root key
-   * @param shardCommitments n times 32 bytes, of the new shards 1..n
-   * @param dropsOldRecovery whether it may be closed although nobody was given recovery shards of the new deal
+   * @param keyCheck key-check value of the new root key, 32 bytes
+   * @param shardCommitments 32 bytes for each of the new shards 1..n
+   * @param dropsOldRecovery whether the rotation may close before recovery shards of the new share set are issued
    */
   record RootRotationStarted(int rootEpoch, int shares, int threshold, byte[] keyCheck, List<byte[]> shardCommitments,
       boolean dropsOldRecovery) implements ClusterEvent {
@@ -190,9 +190,9 @@ public sealed interface ClusterEvent extends Event, Command {
   }
 
   /**
-   * The keys that these entries brought are wrapped anew, in this entry's keys; where they were they are removed.
+   * The keys of these entries were rewrapped and moved into this entry's keys.
    *
-   * @param rootEpoch that wraps them now
+   * @param rootEpoch epoch of the root key that now wraps them
    * @param entries sequences, ascending, never empty
    */
   record KeysRewrapped(int rootEpoch, List<Long> entries) implements ClusterEvent {
@@ -214,10 +214,11 @@ public sealed interface ClusterEvent extends Event, Command {
   }
 
   /**
-   * Only the root key of {@code rootEpoch} opens the store. The entry's keys hold its deal; what the rotation's first entry
-   * brought is removed.
+   * Only the root key of {@code rootEpoch} unseals the store now. The entry's keys hold its share set; the keys of the
+   * rotation's first entry are removed.
    *
-   * @param dropsOldRecovery whether an operator had it closed although nobody was given recovery shards of the new deal
+   * @param dropsOldRecovery whether an operator closed the rotation before recovery shards of the new share set were
+   *     issued
    */
   record RootRotationClosed(int rootEpoch, boolean dropsOldRecovery) implements ClusterEvent {
 
@@ -238,9 +239,9 @@ public sealed interface ClusterEvent extends Event, Command {
   }
 
   /**
-   * An operator has a node join the group of those that vote, or leave it. Who votes is Raft's to know, which follows.
+   * An operator adds or removes a voting member. The Raft configuration is authoritative and changes afterwards.
    *
-   * @param joins whether it joins
+   * @param joins true if the node is added
    * @param node its name, 1 to 63 ASCII characters
    */
   record MemberChanged(boolean joins, String node) implements ClusterEvent {
@@ -265,11 +266,11 @@ public sealed interface ClusterEvent extends Event, Command {
   }
 
   /**
-   * The log goes on from a backup, or from one node after a majority was lost. No node proposes it: it comes with the last part of
-   * what fills an empty log.
+   * The log continues from a backup, or from one node after quorum loss. Never proposed: it is written with the last
+   * chunk restored into an empty log.
    *
    * @param epoch the new cluster epoch
-   * @param lastKept sequence of the last entry that was taken over, right before this one
+   * @param lastKept sequence of the last inherited entry, directly before this one
    */
   record EpochStarted(long epoch, long lastKept) implements ClusterEvent {
 
@@ -294,7 +295,7 @@ public sealed interface ClusterEvent extends Event, Command {
     }
   }
 
-  /** That the log goes on behind {@code lastKept} in the cluster epoch after this one. */
+  /** The event that starts the next cluster epoch after entry {@code lastKept}. */
   static ClusterEvent epochAfter(Cluster cluster, long lastKept) {
     return new EpochStarted(cluster.clusterEpoch() + 1, lastKept);
   }
@@ -321,7 +322,7 @@ public sealed interface ClusterEvent extends Event, Command {
     fold.put(Cluster.evolve(old, header, this, fold.keyRows()).encode());
     switch (this) {
       case Initialized _ -> fold.createSystemTenant();
-      // The seal is an input of every authorization, so what was judged before it is judged again.
+      // The seal is an input to every authorization, so earlier decisions must be made again.
       case Sealed _,Unsealed _ -> fold.changeRights(0);
       case KeysRewrapped e -> e.entries().forEach(fold::removeKeys);
       case RootRotationClosed _ -> fold.removeKeys(Cluster.existing(old).root().since());
@@ -335,7 +336,7 @@ public sealed interface ClusterEvent extends Event, Command {
     }
   }
 
-  /** Reads what {@link #facts} gave, of a kind about the cluster. */
+  /** Decodes the {@link #facts} of a cluster entry kind. */
   static ClusterEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case INITIALIZED -> {
@@ -362,7 +363,7 @@ public sealed interface ClusterEvent extends Event, Command {
       case MEMBER_CHANGED -> new MemberChanged(in.get() == 1,
           new String(Fields.bytes(in, Byte.toUnsignedInt(in.get())), StandardCharsets.US_ASCII));
       case EPOCH_STARTED -> new EpochStarted(in.getLong(), in.getLong());
-      default -> throw new IllegalArgumentException("kind " + kind + " is not about the cluster");
+      default -> throw new IllegalArgumentException("kind " + kind + " is not a cluster event");
     };
   }
 
@@ -402,7 +403,7 @@ public sealed interface ClusterEvent extends Event, Command {
         yield new MemberChanged(in.getChangeMember().getJoins(), node);
       }
       case START_EPOCH -> new EpochStarted(in.getStartEpoch().getEpoch(), in.getStartEpoch().getLastKept());
-      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not about the cluster");
+      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not a cluster command");
     };
   }
 

@@ -13,7 +13,7 @@ import java.security.KeyPairGenerator;
 import java.util.Arrays;
 import java.util.List;
 
-/** Encrypts the proposals about the cluster that bring keys. */
+/** Builds the cluster proposals that introduce keys. */
 public final class ClusterProposals {
 
   private static final int FIRST_EPOCH = 1;
@@ -22,12 +22,12 @@ public final class ClusterProposals {
   private ClusterProposals() {}
 
   /**
-   * Encrypts the proposal that gives the cluster its identity. Makes tenant 0's keys, the log key and the seal-time key.
+   * Builds the proposal that initializes the cluster. Generates tenant 0's keys, the log key and the seal-time key.
    *
-   * @param root of epoch 1, for a fresh random cluster id
+   * @param root the root key of epoch 1, for a fresh random cluster ID
    * @param threshold k
-   * @param shardCommitments of shards 1..n
-   * @param coefficients c1..c(k-1) of the deal, 32 bytes each, big-endian; the caller wipes them
+   * @param shardCommitments commitments of shards 1..n
+   * @param coefficients c1..c(k-1) of the share set, 32 bytes each, big-endian; the caller wipes them
    * @param caller this node, with the reason as policy
    */
   public static byte[] initialize(RootKey root, int threshold, List<byte[]> shardCommitments, byte[] coefficients,
@@ -52,16 +52,16 @@ public final class ClusterProposals {
   }
 
   /**
-   * Encrypts the proposal that makes another root key current.
+   * Builds the proposal that starts a root key rotation.
    *
-   * @param current the root key that is to end
-   * @param next of the epoch after it
-   * @param threshold k of the new deal
-   * @param shardCommitments of shards 1..n of the new deal
-   * @param coefficients of the new deal, as for {@link #initialize}; the caller closes them
-   * @param currentCoefficients the same of the deal that is to end
-   * @param dropsOldRecovery whether it may be closed although nobody was given recovery shards of the new deal
-   * @param requestId by which who asked knows it again
+   * @param current the root key being replaced
+   * @param next the root key of the next epoch
+   * @param threshold k of the new share set
+   * @param shardCommitments commitments of shards 1..n of the new share set
+   * @param coefficients of the new share set, as for {@link #initialize}; the caller closes them
+   * @param currentCoefficients the same for the share set being replaced
+   * @param dropsOldRecovery whether the rotation may close before recovery shards of the new share set are issued
+   * @param requestId identifies the request when it is retried
    */
   public static byte[] startRootRotation(RootKey current, RootKey next, TenantKeys system, Caller caller, int threshold,
       List<byte[]> shardCommitments, SecretBytes coefficients, SecretBytes currentCoefficients,
@@ -93,7 +93,7 @@ public final class ClusterProposals {
     try {
       return KeyPairGenerator.getInstance(algorithm).generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(algorithm + " is not usable in this JVM", e);
+      throw new IllegalStateException(algorithm + " is not available in this JVM", e);
     }
   }
 }

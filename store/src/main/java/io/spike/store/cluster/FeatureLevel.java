@@ -1,30 +1,30 @@
 package io.spike.store.cluster;
 
 /**
- * What may be in a log. Every node decides by the level of the log and not by its own version, so that nodes of mixed
- * versions agree; the level rises by an entry, when all members run a version that knows the next one.
+ * Defines what a log may contain. Every node decides by the log's level, not by its own version, so that mixed versions
+ * agree. An entry raises the level once all members support the next one.
  *
- * <p>Level 1: what {@link io.spike.store.entry.EntryKind}s of that level say. Level 2: denials name the node. Level 3: a
- * tenant takes the next number and no other, an entry brings keys for its own tenant alone, numbers of imported versions leave
- * room for more, what is in a proposal with a new tenant key comes before it, whatever is done to a secret can expect a
- * version, and there are notes.
+ * <p>Level 1: the {@link io.spike.store.entry.EntryKind}s of that level. Level 2: denials name the node. Level 3: a new
+ * tenant must take the next number, an entry adds keys only for its own tenant, imported version numbers must leave
+ * room for more, other commands in a proposal must precede a new tenant key, every secret operation can expect a
+ * version, and metadata records exist.
  */
 public final class FeatureLevel {
 
-  /** Of a fresh log. */
+  /** The level of a new log. */
   public static final int FIRST = 1;
-  /** From here on decide refuses what older versions took, and no node ever wished for. */
+  /** From this level on, deciders reject proposals that older versions accepted but no node ever submitted. */
   public static final int OWN_KEYS = 3;
-  /** From here on whatever is done to a secret can expect a version to be current. */
+  /** From this level on, every secret operation can expect a current version. */
   public static final int EXPECTATIONS = 3;
-  /** From here on the state has what tenants use. */
+  /** From this level on, the state tracks tenant usage. */
   public static final int USE = 3;
-  /** From here on a log can go on in another cluster epoch. */
+  /** From this level on, a log can continue in a new cluster epoch. */
   public static final int EPOCHS = 3;
-  /** The highest that this version reads and writes. */
+  /** The highest level that this version reads and writes. */
   public static final int NEWEST = 3;
 
-  /** What an entry can say at most. */
+  /** The largest level that an entry can encode. */
   static final int LARGEST = 0xffff;
 
   private FeatureLevel() {}

@@ -1,12 +1,12 @@
 package io.spike.store.cluster;
 
-/** The log holds, or is about to hold, what only newer versions can read: this node must not go on. */
+/** The log holds, or is about to hold, entries that only newer versions can read. This node must stop. */
 public final class NewerLogException extends IllegalStateException {
 
   private static final long serialVersionUID = 1;
 
-  /** In one sentence that says what to do. */
-  public NewerLogException(String sentence) {
-    super(sentence);
+  /** Takes a one-sentence message that says what to do. */
+  public NewerLogException(String message) {
+    super(message);
   }
 }

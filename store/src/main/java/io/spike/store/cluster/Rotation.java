@@ -1,12 +1,12 @@
 package io.spike.store.cluster;
 
 /**
- * A rotation of the root key that is under way: either root key opens the store until it is closed. Immutable.
+ * A root key rotation in progress. Either root key unseals the store until it is closed. Immutable.
  *
- * @param from the epoch that ends with it
- * @param distributed whether all Keepers are known to have held their shard of the new deal
- * @param remaining how many rows of wrapped keys are still under the root key that ends
- * @param dropsOldRecovery whether it may be closed although nobody was given recovery shards of the new deal
+ * @param from the epoch being replaced
+ * @param distributed whether every Keeper is known to have held its shard of the new share set
+ * @param remaining number of wrapped-key rows still under the old root key
+ * @param dropsOldRecovery whether the rotation may close before recovery shards of the new share set are issued
  */
 public record Rotation(RootEpoch from, boolean distributed, long remaining, boolean dropsOldRecovery) {
 

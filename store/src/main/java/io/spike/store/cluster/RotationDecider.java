@@ -10,17 +10,17 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a step of a rotation of the root key may be taken. Pure, and needs no key: what is wrapped says whose key it is, and
- * under which root epoch, in the clear.
+ * Decides the steps of a root key rotation. Pure, and needs no key: a wrapped key's owner and root epoch are not
+ * encrypted.
  *
- * <p>All keys that are to be wrapped anew lie in entries before the rotation's first, since nothing new is wrapped under the
- * old root key from there on.
+ * <p>All keys to rewrap are in entries before the rotation's first, since nothing is wrapped by the old root key after
+ * it.
  */
 final class RotationDecider {
 
   private RotationDecider() {}
 
-  /** Starts one, the only one. */
+  /** Starts a rotation; only one can be in progress. */
   static Decision start(Cluster cluster, ClusterEvent.RootRotationStarted event, int encryptedUnder,
       List<WrappedKey> keys) {
     if (!cluster.distributed()) {
@@ -46,9 +46,9 @@ final class RotationDecider {
   }
 
   /**
-   * Takes keys that are wrapped anew, all of each row and in its order, in the place of rows.
+   * Replaces rows with their rewrapped keys. Each row's keys must be complete and in order.
    *
-   * @param rows gives the keys that an entry brought; empty when they are not there any more
+   * @param rows returns the keys that an entry added; empty if they were removed
    */
   static Decision rewrap(Cluster cluster, ClusterEvent.KeysRewrapped event, List<WrappedKey> keys,
       LongFunction<Optional<List<WrappedKey>>> rows) {
@@ -74,7 +74,7 @@ final class RotationDecider {
         : Decision.refuse(new Refusal.Malformed());
   }
 
-  /** Ends it: not before every Keeper and every key is with the new root key, and recovery shards of it are handed out. */
+  /** Closes the rotation once every Keeper and every key uses the new root key and its recovery shards were issued. */
   static Decision close(Cluster cluster, ClusterEvent.RootRotationClosed event, List<WrappedKey> keys) {
     Refusal notNow = notNow(cluster, event.rootEpoch());
     if (notNow != null) {
@@ -106,7 +106,7 @@ final class RotationDecider {
     return keys.stream().map(key -> Identity.of(key, key.rootEpoch())).toList();
   }
 
-  /** Which key it is, and what wraps it. */
+  /** Identifies a key and the root epoch that wraps it. */
   private record Identity(WrappedKey.Type type, int tenant, int keyEpoch, int rootEpoch) {
 
     static Identity of(WrappedKey key, int rootEpoch) {

@@ -1,4 +1,4 @@
-/** The cluster: its identity, its root keys and their deals, its seal, its feature level. */
+/** Cluster state: identity, root keys and their share sets, seal and feature level. */
 @NullMarked
 package io.spike.store.cluster;
 

@@ -6,7 +6,7 @@ import io.spike.store.entry.Header;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
-/** Between an {@link Entry} and the bytes that the log stores and the Merkle tree hashes. Stateless. */
+/** Converts between an {@link Entry} and the bytes that the log stores and the Merkle tree hashes. Stateless. */
 public final class EntryCodec {
 
   private EntryCodec() {}
@@ -33,19 +33,20 @@ public final class EntryCodec {
     }
   }
 
-  /** Reads stored bytes; throws {@link IllegalArgumentException} with one sentence for any that are not an entry. */
+  /** Decodes a stored entry; throws {@link IllegalArgumentException} with a one-sentence message for invalid bytes. */
   public static Entry decode(byte[] stored) {
     try {
       ByteBuffer in = ByteBuffer.wrap(stored);
       Header header = HeaderCodec.read(in);
       int length = in.getInt();
       if (length != in.remaining()) {
-        throw new IllegalArgumentException("entry says " + length + " bytes of facts and has " + in.remaining());
+        throw new IllegalArgumentException(
+            "entry declares " + length + " bytes of event data but has " + in.remaining());
       }
       Event event = Subjects.event(header.kind(), in);
       if (in.hasRemaining()) {
         throw new IllegalArgumentException(
-            "facts of kind " + header.kind() + " have " + in.remaining() + " bytes too many");
+            "event data of kind " + header.kind() + " has " + in.remaining() + " trailing bytes");
       }
       return new Entry(header, event);
     } catch (BufferUnderflowException _) {
@@ -54,6 +55,6 @@ public final class EntryCodec {
   }
 
   private static IllegalArgumentException endsEarly(byte[] stored) {
-    return new IllegalArgumentException("entry ends too early, after " + stored.length + " bytes");
+    return new IllegalArgumentException("entry is truncated after " + stored.length + " bytes");
   }
 }

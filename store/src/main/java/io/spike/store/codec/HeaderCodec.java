@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Between a {@link Header} and its bytes in docs/verify.md. Stateless. */
+/** Encodes and decodes a {@link Header} as specified in docs/verify.md. Stateless. */
 final class HeaderCodec {
 
   /** The only format so far. */
@@ -98,7 +98,7 @@ final class HeaderCodec {
       parts.add(new PartInfo(part, size, commitment));
     }
     if (in.position() - start != length) {
-      throw new IllegalArgumentException("header says " + length + " bytes and has " + (in.position() - start));
+      throw new IllegalArgumentException("header declares " + length + " bytes but has " + (in.position() - start));
     }
     return new Header(clusterEpoch, sequence, previous, tenant, kind, stream, actor, request, ordinal, count, logTime,
         stamp, validUntil, tenantAuthorization, systemAuthorization, keyEpoch, rootEpoch, version, generation,

@@ -25,7 +25,7 @@ public final class ProposalReader {
 
   private ProposalReader() {}
 
-  /** The proposal in these bytes; empty when they are not one of a known form. Never throws. */
+  /** Decodes a proposal; empty if the bytes are malformed or of an unknown format. Never throws. */
   public static Optional<Proposal> decode(ByteString bytes) {
     try {
       var in = io.spike.store.proto.Proposal.parseFrom(bytes);

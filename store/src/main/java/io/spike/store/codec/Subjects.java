@@ -20,7 +20,10 @@ import io.spike.store.tenant.TenantCommand;
 import io.spike.store.tenant.TenantEvent;
 import java.nio.ByteBuffer;
 
-/** Which package reads what is about a subject: the one place that lists them. All else is asked of the event or command itself. */
+/**
+ * Maps each subject to the package that decodes it. This is the only list of subjects; everything else is delegated to
+ * the event or command.
+ */
 final class Subjects {
 
   private Subjects() {}
@@ -56,6 +59,6 @@ final class Subjects {
   }
 
   private static IllegalArgumentException nothingAbout(Subject subject) {
-    return new IllegalArgumentException("nothing is about subject " + subject + " yet");
+    return new IllegalArgumentException("subject " + subject + " has no events or commands");
   }
 }

@@ -1,4 +1,4 @@
-/** The stored form of entries and the form of proposals that travels, but for what each subject knows of its own. */
+/** The storage format of entries and the wire format of proposals, except for the subject-specific fields. */
 @NullMarked
 package io.spike.store.codec;
 

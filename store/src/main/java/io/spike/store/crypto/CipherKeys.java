@@ -11,11 +11,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /**
- * The opened cipher keys of one tenant: its own, by epoch, and those that were imported from a Go deployment, which only
- * decrypt. Owns them and wipes them on close. Thread-safe.
+ * One tenant's decrypted cipher keys: its own, by epoch, and decrypt-only keys imported from a Go deployment. Owns them
+ * and wipes them on close. Thread-safe.
  *
- * <p>No other tenant's key and never the root key is among them: what they encrypt opens nothing in the store, and what is
- * in the store does not open here.
+ * <p>Never includes the root key or another tenant's key, so cipher data and store data cannot be decrypted with each
+ * other's keys.
  */
 public final class CipherKeys implements AutoCloseable {
 
@@ -26,14 +26,14 @@ public final class CipherKeys implements AutoCloseable {
   /** Newest first. */
   private final List<SecretBytes> imported = new CopyOnWriteArrayList<>();
 
-  /** Adds the key of an epoch, which is taken over; one that is known already stays. */
+  /** Adds the key of an epoch and takes ownership of it; an existing key is kept. */
   public void addOwn(int epoch, SecretBytes key) {
     if (own.putIfAbsent(epoch, key) != null) {
       key.close();
     }
   }
 
-  /** Adds a key that was imported after those that are known, which is taken over; one that is known already stays. */
+  /** Adds an imported key as the newest and takes ownership of it; an existing key is kept. */
   public void addImported(SecretBytes key) {
     if (key.use(this::hasImported)) {
       key.close();
@@ -42,21 +42,21 @@ public final class CipherKeys implements AutoCloseable {
     }
   }
 
-  /** Whether this key is among the imported ones; the time taken says nothing about its bytes. */
+  /** Whether this key was imported. Timing does not depend on the key's bytes. */
   public boolean hasImported(byte[] key) {
     return imported.stream().filter(known -> known.matches(key)).count() > 0;
   }
 
-  /** AES-256-GCM without AAD under the newest key of the tenant's own: fresh random nonce, ciphertext, tag. */
+  /** AES-256-GCM without AAD under the tenant's newest own key: fresh random nonce, ciphertext, tag. */
   public byte[] encrypt(byte[] plaintext) {
     return Crypto.encrypt(own.values().iterator().next(), NO_AAD, plaintext);
   }
 
   /**
-   * Opens nonce, ciphertext and tag, from {@code offset} to the end: by the tenant's own keys, newest first, then by the
-   * imported ones, newest first.
+   * Decrypts the nonce, ciphertext and tag from {@code offset} to the end. Tries the tenant's own keys, then the
+   * imported ones, each newest first.
    *
-   * @return empty when none of them opens it
+   * @return empty if no key decrypts it
    */
   public Optional<byte[]> decrypt(byte[] encrypted, int offset) {
     return Stream.concat(own.values().stream(), imported.stream())
@@ -68,18 +68,18 @@ public final class CipherKeys implements AutoCloseable {
     GcmStream.encrypt(own.values().iterator().next(), plaintext, encrypted);
   }
 
-  /** A nonce, ciphertext and tag that can be read again and again. */
+  /** A nonce, ciphertext and tag that can be read repeatedly. */
   @FunctionalInterface
   public interface Encrypted {
-    /** All of it, from the nonce. */
+    /** Opens a stream from the start of the nonce. */
     InputStream open() throws IOException;
   }
 
   /**
-   * As {@link #decrypt(byte[], int)}, of any length. The tag is found right before this returns.
+   * As {@link #decrypt(byte[], int)}, for any length. The tag is verified before this returns.
    *
-   * @param length of {@code encrypted}, at least that of nonce and tag
-   * @return the plaintext, for the caller to close; empty when no key opens it
+   * @param length length of {@code encrypted}, at least that of nonce and tag
+   * @return the plaintext, which the caller closes; empty if no key decrypts it
    */
   public Optional<InputStream> decrypt(Encrypted encrypted, long length) throws IOException {
     for (SecretBytes key : Stream.concat(own.values().stream(), imported.stream()).toList()) {

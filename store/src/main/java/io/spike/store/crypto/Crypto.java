@@ -14,7 +14,10 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The primitives of the stored form over {@link SecretBytes}: HKDF, HMAC, AES-256-GCM, SHA-256. Thread-safe. */
+/**
+ * The storage format's cryptographic primitives over {@link SecretBytes}: HKDF, HMAC, AES-256-GCM, SHA-256.
+ * Thread-safe.
+ */
 public final class Crypto {
 
   /** Bytes of a GCM nonce. */
@@ -28,9 +31,9 @@ public final class Crypto {
   private static final String AES = "AES/GCM/NoPadding";
   private static final String SHA = "SHA-256";
   private static final String HMAC = "HmacSHA256";
-  /** Found once: looking through all providers costs as much as a small payload. */
+  /** Cached: searching all providers costs as much as encrypting a small payload. */
   private static final Provider AES_PROVIDER = usable(() -> Cipher.getInstance(AES).getProvider());
-  /** Never given a key or any bytes, as the next one: copying them saves looking the algorithm up. */
+  /** This and the next field are prototypes that never get a key or data: cloning them avoids the algorithm lookup. */
   private static final Mac EMPTY_HMAC = usable(() -> (Mac) Mac.getInstance(HMAC).clone());
   private static final MessageDigest EMPTY_SHA = usable(() -> MessageDigest.getInstance(SHA));
 
@@ -65,7 +68,7 @@ public final class Crypto {
       return KDF.getInstance("HKDF-SHA256")
           .deriveData(HKDFParameterSpec.ofExtract().addIKM(key).addSalt(salt).thenExpand(info.bytes(), KEY));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HKDF-SHA256 is not usable in this JVM", e);
+      throw new IllegalStateException("HKDF-SHA256 is not available in this JVM", e);
     }
   }
 
@@ -80,7 +83,7 @@ public final class Crypto {
         }
         return mac.doFinal();
       } catch (GeneralSecurityException | CloneNotSupportedException e) {
-        throw new IllegalStateException("HmacSHA256 is not usable in this JVM", e);
+        throw new IllegalStateException("HmacSHA256 is not available in this JVM", e);
       }
     });
   }
@@ -91,15 +94,18 @@ public final class Crypto {
   }
 
   /**
-   * Decrypts what {@link #encrypt} made, from {@code offset} to the end of {@code encrypted}.
+   * Decrypts the output of {@link #encrypt}, from {@code offset} to the end of {@code encrypted}.
    *
-   * @throws UnopenableException when key, AAD or bytes do not belong together
+   * @throws UnopenableException if authentication fails
    */
   public static byte[] decrypt(SecretBytes key, byte[] aad, byte[] encrypted, int offset) throws UnopenableException {
     return key.use(Gcm::new).decrypt(aad, encrypted, offset);
   }
 
-  /** Encrypts and decrypts under one key again and again, whose schedule is made once. One thread's; the heap holds the key as long as this. */
+  /**
+   * Reuses one key schedule for many operations. Not thread-safe; the key stays on the heap as long as this object
+   * does.
+   */
   static final class Gcm {
 
     private final Cipher cipher = gcm();
@@ -119,7 +125,7 @@ public final class Crypto {
         cipher.doFinal(plaintext, 0, plaintext.length, encrypted, NONCE);
         return encrypted;
       } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("AES-256-GCM is not usable in this JVM", e);
+        throw new IllegalStateException("AES-256-GCM is not available in this JVM", e);
       }
     }
 
@@ -132,9 +138,9 @@ public final class Crypto {
         init(cipher, Cipher.DECRYPT_MODE, key, encrypted, offset, aad);
         return cipher.doFinal(encrypted, offset + NONCE, encrypted.length - offset - NONCE);
       } catch (AEADBadTagException _) {
-        throw new UnopenableException("ciphertext does not open under this key");
+        throw new UnopenableException("ciphertext cannot be decrypted with this key");
       } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("AES-256-GCM is not usable in this JVM", e);
+        throw new IllegalStateException("AES-256-GCM is not available in this JVM", e);
       }
     }
   }
@@ -143,7 +149,8 @@ public final class Crypto {
     try {
       return found.call();
     } catch (Exception e) {
-      throw new IllegalStateException("this JVM lacks an algorithm of the stored form: " + e.getMessage(), e);
+      throw new IllegalStateException("this JVM lacks an algorithm that the storage format requires: " + e.getMessage(),
+          e);
     }
   }
 
@@ -151,7 +158,7 @@ public final class Crypto {
     try {
       return Cipher.getInstance(AES, AES_PROVIDER);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("AES-256-GCM is not usable in this JVM", e);
+      throw new IllegalStateException("AES-256-GCM is not available in this JVM", e);
     }
   }
 
@@ -175,7 +182,7 @@ public final class Crypto {
     try {
       return (MessageDigest) EMPTY_SHA.clone();
     } catch (CloneNotSupportedException e) {
-      throw new IllegalStateException("SHA-256 is not usable in this JVM", e);
+      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
   }
 

@@ -9,7 +9,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.HexFormat;
 
-/** Ed25519 (RFC 8032) by the JDK, over raw public keys of 32 bytes and signatures of 64. Stateless and thread-safe. */
+/** Ed25519 (RFC 8032) using the JDK, with raw 32-byte public keys and 64-byte signatures. Stateless and thread-safe. */
 public final class Ed25519 {
 
   /** Bytes of a raw public key. */
@@ -23,10 +23,10 @@ public final class Ed25519 {
   private Ed25519() {}
 
   /**
-   * Signs. The same key and message always give the same signature.
+   * Signs deterministically.
    *
-   * @param pkcs8 the private key; still the caller's
-   * @throws IllegalStateException when it is not an Ed25519 key
+   * @param pkcs8 the private key; the caller keeps ownership
+   * @throws IllegalStateException if it is not an Ed25519 key
    */
   public static byte[] sign(SecretBytes pkcs8, byte[] message) {
     return pkcs8.use(bytes -> {
@@ -37,12 +37,12 @@ public final class Ed25519 {
         signature.update(message);
         return signature.sign();
       } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("the key does not sign with Ed25519", e);
+        throw new IllegalStateException("cannot create an Ed25519 signature with this key", e);
       }
     });
   }
 
-  /** Whether the signature is good; false too for a key or signature that is none. */
+  /** Whether the signature is valid; false for a malformed key or signature. */
   public static boolean verify(byte[] publicKey, byte[] message, byte[] signature) {
     if (publicKey.length != PUBLIC_KEY || signature.length != SIGNATURE) {
       return false;

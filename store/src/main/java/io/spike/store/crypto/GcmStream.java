@@ -14,12 +14,12 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * AES-256-GCM without AAD over messages of any size, some kilobytes of them in memory: the same bytes as {@link Crypto}
- * makes and opens. Stateless.
+ * Streaming AES-256-GCM without AAD for messages of any size, using a few kilobytes of memory. Byte-compatible with
+ * {@link Crypto}. Stateless.
  *
- * <p>What is opened is read twice: once for its tag, and once more for its plaintext, so that none leaves before the tag is
- * found right. The JDK's own cipher would hold all of it instead. NIST SP 800-38D gives what both passes rest on: the
- * plaintext is the ciphertext in counter mode from block 2, and the tag is that of encrypting it again.
+ * <p>Decryption takes two passes, one to verify the tag and one for the plaintext, so no unauthenticated plaintext is
+ * released. The JDK's cipher would buffer the whole message instead. Both passes follow NIST SP 800-38D: the plaintext
+ * is the ciphertext in counter mode from block 2, and the tag is obtained by encrypting it again.
  */
 final class GcmStream {
 
@@ -41,7 +41,7 @@ final class GcmStream {
       }
       encrypted.write(gcm.doFinal());
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("AES-256-GCM is not usable in this JVM", e);
+      throw new IllegalStateException("AES-256-GCM is not available in this JVM", e);
     } finally {
       Crypto.wipe(chunk);
     }
@@ -64,10 +64,10 @@ final class GcmStream {
       for (long left = textLength(length); left > 0;) {
         int n = encrypted.read(chunk, 0, (int) Math.min(CHUNK, left));
         if (n < 0) {
-          throw new EOFException("the ciphertext is shorter than it was");
+          throw new EOFException("the ciphertext was truncated while being read");
         }
         if ((left & YIELD) < n) {
-          // Seconds of computation: on a virtual thread others would wait for all of it.
+          // This can take seconds; on a virtual thread it would otherwise block others throughout.
           Thread.yield();
         }
         int decrypted = counter.update(chunk, 0, n, plain);
@@ -79,13 +79,13 @@ final class GcmStream {
       System.arraycopy(end, end.length - Crypto.TAG, tag, 0, Crypto.TAG);
       return MessageDigest.isEqual(tag, encrypted.readNBytes(Crypto.TAG));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("AES-256 is not usable in this JVM", e);
+      throw new IllegalStateException("AES-256 is not available in this JVM", e);
     } finally {
       Crypto.wipe(plain);
     }
   }
 
-  /** The plaintext of what {@link #opens}; closes {@code encrypted} with it. */
+  /** The plaintext of a message verified by {@link #opens}. Closing the result closes {@code encrypted}. */
   static InputStream decrypt(SecretBytes key, InputStream encrypted, long length) throws IOException {
     return new Plaintext(encrypted, counter(key, nonce(encrypted)), textLength(length));
   }
@@ -109,7 +109,7 @@ final class GcmStream {
         gcm.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(bytes, "AES"), new GCMParameterSpec(Crypto.TAG * 8, nonce));
         return gcm;
       } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("AES-256-GCM is not usable in this JVM", e);
+        throw new IllegalStateException("AES-256-GCM is not available in this JVM", e);
       }
     });
   }
@@ -122,7 +122,7 @@ final class GcmStream {
         counter.init(Cipher.DECRYPT_MODE, new SecretKeySpec(bytes, "AES"), new IvParameterSpec(start));
         return counter;
       } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("AES-256-CTR is not usable in this JVM", e);
+        throw new IllegalStateException("AES-256-CTR is not available in this JVM", e);
       }
     });
   }
@@ -153,12 +153,12 @@ final class GcmStream {
       }
       int n = encrypted.read(into, offset, (int) Math.min(length, left));
       if (n < 0) {
-        throw new EOFException("the ciphertext is shorter than it was");
+        throw new EOFException("the ciphertext was truncated while being read");
       }
       try {
         counter.update(into, offset, n, into, offset);
       } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("AES-256-CTR is not usable in this JVM", e);
+        throw new IllegalStateException("AES-256-CTR is not available in this JVM", e);
       }
       left -= n;
       return n;

@@ -1,15 +1,15 @@
 package io.spike.store.crypto;
 
 /**
- * The key of a tenant that people outside of the cluster hold in shards. It wraps the tenant's keys, and the root key wraps what comes of
- * that once more: so it takes both to open them. In memory alone. Thread-safe; closing wipes it.
+ * A tenant-held key, whose shards are kept by key holders outside the cluster. It wraps the tenant's keys and the root
+ * key wraps the result, so both are needed to unwrap them. Kept only in memory. Thread-safe; closing wipes it.
  */
 public final class HoldersKey implements AutoCloseable {
 
-  /** Stands where a root key has its epoch, which begin with 1; in the commitments of its shards, too. */
+  /** Used in place of a root epoch (those start at 1), also in shard commitments. */
   public static final int EPOCH = 0;
 
-  /** The same derivations and checks as of a root key. */
+  /** Reuses the derivations and checks of a root key. */
   private final RootKey key;
 
   /** Takes ownership of {@code key}, 32 bytes. */
@@ -17,7 +17,7 @@ public final class HoldersKey implements AutoCloseable {
     this.key = new RootKey(key, clusterId, EPOCH);
   }
 
-  /** The value that tells this key from any other. */
+  /** The key-check value that identifies this key. */
   public static byte[] keyCheck(SecretBytes key, byte[] clusterId) {
     return RootKey.keyCheck(key, clusterId, EPOCH);
   }
@@ -35,9 +35,9 @@ public final class HoldersKey implements AutoCloseable {
   }
 
   /**
-   * Opens what {@link #wrap} made; the caller closes it.
+   * Reverses {@link #wrap}; the caller closes the result.
    *
-   * @param once what the root key gave of {@code wrapped}; stays with the caller
+   * @param once {@code wrapped} after unwrapping with the root key; the caller keeps ownership
    */
   public SecretBytes unwrap(WrappedKey wrapped, SecretBytes once) throws UnopenableException {
     return key.unwrap(new WrappedKey(wrapped.type(), wrapped.tenant(), wrapped.keyEpoch(), EPOCH, once.copy()));

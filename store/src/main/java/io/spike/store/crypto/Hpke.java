@@ -21,8 +21,8 @@ import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encryption to a public key, for one message each: HPKE (RFC 9180), base mode, DHKEM(X25519, HKDF-SHA256), HKDF-SHA256,
- * AES-256-GCM, no AAD. The JDK has the parts. Stateless and thread-safe.
+ * Single-shot public-key encryption: HPKE (RFC 9180), base mode, DHKEM(X25519, HKDF-SHA256), HKDF-SHA256, AES-256-GCM,
+ * no AAD. Built from JDK primitives. Stateless and thread-safe.
  */
 public final class Hpke {
 
@@ -42,10 +42,10 @@ public final class Hpke {
   private Hpke() {}
 
   /**
-   * Encrypts for whoever has the private key.
+   * Encrypts to a public key.
    *
    * @param publicKey raw X25519
-   * @param info what both sides know; another one does not open it
+   * @param info context that must be identical for decryption
    * @return encapsulated key, ciphertext, tag
    */
   public static byte[] encrypt(byte[] publicKey, byte[] info, byte[] plaintext) {
@@ -54,14 +54,14 @@ public final class Hpke {
       KEM.Encapsulated shared = KEM.getInstance("DHKEM").newEncapsulator(key).encapsulate();
       return joined(shared.encapsulation(), cipher(Cipher.ENCRYPT_MODE, shared.key(), info).doFinal(plaintext));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("X25519 does not encrypt to this key", e);
+      throw new IllegalStateException("cannot encrypt to this X25519 public key", e);
     }
   }
 
   /**
-   * Decrypts what {@link #encrypt} made.
+   * Reverses {@link #encrypt}.
    *
-   * @param pkcs8 the private key; still the caller's
+   * @param pkcs8 the private key; the caller keeps ownership
    */
   public static byte[] decrypt(SecretBytes pkcs8, byte[] info, byte[] encrypted) throws UnopenableException {
     if (encrypted.length < PUBLIC_KEY + Crypto.TAG) {
@@ -74,9 +74,9 @@ public final class Hpke {
           .decapsulate(Arrays.copyOf(encrypted, PUBLIC_KEY));
       return cipher(Cipher.DECRYPT_MODE, shared, info).doFinal(encrypted, PUBLIC_KEY, encrypted.length - PUBLIC_KEY);
     } catch (AEADBadTagException _) {
-      throw new UnopenableException("ciphertext does not open under this key");
+      throw new UnopenableException("ciphertext cannot be decrypted with this key");
     } catch (GeneralSecurityException e) {
-      throw new UnopenableException("ciphertext does not begin with a key: " + e.getMessage());
+      throw new UnopenableException("ciphertext does not start with a valid public key: " + e.getMessage());
     } finally {
       Crypto.wipe(encoded);
     }

@@ -5,10 +5,10 @@ package io.spike.store.crypto;
 public interface KeyWrapping {
 
   /**
-   * Wraps a key; {@code key} stays with the caller.
+   * Wraps a key; the caller keeps ownership of {@code key}.
    *
-   * @param tenant whose key it is, 0 for the system tenant and for keys of the cluster
-   * @param keyEpoch its epoch, 0 where it has none
+   * @param tenant the key's tenant, 0 for the system tenant and for cluster keys
+   * @param keyEpoch its epoch, 0 if it has none
    */
   WrappedKey wrap(WrappedKey.Type type, int tenant, int keyEpoch, SecretBytes key);
 }

@@ -10,9 +10,9 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 
 /**
- * The system calls behind locked memory and process hardening. Linux only, like the whole server. Thread-safe.
+ * System calls for locked memory and process hardening. Linux only, like the whole server. Thread-safe.
  *
- * <p>Each call answers 0 or the {@code errno} of its failure; no call throws for a refusal of the kernel.
+ * <p>Each call returns 0 or its {@code errno}; none throws when the kernel refuses.
  */
 final class LinuxMemory {
 
@@ -51,7 +51,7 @@ final class LinuxMemory {
       var state = arena.allocate(CALL_STATE);
       long address = (long) MMAP.invokeExact(state, 0L, bytes, PROT_READ_WRITE, MAP_PRIVATE_ANONYMOUS, -1, 0L);
       if (address == MAP_FAILED) {
-        throw new IllegalStateException("no memory for keys: mmap of " + bytes + " bytes failed, errno "
+        throw new IllegalStateException("cannot allocate memory for keys: mmap of " + bytes + " bytes failed, errno "
             + errno(state));
       }
       return MemorySegment.ofAddress(address).reinterpret(bytes);
@@ -64,7 +64,7 @@ final class LinuxMemory {
     return run(state -> (int) MUNMAP.invokeExact(state, memory.address(), memory.byteSize()));
   }
 
-  /** Keeps the pages out of swap; {@code ENOMEM} or {@code EPERM} say that {@code RLIMIT_MEMLOCK} is too small. */
+  /** Keeps the pages out of swap; {@code ENOMEM} or {@code EPERM} means that {@code RLIMIT_MEMLOCK} is too small. */
   static int lock(MemorySegment memory) {
     return run(state -> (int) MLOCK.invokeExact(state, memory.address(), memory.byteSize()));
   }
@@ -102,7 +102,7 @@ final class LinuxMemory {
 
   private static MethodHandle call(String name, FunctionDescriptor shape, Linker.Option... options) {
     var address = LINKER.defaultLookup().find(name)
-        .orElseThrow(() -> new IllegalStateException("the C library has no " + name + "; SPIKE runs on Linux"));
+        .orElseThrow(() -> new IllegalStateException("the C library has no " + name + "; SPIKE requires Linux"));
     return LINKER.downcallHandle(address, shape, options);
   }
 

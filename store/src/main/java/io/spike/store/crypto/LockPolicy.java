@@ -2,11 +2,11 @@ package io.spike.store.crypto;
 
 import java.util.Map;
 
-/** What to do where the kernel does not let us lock memory. */
+/** What to do if the kernel refuses to lock memory. */
 enum LockPolicy {
-  /** Production: no secret is taken into memory that may be swapped out. */
+  /** Production: never put a secret in memory that may be swapped out. */
   REFUSE,
-  /** Development, or accepted by the operator: say so once and go on. */
+  /** Development, or allowed by the operator: warn once and continue. */
   WARN;
 
   /** Accepts memory that cannot be locked, in production. */

@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Locked pages for many small secrets: thousands of 32-byte keys share a few pages, since {@code RLIMIT_MEMLOCK} is
- * often 64 KiB to 8 MiB. Regions are added as needed up to a bound and kept; a secret larger than a region gets
- * pages of its own, given back when it is released. Thread-safe.
+ * Allocates locked memory for many small secrets. Thousands of 32-byte keys share a few pages, since {@code
+ * RLIMIT_MEMLOCK} is often 64 KiB to 8 MiB. Regions are added on demand up to a limit and never freed; a secret larger
+ * than a region gets its own pages, which are unmapped on release. Thread-safe.
  */
 final class LockedMemory {
 
@@ -27,9 +27,7 @@ final class LockedMemory {
   private boolean allLocked = true;
   private boolean adviceWarned;
 
-  /**
-   * @param locker locks pages and answers 0 or an errno
-   */
+  /** @param locker locks pages and returns 0 or an errno */
   LockedMemory(LockPolicy policy, ToIntFunction<MemorySegment> locker) {
     this.policy = policy;
     this.locker = locker;
@@ -80,7 +78,7 @@ final class LockedMemory {
 
   private LockedRegion grow(long bytes) {
     if (mappedBytes + bytes > MAX_BYTES) {
-      throw new IllegalStateException("more than " + MAX_BYTES + " bytes of keys in memory");
+      throw new IllegalStateException("keys in memory exceed the limit of " + MAX_BYTES + " bytes");
     }
     var memory = LinuxMemory.map(bytes);
     int errno = locker.applyAsInt(memory);
@@ -96,14 +94,14 @@ final class LockedMemory {
   }
 
   private void refuseOrWarn(MemorySegment memory, int errno) {
-    String what = "memory for keys cannot be locked (mlock of " + memory.byteSize() + " bytes, errno " + errno
+    String what = "cannot lock memory for keys (mlock of " + memory.byteSize() + " bytes, errno " + errno
         + "); raise RLIMIT_MEMLOCK (ulimit -l)";
     if (policy == LockPolicy.REFUSE) {
       LinuxMemory.unmap(memory);
-      throw new IllegalStateException(what + ", or accept it with " + LockPolicy.ALLOW_VARIABLE + "=true");
+      throw new IllegalStateException(what + ", or allow unlocked memory with " + LockPolicy.ALLOW_VARIABLE + "=true");
     }
     if (allLocked) {
-      LOG.warn("{}; going on, keys may reach swap space", what);
+      LOG.warn("{}; continuing, but keys may be written to swap", what);
     }
     allLocked = false;
   }
@@ -112,7 +110,7 @@ final class LockedMemory {
     int errno = LinuxMemory.advise(memory, advice);
     if (errno != 0 && !adviceWarned) {
       adviceWarned = true;
-      LOG.warn("memory for keys cannot be kept out of dumps and forks (madvise {}, errno {})", advice, errno);
+      LOG.warn("cannot exclude key memory from core dumps and child processes (madvise {}, errno {})", advice, errno);
     }
   }
 

@@ -3,7 +3,7 @@ package io.spike.store.crypto;
 import java.lang.foreign.MemorySegment;
 import java.util.BitSet;
 
-/** A few pages outside the heap, cut into blocks that are handed out in runs. Guarded by {@link LockedMemory}. */
+/** A few off-heap pages, divided into blocks that are allocated in contiguous runs. Guarded by {@link LockedMemory}. */
 final class LockedRegion {
 
   /** A key of 32 bytes is one block. */
@@ -21,7 +21,7 @@ final class LockedRegion {
     this.free = blocks;
   }
 
-  /** The first block of a run of {@code wanted} free ones, now taken; -1 when there is none. */
+  /** Allocates {@code wanted} contiguous blocks and returns the first; -1 if there is no such run. */
   int take(int wanted) {
     if (wanted > free) {
       return -1;

@@ -8,14 +8,14 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 
 /**
- * One part of an entry on its way in or out of its envelope: salted, committed to, padded, encrypted.
+ * One payload of an entry: salted, committed to, padded and encrypted.
  *
- * <p>Plaintext = salt (32) ‖ u32 length ‖ content ‖ zero padding; commitment = SHA-256(0x02 ‖ u8 part ‖ salt ‖ u32 length ‖
- * content); stored payload = u8 suite ‖ u32 epoch ‖ (suite 1: nonce ‖ ciphertext ‖ tag, suite 0: plaintext).
+ * <p>Plaintext = salt (32) ‖ u32 length ‖ content ‖ zero padding; commitment = SHA-256(0x02 ‖ u8 part ‖ salt ‖ u32
+ * length ‖ content); stored payload = u8 suite ‖ u32 epoch ‖ (suite 1: nonce ‖ ciphertext ‖ tag, suite 0: plaintext).
  *
  * @param size bytes of the padded plaintext
  * @param commitment 32 bytes, not copied
- * @param stored the payload as it is kept, not copied
+ * @param stored the stored payload, not copied
  */
 public record Payload(int size, byte[] commitment, byte[] stored) {
 
@@ -23,7 +23,7 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   public static final int CLEAR = 0;
   /** Suite: AES-256-GCM under the tenant's data or audit key. */
   public static final int AES_256_GCM = 1;
-  /** The key epoch of what is not encrypted. */
+  /** The key epoch of unencrypted payloads. */
   public static final int CLEAR_EPOCH = 0;
   private static final int SALT = 32;
   private static final int PREFIX = SALT + 4;
@@ -31,15 +31,15 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   public static final int STORED_PREFIX = 1 + 4;
 
   /**
-   * What a payload is bound to; any difference makes it unopenable.
+   * The context that a payload is bound to; decryption fails on any difference.
    *
    * @param clusterId 16 bytes
-   * @param tenant number
+   * @param tenant tenant number
    * @param stream blinded name
-   * @param kind of the entry
-   * @param part which
-   * @param request blinded request id
-   * @param ordinal of the command in its proposal
+   * @param kind the entry's kind
+   * @param part which of the entry's payloads
+   * @param request blinded request ID
+   * @param ordinal index of the command in its proposal
    */
   public record Context(byte[] clusterId, int tenant, Blinded stream, EntryKind kind, Part part, Blinded request,
       int ordinal) {
@@ -54,7 +54,7 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
     }
   }
 
-  /** Encrypts a part under a fresh salt and nonce. */
+  /** Encrypts a payload with a fresh salt and nonce. */
   public static Payload encrypt(SecretBytes key, int keyEpoch, Context context, byte[] content) {
     return encrypt(key.use(Crypto.Gcm::new), keyEpoch, context, content);
   }
@@ -67,7 +67,7 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
     return new Payload(plaintext.length, commitment, stored(AES_256_GCM, keyEpoch, encrypted));
   }
 
-  /** Keeps a part in the clear, under a fresh salt: for what is encrypted already or says nothing. */
+  /** Builds an unencrypted payload with a fresh salt, for content that is already encrypted or not sensitive. */
   public static Payload clear(Part part, byte[] content) {
     byte[] plaintext = plaintext(content);
     return new Payload(plaintext.length, commitment(part, plaintext, content.length),
@@ -84,7 +84,7 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
     return ByteBuffer.wrap(stored, 1, 4).getInt();
   }
 
-  /** Whether the stored bytes are at least long enough for what they say they are. */
+  /** Whether the stored bytes are long enough for their declared suite and size. */
   public static boolean wellFormed(byte[] stored, int size) {
     if (stored.length < STORED_PREFIX) {
       return false;
@@ -97,9 +97,9 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   }
 
   /**
-   * The content of an encrypted part, checked against its commitment.
+   * Decrypts a payload and checks it against its commitment.
    *
-   * @throws UnopenableException when key, context, bytes and commitment do not belong together
+   * @throws UnopenableException if key, context, bytes and commitment do not match
    */
   public static byte[] decrypt(SecretBytes key, Context context, byte[] commitment, byte[] stored)
       throws UnopenableException {
@@ -107,7 +107,7 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   }
 
   /**
-   * What a commitment is made of: who has both can prove the content to a third.
+   * The opening of a commitment: salt and content prove the content to a third party.
    *
    * @param salt 32 bytes, not copied
    * @param content not copied
@@ -127,7 +127,7 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
     }
   }
 
-  /** As {@link #decrypt(SecretBytes, Context, byte[], byte[])}, with {@code digest} left as new. */
+  /** As {@link #decrypt(SecretBytes, Context, byte[], byte[])}; leaves {@code digest} reset. */
   static byte[] decrypt(Crypto.Gcm cipher, MessageDigest digest, Context context, byte[] commitment, byte[] stored)
       throws UnopenableException {
     requireEncrypted(stored);
@@ -141,16 +141,16 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
 
   private static void requireEncrypted(byte[] stored) throws UnopenableException {
     if (stored.length < STORED_PREFIX || stored[0] != AES_256_GCM) {
-      throw new UnopenableException("payload is not of suite 1");
+      throw new UnopenableException("payload does not use cipher suite 1");
     }
   }
 
   /**
-   * The same plaintext, salt included, encrypted under another key with a fresh nonce: its commitment stays what it is.
+   * Re-encrypts the same plaintext, salt included, with another key and a fresh nonce, so the commitment is unchanged.
    *
-   * @param key that {@code stored} is encrypted under
-   * @param to another
-   * @param epoch of {@code to}
+   * @param key the key that {@code stored} is encrypted with
+   * @param to the new key
+   * @param epoch epoch of {@code to}
    * @return the new stored form
    */
   public static byte[] reencrypt(SecretBytes key, SecretBytes to, int epoch, Context context, byte[] commitment,
@@ -165,10 +165,10 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
     }
   }
 
-  /** The content of a part kept in the clear, checked against its commitment. */
+  /** The content of an unencrypted payload, checked against its commitment. */
   public static byte[] openClear(Part part, byte[] commitment, byte[] stored) throws UnopenableException {
     if (stored.length < STORED_PREFIX || stored[0] != CLEAR) {
-      throw new UnopenableException("payload is not of suite 0");
+      throw new UnopenableException("payload does not use cipher suite 0");
     }
     return content(Crypto.sha256(), part, stored, STORED_PREFIX, commitment);
   }
@@ -207,7 +207,7 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
     digest.update((byte) part.code());
     digest.update(plaintext, offset, PREFIX + length);
     byte[] commitment = digest.digest();
-    // The last block of the plaintext stays in it until then.
+    // The digest keeps the last plaintext block until it is reset.
     digest.reset();
     return commitment;
   }
@@ -219,7 +219,7 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
     }
     int length = ByteBuffer.wrap(bytes, offset + SALT, 4).getInt();
     if (length < 0 || length > bytes.length - offset - PREFIX) {
-      throw new UnopenableException("plaintext is shorter than its length says");
+      throw new UnopenableException("plaintext is shorter than its declared length");
     }
     if (!MessageDigest.isEqual(commitment, commitment(digest, part, bytes, offset, length))) {
       throw new UnopenableException("content does not match the commitment in the header");

@@ -5,25 +5,25 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
- * Encrypts and decrypts many payloads one after the other, and makes the schedule of each key once: what it makes, opens and refuses is
- * what {@link Payload#encrypt} and {@link Payload#decrypt} do.
+ * Equivalent to {@link Payload#encrypt} and {@link Payload#decrypt}, but computes each key schedule once for many
+ * payloads.
  *
- * <p>One thread's. The heap holds the keys as long as this is referred to, so that must be short.
+ * <p>Not thread-safe. The keys stay on the heap as long as this object is reachable, so keep it short-lived.
  */
 public final class PayloadCipher {
 
   private final Map<SecretBytes, Crypto.Gcm> ciphers = new IdentityHashMap<>();
   private final MessageDigest digest = Crypto.sha256();
 
-  /** Encrypts a part under a fresh salt and nonce. */
+  /** Encrypts a payload with a fresh salt and nonce. */
   public Payload encrypt(SecretBytes key, int keyEpoch, Payload.Context context, byte[] content) {
     return Payload.encrypt(under(key), keyEpoch, context, content);
   }
 
   /**
-   * The content of an encrypted part, checked against its commitment.
+   * Decrypts a payload and checks it against its commitment.
    *
-   * @throws UnopenableException when key, context, bytes and commitment do not belong together
+   * @throws UnopenableException if key, context, bytes and commitment do not match
    */
   public byte[] decrypt(SecretBytes key, Payload.Context context, byte[] commitment, byte[] stored)
       throws UnopenableException {

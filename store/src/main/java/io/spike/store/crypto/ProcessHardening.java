@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a server's main does to its own process before it holds a key. A refusal of the kernel is logged, never fatal:
- * the launcher's JVM flags and the host's settings are the other half.
+ * Hardens a server process before it holds any key. If the kernel refuses, that is logged but not fatal: the launcher's
+ * JVM flags and the host's settings provide the rest.
  */
 public final class ProcessHardening {
 
@@ -13,15 +13,15 @@ public final class ProcessHardening {
 
   private ProcessHardening() {}
 
-  /** Sets {@code RLIMIT_CORE} to 0 for good, so that a crash leaves no core file; whether the kernel agreed. */
+  /** Permanently sets {@code RLIMIT_CORE} to 0, so that a crash leaves no core file. Returns whether it succeeded. */
   public static boolean forbidCoreFiles() {
     return report("setrlimit(RLIMIT_CORE, 0)", LinuxMemory.forbidCoreFiles());
   }
 
   /**
-   * Clears the process's dumpable flag: no core by any means, no ptrace by the same user. It also gives
-   * {@code /proc/self} to root, so a Workload API agent that looks at its callers there must run as root: optional.
-   * Answers whether the kernel agreed.
+   * Clears the process's dumpable flag, which prevents all core dumps and ptrace by the same user. Optional, because it
+   * also makes root the owner of {@code /proc/self}, so a Workload API agent that inspects its callers there must run
+   * as root. Returns whether it succeeded.
    */
   public static boolean forbidDumping() {
     return report("prctl(PR_SET_DUMPABLE, 0)", LinuxMemory.forbidDumping());
@@ -29,7 +29,7 @@ public final class ProcessHardening {
 
   private static boolean report(String call, int errno) {
     if (errno != 0) {
-      LOG.warn("{} was refused, errno {}", call, errno);
+      LOG.warn("{} failed, errno {}", call, errno);
     }
     return errno == 0;
   }

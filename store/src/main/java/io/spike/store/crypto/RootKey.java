@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 
 /**
- * The root key of one epoch and what derives from it for one cluster. Owns the key bytes and wipes them on close.
+ * The root key of one epoch and the keys derived from it for one cluster. Owns the key bytes and wipes them on close.
  *
- * <p>No hash of the root key itself is ever made: it would be the first coefficient of SPIKE's deterministic polynomial,
- * and one shard would then give the key away.
+ * <p>The root key itself is never hashed: the hash would be the first coefficient of SPIKE's deterministic polynomial,
+ * and a single shard would then reveal the key.
  */
 public final class RootKey implements AutoCloseable {
 
@@ -36,12 +36,12 @@ public final class RootKey implements AutoCloseable {
     return clusterId.clone();
   }
 
-  /** The key itself, for {@code /v1/bootstrap/verify} and for re-evaluating a deal; still owned by this object. */
+  /** The raw key, for {@code /v1/bootstrap/verify} and for recomputing shards; still owned by this object. */
   public SecretBytes key() {
     return key;
   }
 
-  /** The value that tells the right root key from any other: HMAC(HKDF(root, kcv), cluster id ‖ u32 epoch). */
+  /** The key-check value that identifies a root key: HMAC(HKDF(root, kcv), cluster id ‖ u32 epoch). */
   public static byte[] keyCheck(SecretBytes key, byte[] clusterId, int epoch) {
     try (SecretBytes check = Crypto.derive(key, clusterId, Labels.KEY_CHECK)) {
       return Crypto.hmac(check, clusterId, ByteBuffer.allocate(4).putInt(epoch).array());
@@ -63,7 +63,7 @@ public final class RootKey implements AutoCloseable {
     return wrap(WrappedKey.Type.ROOT, 0, other.epoch, other.key);
   }
 
-  /** Opens a key that was wrapped under this root key; the caller closes it. */
+  /** Unwraps a key that this root key wrapped; the caller closes it. */
   public SecretBytes unwrap(WrappedKey wrapped) throws UnopenableException {
     return wrapped.unwrap(wrapping(wrapped.type()), clusterId);
   }

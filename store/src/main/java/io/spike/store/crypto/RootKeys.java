@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The root keys that open the store: the current one and, while a rotation is under way, the one that it ends. Owns both.
- * Immutable but for closing; thread-safe.
+ * The store's root keys: the current one and, during a rotation, the previous one. Owns both. Thread-safe, and
+ * immutable except for closing.
  */
 public final class RootKeys implements AutoCloseable {
 
@@ -17,18 +17,18 @@ public final class RootKeys implements AutoCloseable {
     this.ending = ending;
   }
 
-  /** Takes over the one root key of a cluster that rotates none. */
+  /** Takes ownership of the only root key of a cluster with no rotation in progress. */
   public static RootKeys of(RootKey current) {
     return new RootKeys(current, null);
   }
 
   /**
-   * Takes over one of the two root keys of a rotation, and opens the other by the link between them.
+   * Takes ownership of one root key of a rotation and unwraps the other through the link between them.
    *
-   * @param known of the current epoch, or of the one before it
+   * @param known the key of the current or the previous epoch
    * @param current the current epoch
-   * @param rotationKeys the keys that the rotation's first entry brought
-   * @throws UnopenableException when the link does not open; {@code known} is closed then
+   * @param rotationKeys the keys of the rotation's first entry
+   * @throws UnopenableException if the link cannot be unwrapped; {@code known} is then closed
    */
   public static RootKeys linked(RootKey known, int current, List<WrappedKey> rotationKeys) throws UnopenableException {
     try {
@@ -44,12 +44,12 @@ public final class RootKeys implements AutoCloseable {
   private static RootKey open(RootKey by, int epoch, List<WrappedKey> rotationKeys) throws UnopenableException {
     WrappedKey link = rotationKeys.stream()
         .filter(key -> key.type() == WrappedKey.Type.ROOT && key.keyEpoch() == epoch && key.rootEpoch() == by.epoch())
-        .findFirst().orElseThrow(() -> new UnopenableException("there is no root key of epoch " + epoch
-            + " under that of epoch " + by.epoch()));
+        .findFirst().orElseThrow(() -> new UnopenableException(
+            "no root key of epoch " + epoch + " is wrapped by the root key of epoch " + by.epoch()));
     return new RootKey(by.unwrap(link), by.clusterId(), epoch);
   }
 
-  /** The root key that wraps whatever is wrapped from now on; still owned by this object. */
+  /** The root key that wraps all new keys; still owned by this object. */
   public RootKey current() {
     return current;
   }
@@ -57,7 +57,7 @@ public final class RootKeys implements AutoCloseable {
   /**
    * The root key of an epoch; still owned by this object.
    *
-   * @throws UnopenableException when it is neither of those known
+   * @throws UnopenableException if the epoch is unknown
    */
   public RootKey of(int epoch) throws UnopenableException {
     if (epoch == current.epoch()) {
@@ -65,22 +65,25 @@ public final class RootKeys implements AutoCloseable {
     }
     RootKey old = ending;
     if (old == null || epoch != old.epoch()) {
-      throw new UnopenableException("the root key of epoch " + Integer.toUnsignedString(epoch) + " is not open");
+      throw new UnopenableException("the root key of epoch " + Integer.toUnsignedString(epoch) + " is not loaded");
     }
     return old;
   }
 
-  /** Opens a wrapped key under the root key of its epoch; the caller closes it. */
+  /** Unwraps a key with the root key of its epoch; the caller closes it. */
   public SecretBytes unwrap(WrappedKey wrapped) throws UnopenableException {
     return of(wrapped.rootEpoch()).unwrap(wrapped);
   }
 
-  /** These after a rotation has started, which this one's keys go over to; {@code rotationKeys} as for {@link #linked}. */
+  /**
+   * The root keys after a rotation has started; the result takes ownership of this object's keys. {@code rotationKeys}
+   * is as for {@link #linked}.
+   */
   public RootKeys rotated(List<WrappedKey> rotationKeys) throws UnopenableException {
     return new RootKeys(open(current, current.epoch() + 1, rotationKeys), current);
   }
 
-  /** These after the rotation is closed, which wipes the key that it ended. */
+  /** The root keys after the rotation is closed; wipes the previous key. */
   public RootKeys closed() {
     RootKey old = ending;
     if (old != null) {

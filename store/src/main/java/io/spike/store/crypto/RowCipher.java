@@ -1,8 +1,8 @@
 package io.spike.store.crypto;
 
 /**
- * Encrypts what a node derives from the log and keeps on its own disk, row by row. One thread's; the heap holds the key as long as this is
- * referred to, so that must be short.
+ * Encrypts the rows that a node derives from the log and stores locally. Not thread-safe. The key stays on the heap as
+ * long as this object is reachable, so keep it short-lived.
  */
 public final class RowCipher {
 

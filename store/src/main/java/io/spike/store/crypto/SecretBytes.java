@@ -8,16 +8,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Key bytes outside the heap, in memory that is locked (never swapped), left out of core dumps and of forked
- * children, and zeroed on {@link #close()}. The Java heap sees them only for the length of {@link #use} or until the
- * caller of {@link #copy()} wipes its array: a moving collector may leave copies behind, so this shortens exposure
- * and does not abolish it.
+ * Key bytes in off-heap memory that is locked (never swapped), excluded from core dumps and forked children, and zeroed
+ * on {@link #close()}. They are on the Java heap only during {@link #use} or until the caller of {@link #copy()} wipes
+ * its array. A moving collector may leave copies, so this reduces exposure but does not eliminate it.
  *
- * <p>Where the kernel refuses to lock memory, making one throws {@link IllegalStateException}, unless
- * {@code SPIKE_ALLOW_UNLOCKED_MEMORY=true} or {@code SPIKE_DEVELOPMENT=true}: then one warning is logged.
+ * <p>If the kernel refuses to lock memory, creating an instance throws {@link IllegalStateException}, unless {@code
+ * SPIKE_ALLOW_UNLOCKED_MEMORY=true} or {@code SPIKE_DEVELOPMENT=true}, which log one warning instead.
  *
- * <p>Thread-safe. Any use after {@code close()} but {@link #length()} and {@link #toString()} throws
- * {@link IllegalStateException}. Compared by identity; use {@link #matches}. Nothing here prints the bytes.
+ * <p>Thread-safe. After {@code close()}, everything except {@link #length()} and {@link #toString()} throws {@link
+ * IllegalStateException}. Equality is identity; use {@link #matches} to compare bytes. The bytes are never printed.
  */
 public final class SecretBytes implements AutoCloseable {
 
@@ -33,12 +32,12 @@ public final class SecretBytes implements AutoCloseable {
     this.lease = fresh;
   }
 
-  /** The bytes of {@code source}, which is left as it is: the caller wipes it. */
+  /** Copies {@code source}; the caller wipes it. */
   public static SecretBytes copyOf(byte[] source) {
     return new SecretBytes(Shared.MEMORY, source);
   }
 
-  /** The bytes of {@code source}, which is zeroed, also when this fails. */
+  /** Copies {@code source} and zeroes it, even on failure. */
   public static SecretBytes take(byte[] source) {
     try {
       return copyOf(source);
@@ -54,7 +53,7 @@ public final class SecretBytes implements AutoCloseable {
     return take(bytes);
   }
 
-  /** Whether memory for secrets can be, and so far was, locked on this machine. */
+  /** Whether memory for secrets can be locked on this machine, and always has been so far. */
   public static boolean locked() {
     return Shared.MEMORY.locked();
   }
@@ -69,7 +68,7 @@ public final class SecretBytes implements AutoCloseable {
     return open().toArray(ValueLayout.JAVA_BYTE);
   }
 
-  /** An independent secret of the same bytes, with a life of its own. */
+  /** An independent copy with its own lifetime. */
   public SecretBytes duplicate() {
     return take(copy());
   }
@@ -84,7 +83,7 @@ public final class SecretBytes implements AutoCloseable {
     }
   }
 
-  /** Whether {@code candidate} has the same bytes; the time taken depends on lengths alone. */
+  /** Whether {@code candidate} has the same bytes; timing depends only on the lengths. */
   public synchronized boolean matches(byte[] candidate) {
     var slice = open();
     if (candidate.length != length) {
@@ -107,7 +106,7 @@ public final class SecretBytes implements AutoCloseable {
     }
   }
 
-  /** The length alone. */
+  /** Shows only the length. */
   @Override
   public String toString() {
     return "SecretBytes[" + length + "]";
@@ -122,7 +121,7 @@ public final class SecretBytes implements AutoCloseable {
     return current.slice();
   }
 
-  /** Made at first use, so that loading the class asks nothing of the machine. */
+  /** Initialized on first use, so that loading the class makes no system calls. */
   private static final class Shared {
     static final LockedMemory MEMORY = new LockedMemory(LockPolicy.from(System.getenv()), LinuxMemory::lock);
   }

@@ -6,9 +6,9 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the state keeps of a shard: SHA-256({@code spike/v1/shard} ‖ cluster id ‖ u32 root epoch ‖ u8 index ‖ shard). It
- * tells any node, sealed too, whether a shard is the right one, and nothing else: a shard has 256 bits that no one
- * can guess. Immutable; compared in constant time.
+ * The stored commitment to a shard: SHA-256({@code spike/v1/shard} ‖ cluster id ‖ u32 root epoch ‖ u8 index ‖ shard).
+ * Any node, even a sealed one, can verify a shard with it. It reveals nothing else, since a shard has 256 unguessable
+ * bits. Immutable; compared in constant time.
  */
 public final class ShardCommitment {
 
@@ -24,13 +24,13 @@ public final class ShardCommitment {
   /**
    * The commitment to {@code shard}.
    *
-   * @param clusterId the cluster's random id, as the state holds it
-   * @param rootEpoch of the deal, unsigned
-   * @param index the shard's, 1..255; {@link IllegalArgumentException} for another
+   * @param clusterId the cluster's random ID
+   * @param rootEpoch epoch of the share set, unsigned
+   * @param index the shard's index, 1..255; otherwise {@link IllegalArgumentException} is thrown
    */
   public static ShardCommitment of(byte[] clusterId, int rootEpoch, int index, SecretBytes shard) {
     if (index < 1 || index > 255) {
-      throw new IllegalArgumentException("shard index " + index + " is not in 1..255");
+      throw new IllegalArgumentException("shard index " + index + " must be from 1 to 255");
     }
     var digest = Crypto.sha256();
     digest.update(Labels.SHARD.bytes());
@@ -38,15 +38,15 @@ public final class ShardCommitment {
     digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(rootEpoch).flip());
     digest.update((byte) index);
     byte[] hash = shard.use(digest::digest);
-    // The shard stays in it until then.
+    // The digest keeps the shard until it is reset.
     digest.reset();
     return new ShardCommitment(hash);
   }
 
-  /** One that was stored; {@link IllegalArgumentException} unless it has 32 bytes. */
+  /** Wraps a stored commitment; throws {@link IllegalArgumentException} unless it has 32 bytes. */
   public static ShardCommitment ofBytes(byte[] hash) {
     if (hash.length != BYTES) {
-      throw new IllegalArgumentException("a shard commitment has " + BYTES + " bytes, not " + hash.length);
+      throw new IllegalArgumentException("a shard commitment must be " + BYTES + " bytes, not " + hash.length);
     }
     return new ShardCommitment(hash.clone());
   }

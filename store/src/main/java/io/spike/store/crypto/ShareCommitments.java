@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * What the state says of the deal of one root epoch, in the clear: enough to tell the shards of this deal from all
- * others. Immutable.
+ * The public commitments that identify the shards of one root epoch's share set. Immutable.
  *
- * @param clusterId the cluster's random id
- * @param rootEpoch of the deal, unsigned
- * @param threshold how many shards give the key
+ * @param clusterId the cluster's random ID
+ * @param rootEpoch epoch of the share set, unsigned
+ * @param threshold number of shards needed to reconstruct the key
  * @param shards one commitment per shard, index 1 first
  */
 public record ShareCommitments(byte[] clusterId, int rootEpoch, int threshold, List<ShardCommitment> shards) {
@@ -20,12 +19,12 @@ public record ShareCommitments(byte[] clusterId, int rootEpoch, int threshold, L
     clusterId = clusterId.clone();
     shards = List.copyOf(shards);
     if (threshold < 1 || threshold > shards.size() || shards.size() > 255) {
-      throw new IllegalArgumentException("a deal of " + threshold + " of " + shards.size()
-          + " shards is not 1 <= threshold <= shards <= 255");
+      throw new IllegalArgumentException("invalid share set of " + threshold + " of " + shards.size()
+          + " shards: expected 1 <= threshold <= shards <= 255");
     }
   }
 
-  /** The commitments to {@code shards}, which are those of index 1, 2, 3... and stay with the caller. */
+  /** The commitments to {@code shards}, which have indexes 1, 2, 3...; the caller keeps ownership of them. */
   public static ShareCommitments of(byte[] clusterId, int rootEpoch, int threshold, List<SecretBytes> shards) {
     var commitments = new ArrayList<ShardCommitment>();
     for (int i = 0; i < shards.size(); i++) {
@@ -61,10 +60,10 @@ public record ShareCommitments(byte[] clusterId, int rootEpoch, int threshold, L
     return OptionalInt.empty();
   }
 
-  /** Numbers only. */
+  /** Shows only numbers. */
   @Override
   public String toString() {
-    return "DealCommitments[root epoch " + Integer.toUnsignedString(rootEpoch) + ", " + threshold + " of "
+    return "ShareCommitments[root epoch " + Integer.toUnsignedString(rootEpoch) + ", " + threshold + " of "
         + shards.size() + "]";
   }
 }

@@ -11,10 +11,11 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The opened keys of one tenant: the name key, and data and audit keys of every epoch of the tenant key. Immutable but for
- * closing, so that what is encrypted under a key bears that key's epoch whatever is rotated meanwhile. Thread-safe.
+ * One tenant's decrypted keys: the name key, and the data and audit keys of every tenant key epoch. Thread-safe, and
+ * immutable except for closing, so ciphertext always carries the epoch of the key that was used, even during a
+ * rotation.
  *
- * <p>Blinded names are HMAC-SHA-256 under the name key, cut to 16 bytes.
+ * <p>Blinded names are HMAC-SHA-256 under the name key, truncated to 16 bytes.
  */
 public final class TenantKeys implements AutoCloseable {
 
@@ -25,14 +26,14 @@ public final class TenantKeys implements AutoCloseable {
   private final NavigableMap<Integer, EpochKeys> epochs;
 
   /**
-   * What derives from the tenant key of one epoch. Owns both.
+   * The keys derived from the tenant key of one epoch. Owns both.
    *
-   * @param data of payloads of all subjects but audit
-   * @param audit of payloads of subject audit
+   * @param data for payloads of all subjects except audit
+   * @param audit for payloads of the audit subject
    */
   public record EpochKeys(SecretBytes data, SecretBytes audit) implements AutoCloseable {
 
-    /** Derives; {@code tenantKey} stays with the caller. */
+    /** Derives the keys; the caller keeps ownership of {@code tenantKey}. */
     public static EpochKeys of(byte[] clusterId, SecretBytes tenantKey) {
       return new EpochKeys(Crypto.derive(tenantKey, clusterId, Labels.DATA),
           Crypto.derive(tenantKey, clusterId, Labels.AUDIT));
@@ -50,9 +51,9 @@ public final class TenantKeys implements AutoCloseable {
   }
 
   /**
-   * Takes over keys that are open already.
+   * Takes ownership of keys that are already decrypted.
    *
-   * @param epochs by epoch of the tenant key, unsigned; copied; not empty
+   * @param epochs by tenant key epoch, unsigned; copied; not empty
    */
   public TenantKeys(int tenant, SecretBytes name, NavigableMap<Integer, EpochKeys> epochs) {
     this.tenant = tenant;
@@ -62,8 +63,7 @@ public final class TenantKeys implements AutoCloseable {
   }
 
   /**
-   * Derives what is needed of the one tenant key there is; takes ownership of {@code name} and leaves {@code tenantKey} to
-   * the caller.
+   * Derives the keys from a single tenant key. Takes ownership of {@code name} but not of {@code tenantKey}.
    *
    * @param epoch epoch of {@code tenantKey}
    */
@@ -87,15 +87,15 @@ public final class TenantKeys implements AutoCloseable {
   }
 
   /**
-   * The key of payloads about {@code subject} of an epoch; still owned by this object.
+   * The key of one epoch for payloads about {@code subject}; still owned by this object.
    *
-   * @throws UnopenableException when the tenant key of that epoch is not open
+   * @throws UnopenableException if that epoch's tenant key is not available
    */
   public SecretBytes payloadKey(Subject subject, int epoch) throws UnopenableException {
     EpochKeys keys = epochs.get(epoch);
     if (keys == null) {
       throw new UnopenableException(
-          "the key of epoch " + Integer.toUnsignedString(epoch) + " of tenant " + tenant + " is not open");
+          "key epoch " + Integer.toUnsignedString(epoch) + " of tenant " + tenant + " is not loaded");
     }
     return keys.of(subject);
   }
@@ -124,14 +124,14 @@ public final class TenantKeys implements AutoCloseable {
     return Crypto.hmac(name, Labels.FINGERPRINT.bytes(), request.bytes(), canonicalCommand);
   }
 
-  /** HMAC(name key, token ‖ what it says), 32 bytes: whoever has the key made it. */
+  /** HMAC(name key, token ‖ claims), 32 bytes; proves that a holder of the key issued the token. */
   public byte[] tokenMac(byte[] claims) {
     return Crypto.hmac(name, Labels.TOKEN.bytes(), claims);
   }
 
   /**
-   * Encrypts what waits on this node's disk for its entry, under a key of its own that derives from the name key: that one is
-   * for life, so whatever is rotated meanwhile, it opens; and no key is used often.
+   * Encrypts a record that waits on this node's disk to be logged. Each record gets its own key, so no key is used
+   * often. That key is derived from the name key, which never rotates, so the record stays readable across rotations.
    */
   public byte[] encryptWaiting(byte[] content) {
     byte[] id = Crypto.random(WAITING_ID);
@@ -155,7 +155,7 @@ public final class TenantKeys implements AutoCloseable {
     }
   }
 
-  /** What encrypts rows of an index on this node's disk; for one batch or one question. */
+  /** A cipher for the rows of a local index; use it for one batch or one query. */
   public RowCipher rows() {
     byte[] key = Crypto.hmac(name, Labels.INDEX.bytes());
     try {
@@ -165,7 +165,7 @@ public final class TenantKeys implements AutoCloseable {
     }
   }
 
-  /** HMAC(name key, index ‖ u8 table ‖ text), cut to 8 bytes: what an index on this node's disk finds a name by. */
+  /** HMAC(name key, index ‖ u8 table ‖ text), truncated to 8 bytes: a name's lookup key in a local index. */
   public long indexed(byte table, String text) {
     byte[] head = {table};
     return ByteBuffer.wrap(Crypto.hmac(name, Labels.INDEX.bytes(), head, text.getBytes(UTF_8))).getLong();

@@ -1,9 +1,9 @@
 package io.spike.store.crypto;
 
-/** A ciphertext, key and context that do not belong together. The message never holds any of them. */
+/** Decryption failed: ciphertext, key and context do not match. The message never contains any of them. */
 public final class UnopenableException extends Exception {
 
-  /** With one sentence for the log. */
+  /** Takes a one-sentence message for the operational log. */
   public UnopenableException(String message) {
     super(message);
   }

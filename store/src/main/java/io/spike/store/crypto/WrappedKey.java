@@ -7,33 +7,36 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A key encrypted under the root key; the content of an entry's part 3 is a list of these.
+ * A key encrypted with the root key. An entry's keys payload (part 3) is a list of these.
  *
- * @param type what the key is for
- * @param tenant whose key, 0 for the system tenant and for keys of the cluster
- * @param keyEpoch epoch of the key itself, 0 where it has none
+ * @param type the key's purpose
+ * @param tenant the key's tenant, 0 for the system tenant and for cluster keys
+ * @param keyEpoch epoch of the key itself, 0 if it has none
  * @param rootEpoch epoch of the root key that wraps it
  * @param encrypted nonce, ciphertext and tag, not copied
  */
 public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byte[] encrypted) {
 
-  /** What a wrapped key is for. Codes are part of the stored form. */
+  /** A wrapped key's purpose. Codes are part of the storage format. */
   public enum Type {
     /** Data and audit keys derive from it. */
     TENANT(1),
     /** The cipher service's key. */
     CIPHER(2),
-    /** Blinds names; for life. */
+    /** Blinds names; never rotated. */
     NAME(3),
     /** The cluster's Ed25519 key for checkpoints, PKCS#8. */
     LOG(4),
     /** The private half of the seal-time X25519 key, PKCS#8. */
     SEAL_TIME(5),
-    /** The coefficients of a deal, 32 bytes each, under the deal key instead of the wrap key. */
+    /** The coefficients of a share set, 32 bytes each, encrypted with the share set key instead of the wrap key. */
     SHARE_SET(6),
-    /** A key that a Go deployment encrypted with; decrypts alone. */
+    /** A cipher key imported from a Go deployment; decrypt-only. */
     IMPORTED_CIPHER(7),
-    /** A root key under another root key: a link of the rotation between them. Its key epoch is the root epoch of its own. */
+    /**
+     * A root key wrapped by another root key: the link between them during a rotation. Its key epoch is its own root
+     * epoch.
+     */
     ROOT(8);
 
     private final int code;
@@ -57,10 +60,10 @@ public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byt
     }
   }
 
-  /** Of a key of 32 bytes that a {@link HoldersKey} wraps inside. */
+  /** Length of a 32-byte key that is first wrapped by a {@link HoldersKey}. */
   private static final int HELD = 2 * (Crypto.NONCE + Crypto.TAG) + Crypto.KEY;
 
-  /** Whether it is a tenant's key that takes its {@link HoldersKey} to open as well: its length says so. */
+  /** Whether unwrapping also needs the tenant's {@link HoldersKey}; determined from the length. */
   public boolean isHeld() {
     return encrypted.length == HELD;
   }
@@ -104,7 +107,7 @@ public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byt
     return out.array();
   }
 
-  /** Whether {@link #decode} reads these bytes, to their end. */
+  /** Whether {@link #decode} accepts these bytes and consumes all of them. */
   public static boolean isList(byte[] content) {
     try {
       return Arrays.equals(encode(decode(content)), content);

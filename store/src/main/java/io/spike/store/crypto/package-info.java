@@ -1,7 +1,7 @@
 /**
- * Key material: where it lives ({@link io.spike.store.crypto.SecretBytes}), and what is made from it.
+ * Key material: its storage in memory ({@link io.spike.store.crypto.SecretBytes}), key derivation and encryption.
  *
- * <p>Nothing here logs, prints or throws a byte of a key.
+ * <p>Key bytes never appear in logs, output or exceptions.
  */
 @NullMarked
 package io.spike.store.crypto;

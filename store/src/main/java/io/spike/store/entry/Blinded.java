@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /**
- * A 16-byte blinded name: of a stream, an actor or a request. Says nothing about the name without the tenant's name key.
+ * A 16-byte blinded name of a stream, actor or request. Reveals nothing about the name without the tenant's name key.
  *
  * @param high the first 8 bytes, big-endian
  * @param low the last 8 bytes

@@ -1,21 +1,24 @@
 package io.spike.store.entry;
 
-/** What entries of a kind hold besides their facts. */
+/** Which payloads entries of a kind have besides their facts. */
 public enum Content {
-  /** Nothing, not even who and why: a sealed node makes it, without a key. */
+  /** None, not even a descriptor, so a sealed node can propose it. */
   NOTHING,
-  /** Who, what and why. */
+  /** A descriptor (who, what, why). */
   DESCRIPTOR,
-  /** The same and a value. */
+  /** A descriptor and a value. */
   VALUE,
-  /** Who, what and why, and a value where there is something to say. */
+  /** A descriptor and an optional value. */
   VALUE_IF_ANY,
-  /** Who, what and why, and wrapped keys. */
+  /** A descriptor and wrapped keys. */
   KEYS,
-  /** The same where there are any keys. */
+  /** A descriptor and optional wrapped keys. */
   KEYS_IF_ANY;
 
-  /** Whether an entry that has this part, or has not, is of such a kind; {@link Part#REQUEST} is of the proposal. */
+  /**
+   * Whether the presence or absence of this payload is valid for such an entry; {@link Part#REQUEST} depends on the
+   * proposal instead.
+   */
   public boolean fits(Part part, boolean there) {
     return switch (part) {
       case DESCRIPTOR -> there == (this != NOTHING);

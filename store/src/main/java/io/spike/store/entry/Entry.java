@@ -1,9 +1,9 @@
 package io.spike.store.entry;
 
 /**
- * What the event log holds at one sequence: header and facts.
+ * One entry of the event log: header and facts.
  *
- * @param header the clear half that every kind has
- * @param event the facts, of the header's kind
+ * @param header the unencrypted fields common to all kinds
+ * @param event the facts, matching the header's kind
  */
 public record Entry(Header header, Event event) {}

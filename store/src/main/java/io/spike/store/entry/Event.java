@@ -4,9 +4,9 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened: the facts of an entry, in the clear and for ever, so never anything that must be erasable.
+ * The facts of an entry. They are unencrypted and permanent, so they must not contain anything that has to be erasable.
  *
- * <p>Each subject has a sealed type of its own in its package, so that what folds the events of one can take no others.
+ * <p>Each subject has its own sealed type in its package, so that its evolver cannot receive another subject's events.
  */
 public interface Event {
 
@@ -16,25 +16,25 @@ public interface Event {
   /** The bytes of the facts, without their length, as docs/verify.md lays them out under the kind. */
   byte[] facts();
 
-  /** The cluster epoch of the entry that holds this, where the one before it was of {@code current}. */
+  /** The cluster epoch of this event's entry, given that of the previous entry. */
   default long clusterEpoch(long current) {
     return current;
   }
 
-  /** Sequence of the newest entry of the stream that this goes to, by its stored head. */
+  /** Reads the sequence of the newest entry from the stored head of this event's stream. */
   long last(byte[] head);
 
   /**
-   * What this changes of what its tenant uses.
+   * The change in the tenant's usage.
    *
-   * @param brought size of the value of its entry, 0 for none
-   * @param head the stored head of the entry's stream as it was before; null before its first entry
-   * @param valueBytes size of the value that an earlier entry brought
+   * @param brought size of the entry's value, 0 for none
+   * @param head the stream's stored head before the entry; null before its first entry
+   * @param valueBytes returns the size of an earlier entry's value
    */
   default Use uses(int brought, byte @Nullable [] head, LongUnaryOperator valueBytes) {
     return Use.NONE;
   }
 
-  /** Folds this into the heads that it touches; takes every event ever accepted. */
+  /** Folds this event into the heads that it affects; must handle every event that was ever accepted. */
   void evolve(Header header, Fold fold);
 }

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What facts and heads have in common in their stored form. Reading throws {@link IllegalArgumentException} for what is none. */
+/** Encoding helpers shared by facts and heads. Readers throw {@link IllegalArgumentException} for malformed input. */
 public final class Fields {
 
   private Fields() {}
@@ -25,7 +25,7 @@ public final class Fields {
     return 4 + 8 * numbers.size();
   }
 
-  /** Writes how many there are, and each. */
+  /** Writes the count, then each number. */
   public static ByteBuffer putNumbers(ByteBuffer out, List<Long> numbers) {
     out.putInt(numbers.size());
     numbers.forEach(out::putLong);
@@ -36,7 +36,7 @@ public final class Fields {
   public static List<Long> numbers(ByteBuffer in) {
     int n = in.getInt();
     if (n < 0 || n > in.remaining() / 8) {
-      throw new IllegalArgumentException("facts name " + n + " versions or entries and hold fewer");
+      throw new IllegalArgumentException("event data is truncated: expected " + n + " versions or entries");
     }
     List<Long> numbers = new ArrayList<>(n);
     for (int i = 0; i < n; i++) {
@@ -45,16 +45,16 @@ public final class Fields {
     return List.copyOf(numbers);
   }
 
-  /** Reads UTF-8 text after its length in four bytes. */
+  /** Reads UTF-8 text with a four-byte length prefix. */
   public static String text(ByteBuffer in) {
     int length = in.getInt();
     if (length < 0 || length > in.remaining()) {
-      throw new IllegalArgumentException("facts name " + length + " bytes of text and hold fewer");
+      throw new IllegalArgumentException("event data is truncated: expected " + length + " bytes of text");
     }
     return new String(bytes(in, length), UTF_8);
   }
 
-  /** Writes a node's name after its length in two bytes. */
+  /** Writes a node's name with a two-byte length prefix. */
   public static ByteBuffer putName(ByteBuffer out, byte[] name) {
     return out.putShort((short) name.length).put(name);
   }
@@ -63,12 +63,13 @@ public final class Fields {
   public static String name(ByteBuffer in) {
     int length = Short.toUnsignedInt(in.getShort());
     if (length == 0 || length > in.remaining()) {
-      throw new IllegalArgumentException("facts name a node by " + length + " bytes and hold " + in.remaining());
+      throw new IllegalArgumentException(
+          "event data declares a node ID of " + length + " bytes but has " + in.remaining());
     }
     return new String(bytes(in, length), US_ASCII);
   }
 
-  /** Reads so many bytes. */
+  /** Reads {@code length} bytes. */
   public static byte[] bytes(ByteBuffer in, int length) {
     byte[] bytes = new byte[length];
     in.get(bytes);

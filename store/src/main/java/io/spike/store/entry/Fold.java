@@ -3,15 +3,15 @@ package io.spike.store.entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that an event is folded into, as the entries before left it, and what the event changes there. Changes count in the
- * order in which they are made: the state root is over them.
+ * The state that an event is folded into, and the changes that it can make. Changes take effect in the order in which
+ * they are made, and the state root covers them.
  */
 public interface Fold {
 
-  /** Sequence of the entry before. */
+  /** Sequence of the previous entry. */
   long sequence();
 
-  /** The state root after the entry before, 32 bytes, not copied. */
+  /** The state root after the previous entry, 32 bytes, not copied. */
   byte[] root();
 
   /** How many rows of wrapped keys there are. */
@@ -20,39 +20,39 @@ public interface Fold {
   /** The stored head of the entry's own stream; null before its first entry. */
   byte @Nullable [] head();
 
-  /** The same of another stream of the system tenant. */
+  /** The stored head of another stream in the system tenant; null before its first entry. */
   byte @Nullable [] head(Subject subject, Blinded stream);
 
   /** Puts the head of the entry's own stream. */
   void put(byte[] head);
 
-  /** The same of another stream of the system tenant. */
+  /** The stored head of another stream in the system tenant; null before its first entry. */
   void put(Subject subject, Blinded stream, byte[] head);
 
-  /** Removes the value that an entry brought. */
+  /** Removes an entry's value. */
   void removeValue(long entry);
 
-  /** Removes what an entry says of who, what and why. */
+  /** Removes an entry's descriptor. */
   void removeDescriptor(long entry);
 
-  /** Removes the keys that an entry brought. */
+  /** Removes an entry's keys. */
   void removeKeys(long entry);
 
-  /** Removes all payloads of a tenant that the entries from {@code first} to {@code last} brought. */
+  /** Removes all of a tenant's payloads in the entries from {@code first} to {@code last}. */
   void removePayloads(int tenant, long first, long last);
 
-  /** Puts a payload, encrypted anew under {@code epoch} of its tenant's key, in its place. */
+  /** Replaces a payload with its re-encryption under tenant key epoch {@code epoch}. */
   void renew(PayloadKey payload, int epoch);
 
-  /** Notes that this entry removed something for good, which files are to be rid of too. */
+  /** Records that this entry permanently removed data, which must also be purged from files. */
   void noteRemoval();
 
-  /** Has everything judged again that was judged by the rights of a tenant before this entry. */
+  /** Invalidates all authorization decisions based on the tenant's permissions before this entry. */
   void changeRights(int tenant);
 
-  /** Counts anew what all tenants use; from here on it changes with each entry. */
+  /** Counts the usage of all tenants from scratch; later entries update it incrementally. */
   void countUse();
 
-  /** Begins the record of tenant 0, which comes with the cluster and has no entry of its own. */
+  /** Creates the record of tenant 0, which is created with the cluster and has no entry of its own. */
   void createSystemTenant();
 }

@@ -1,6 +1,6 @@
 package io.spike.store.entry;
 
-/** Where the root key came from that opened the store again. Codes are part of the stored form and never reused. */
+/** The source of the root key that unsealed the store. Codes are part of the storage format and never reused. */
 public enum KeySource {
   /** Shards that the Keepers held. */
   KEEPERS(1),

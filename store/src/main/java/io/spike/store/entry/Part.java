@@ -1,14 +1,14 @@
 package io.spike.store.entry;
 
-/** The removable parts of an entry. Codes are part of the stored form. */
+/** The removable payloads of an entry. Codes are part of the storage format. */
 public enum Part {
   /** Who, what, why: protobuf Descriptor. */
   DESCRIPTOR(1),
   /** The secret's value: protobuf Value. */
   VALUE(2),
-  /** Wrapped keys and deal coefficients. Kept in the column family {@code keys}. */
+  /** Wrapped keys and share set coefficients. Kept in the column family {@code keys}. */
   KEYS(3),
-  /** The fingerprint of the request; goes with its window record. */
+  /** The request fingerprint; removed together with its record in the deduplication window. */
   REQUEST(4);
 
   private final int code;
@@ -29,7 +29,7 @@ public enum Part {
       case 2 -> VALUE;
       case 3 -> KEYS;
       case 4 -> REQUEST;
-      default -> throw new IllegalArgumentException("part " + code + " is unknown");
+      default -> throw new IllegalArgumentException("payload type " + code + " is unknown");
     };
   }
 }

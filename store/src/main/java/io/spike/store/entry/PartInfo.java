@@ -3,9 +3,9 @@ package io.spike.store.entry;
 import java.util.Arrays;
 
 /**
- * What a header says of one part: enough to prove it, nothing of what is in it.
+ * A header's description of one payload: enough to verify it, but nothing of its content.
  *
- * @param part which
+ * @param part which payload
  * @param size bytes of the padded plaintext
  * @param commitment SHA-256(0x02 ‖ u8 part ‖ salt ‖ u32 length ‖ content), 32 bytes, not copied
  */

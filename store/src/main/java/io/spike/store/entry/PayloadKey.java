@@ -1,9 +1,9 @@
 package io.spike.store.entry;
 
 /**
- * Which payload: a part of an entry.
+ * Identifies one payload of an entry.
  *
- * @param sequence of the entry
- * @param part of it, {@link Part#DESCRIPTOR} or {@link Part#VALUE}
+ * @param sequence the entry's sequence
+ * @param part {@link Part#DESCRIPTOR} or {@link Part#VALUE}
  */
 public record PayloadKey(long sequence, Part part) {}

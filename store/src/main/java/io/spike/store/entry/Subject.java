@@ -1,6 +1,6 @@
 package io.spike.store.entry;
 
-/** What a stream is about. Codes are part of the stored form and never reused. */
+/** The subject of a stream. Codes are part of the storage format and never reused. */
 public enum Subject {
   /** The cluster: initialization, keys, seal. One stream, in tenant 0. */
   CLUSTER(1),
@@ -10,17 +10,17 @@ public enum Subject {
   SECRET(3),
   /** A policy. */
   POLICY(4),
-  /** A folder of a tenant that is counted by itself; its stream is named by its number. */
+  /** A tenant folder with its own usage counters; its stream is named by its number. */
   SCOPE(5),
   /** Audit records of a tenant. */
   AUDIT(6),
   /** The log itself: its checkpoints, one stream in tenant 0, and its state roots, another. */
   LOG(7),
-  /** One node of the cluster. Its stream, in tenant 0, is named by a hash and not under a key. */
+  /** One node of the cluster. Its stream, in tenant 0, is named by an unkeyed hash. */
   NODE(8),
-  /** What tenants use. Nothing is written about that: its heads, of tenant 0, change with the entries of others. */
+  /** Tenant usage. Has no entries of its own: its heads, in tenant 0, change with other subjects' entries. */
   USE(26),
-  /** What is kept beside secrets, about them or about tokens. */
+  /** Metadata records of secrets and tokens. */
   NOTE(39);
 
   private final int code;

@@ -3,20 +3,21 @@ package io.spike.store.entry;
 import java.nio.ByteBuffer;
 
 /**
- * What a tenant or one of its scopes uses, or what an entry changes of that: a head of its own, written with the entry. Immutable.
+ * The usage of a tenant or scope, or an entry's change to it. Stored as a separate head that is written with the entry.
+ * Immutable.
  *
- * @param secrets that have a version with a value, hidden or not
- * @param versions of them whose values are there
- * @param bytes of these values as they are stored, padding included
- * @param policies in force
+ * @param secrets secrets that have a version with a value, soft-deleted or not
+ * @param versions versions that still have their value
+ * @param bytes stored size of these values, padding included
+ * @param policies active policies
  */
 public record Use(long secrets, long versions, long bytes, long policies) {
 
-  /** Nothing. */
+  /** No usage. */
   public static final Use NONE = new Use(0, 0, 0, 0);
   private static final int FORMAT = 1;
 
-  /** Both together. */
+  /** The sum. */
   public Use plus(Use other) {
     return new Use(secrets + other.secrets, versions + other.versions, bytes + other.bytes, policies + other.policies);
   }
@@ -26,12 +27,12 @@ public record Use(long secrets, long versions, long bytes, long policies) {
     return new Use(secrets - other.secrets, versions - other.versions, bytes - other.bytes, policies - other.policies);
   }
 
-  /** Where the head of a tenant's use lies, among those of the system tenant. */
+  /** The stream name of a tenant's usage head, which is stored in the system tenant. */
   public static Blinded stream(int tenant) {
     return stream(tenant, 0);
   }
 
-  /** The same of one of its scopes, by number; 0 is the whole tenant. */
+  /** The stream name of a scope's usage head; scope 0 is the whole tenant. */
   public static Blinded stream(int tenant, int scope) {
     return new Blinded(Integer.toUnsignedLong(scope), Integer.toUnsignedLong(tenant));
   }
@@ -45,7 +46,7 @@ public record Use(long secrets, long versions, long bytes, long policies) {
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */
   public static Use decode(byte[] stored) {
     ByteBuffer in = ByteBuffer.wrap(stored);
-    Fields.requireFormat(in, FORMAT, "head of a tenant's use");
+    Fields.requireFormat(in, FORMAT, "tenant usage head");
     return new Use(in.getLong(), in.getLong(), in.getLong(), in.getLong());
   }
 }

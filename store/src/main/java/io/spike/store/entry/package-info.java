@@ -1,4 +1,4 @@
-/** The stored form of entries, byte for byte as docs/verify.md gives it. */
+/** The storage format of entries, as specified byte for byte in docs/verify.md. */
 @NullMarked
 package io.spike.store.entry;
 

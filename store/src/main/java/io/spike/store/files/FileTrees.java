@@ -15,15 +15,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Directories as a whole: make durable, delete, exchange for another so that a crash leaves one or the other. Stateless;
- * nobody else may change the same directories meanwhile.
+ * Directory tree operations: fsync, delete, and crash-safe replacement. Stateless; nothing else may modify the same
+ * directories concurrently.
  */
 public final class FileTrees {
 
-  /** What runs in the middle of {@link #exchange}. */
+  /** A callback that runs in the middle of {@link #exchange}. */
   @FunctionalInterface
   public interface Between {
-    /** Throws what the exchange shall end with. */
+    /** An exception thrown here aborts the exchange. */
     void run() throws IOException;
   }
 
@@ -41,7 +41,7 @@ public final class FileTrees {
     forceAll(root, _ -> true);
   }
 
-  /** As {@link #forceAll(Path)}, but of the files only those that {@code which} takes. */
+  /** As {@link #forceAll(Path)}, but only for the files that match {@code which}. */
   public static void forceAll(Path root, Predicate<Path> which) throws IOException {
     Files.walkFileTree(root, new SimpleFileVisitor<>() {
       @Override
@@ -63,7 +63,10 @@ public final class FileTrees {
     });
   }
 
-  /** Writes a file so that after a crash it holds what it held before, or all of {@code content}; beside it, {@code .new}. */
+  /**
+   * Writes a file atomically through a sibling {@code .new} file: after a crash it holds either its old content or all
+   * of {@code content}.
+   */
   public static void write(Path file, byte[] content) throws IOException {
     Path fresh = file.resolveSibling(file.getFileName() + ".new");
     Files.write(fresh, content);
@@ -95,7 +98,7 @@ public final class FileTrees {
     });
   }
 
-  /** Makes {@code target} a durable copy of {@code from}: files that {@code shared} names are hard links. */
+  /** Makes {@code target} a durable copy of {@code from}; files that match {@code shared} are hard-linked. */
   public static void copy(Path from, Path target, Predicate<Path> shared) throws IOException {
     Files.createDirectory(target);
     try (Stream<Path> files = Files.list(from)) {
@@ -111,14 +114,14 @@ public final class FileTrees {
     forceAll(target);
   }
 
-  /** Where {@link #exchange} wants the successor of {@code directory}: beside it. */
+  /** The sibling path where {@link #exchange} expects the replacement for {@code directory}. */
   public static Path successor(Path directory) {
     return directory.resolveSibling(directory.getFileName() + ".next");
   }
 
   /**
-   * Puts the complete and durable {@link #successor} in the place of {@code directory}. After a crash anywhere within,
-   * {@link #settle} finds one of the two whole.
+   * Replaces {@code directory} with its complete and durable {@link #successor}. After a crash at any point, {@link
+   * #settle} finds one of the two intact.
    *
    * @param between runs while neither is in place
    */
@@ -135,13 +138,13 @@ public final class FileTrees {
   }
 
   /**
-   * Ends what a crash interrupted: {@code directory} is then the old or the new one, or absent as it was, and nothing
-   * else is left.
+   * Completes or rolls back an interrupted exchange. Afterwards {@code directory} is the old one, the new one, or still
+   * absent, and no temporary directory remains.
    */
   public static void settle(Path directory) throws IOException {
     if (!Files.exists(directory) && Files.exists(old(directory))) {
-      // Between the two renames the successor is complete. Where it is missing, the disk took the renames in another order, and
-      // the old one is all there is.
+      // Between the two renames the successor is complete. If it is missing, the disk reordered the renames and only
+      // the old directory exists.
       Path whole = Files.exists(successor(directory)) ? successor(directory) : old(directory);
       Files.move(whole, directory, StandardCopyOption.ATOMIC_MOVE);
       force(parent(directory));
@@ -155,6 +158,7 @@ public final class FileTrees {
   }
 
   private static Path parent(Path directory) {
-    return Objects.requireNonNull(directory.toAbsolutePath().getParent(), "a store is no root directory");
+    return Objects.requireNonNull(directory.toAbsolutePath().getParent(),
+        "a store's directory must not be the file system root");
   }
 }

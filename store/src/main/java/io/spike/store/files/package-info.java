@@ -1,4 +1,4 @@
-/** Files and directories, whatever they hold. */
+/** File and directory utilities. */
 @NullMarked
 package io.spike.store.files;
 

@@ -5,34 +5,35 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which records are wanted; an empty text or 0 asks for nothing in particular.
+ * Selects audit records; an empty string or 0 matches everything.
  *
- * @param tenant number, for its own records and those of the system tenant about it; null for all tenants
+ * @param tenant tenant number, which selects its own records and the system tenant's records about it; null for all
+ *     tenants
  * @param actor SPIFFE ID of the actor, or of the certificate that presented the actor's token
- * @param path of a secret, whole, or the name of a policy or tenant
- * @param prefix of paths
- * @param operation a word such as {@code secret get}, or the first of its words
+ * @param path a secret's full path, or the name of a policy or tenant
+ * @param prefix path prefix
+ * @param operation an operation such as {@code secret get}, or its leading words
  * @param outcome {@code done}, {@code failed}, or a stable code such as {@code denied}
  * @param policy the policy that decided, as {@code name} or {@code tenant/name}, or as records print it
- * @param request id as sent
- * @param node that answered
- * @param since time of the oldest, nanoseconds since 1970
- * @param until time behind the newest
+ * @param request request ID as sent
+ * @param node the node that responded
+ * @param since start time, inclusive, nanoseconds since 1970
+ * @param until end time, exclusive
  * @param from sequence of the first entry
  * @param to sequence of the last entry
  */
 public record AuditFilter(@Nullable Integer tenant, String actor, String path, String prefix, String operation,
     String outcome, String policy, String request, String node, long since, long until, long from, long to) {
 
-  /** What is done. */
+  /** Matches successful requests. */
   public static final String DONE = "done";
-  /** Whatever went wrong, denials included. */
+  /** Matches all failures, including denials. */
   public static final String FAILED = "failed";
 
   private static final int SYSTEM = 0;
   private static final String POLICY = "policy ";
 
-  /** Everything. */
+  /** Matches everything. */
   public static final AuditFilter ALL = new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0);
 
   /** Requests that succeeded between two times, in one tenant or, for null, in all. */

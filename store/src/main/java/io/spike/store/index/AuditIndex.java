@@ -28,26 +28,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Everything that the log tells of who did what, who was denied what and who was answered, by time, position, caller, path, folder and
- * request, in a RocksDB of its own. Names are blinded there and records encrypted under their tenant's keys.
+ * The audit index: all changes, denials and access records in the log, indexed by time, position, caller, path, folder
+ * and request in a separate RocksDB. Names are blinded and records are encrypted with their tenant's keys.
  *
- * <p>It lags behind the log by moments, and is not whole while it is built: whoever answers from it looks at its progress first.
- * {@link #read()} is for any thread, the rest for the thread that feeds it.
+ * <p>It lags slightly behind the log and is incomplete while it is being built, so check its progress before answering
+ * a query. {@link #read()} may be called from any thread; everything else only from the thread that feeds it.
  */
 public final class AuditIndex implements Projection, AutoCloseable {
 
-  /** What the log's {@linkplain io.spike.store.projection.Projections projections} call it. */
+  /** Its name among the log's {@linkplain io.spike.store.projection.Projections projections}. */
   public static final String NAME = "audit";
 
   private static final Logger LOG = LoggerFactory.getLogger(AuditIndex.class);
   private static final int SYSTEM = 0;
-  /** Rows of one write: a frame may hold thousands of records. */
+  /** Maximum rows per write; a frame may hold thousands of records. */
   private static final int MAX_ROWS = 50_000;
-  /** Rises when rows change: an index of another number is built anew. */
+  /** Increment when the row format changes; an index of another format is rebuilt. */
   private static final int FORMAT = 6;
-  /** Entries that are worth a write. */
+  /** Enough entries to write without waiting for more. */
   private static final int MANY = 500;
-  /** Milliseconds. */
+  /** How long to wait for more entries, in milliseconds. */
   private static final long GATHERING = 200;
   private static final byte[] POSITION = {'z'};
 
@@ -58,12 +58,12 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private final MissedTenants missed;
   private final Removals removals;
   private volatile long position;
-  /** How often it began anew. */
+  /** Number of rebuilds. */
   private volatile int builds;
-  /** Log time of the entry there: the log may have been exchanged for another one while this was closed. */
+  /** Log time of the entry at that position, to detect a log that was replaced while the index was closed. */
   private long time;
   private boolean checked;
-  /** How many wait for entries; guarded by this. */
+  /** Number of threads waiting for entries; guarded by this. */
   private int awaited;
 
   /** Finds out whose policy allowed a request: records name the policy but not its tenant. */
@@ -94,9 +94,9 @@ public final class AuditIndex implements Projection, AutoCloseable {
   }
 
   /**
-   * Opens or creates the one in {@code directory}.
+   * Opens or creates the index in {@code directory}.
    *
-   * @param unsealed the keys; throws {@link io.spike.store.SealedException} while there are none
+   * @param unsealed supplies the keys; throws {@link io.spike.store.SealedException} while sealed
    */
   public static AuditIndex open(Path directory, LogStore log, Supplier<Unsealed> unsealed, PolicyOwners owners)
       throws IOException {
@@ -108,7 +108,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
         rows.close();
         throw new IOException(e.getMessage(), e);
       }
-      LOG.warn("{}; it is built anew", e.getMessage());
+      LOG.warn("{}; rebuilding the audit index", e.getMessage());
       rows.clear();
       return new AuditIndex(rows, log, unsealed, owners);
     }
@@ -126,7 +126,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
 
   @Override
   public void rebuild(LogState now) {
-    // Before anything is removed: who asks from here on waits, and who is reading learns that it read half.
+    // Before anything is removed, so that new queries wait and running ones detect that their result is partial.
     synchronized (this) {
       position = 0;
       builds++;
@@ -140,12 +140,12 @@ public final class AuditIndex implements Projection, AutoCloseable {
   public void take(List<? extends StoredEntry> entries) {
     Unsealed open = unsealed.get();
     if (rows.isDamaged()) {
-      LOG.warn("the audit index is damaged, and is built anew");
+      LOG.warn("the audit index is corrupt; rebuilding it");
       rebuild(log.state());
       return;
     }
     if (!checked && position > 0 && log.entry(position).filter(entry -> entry.header().logTime() == time).isEmpty()) {
-      LOG.info("the audit index is of another log, and is built anew");
+      LOG.info("the audit index belongs to a different log; rebuilding it");
       rebuild(log.state());
       return;
     }
@@ -177,7 +177,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
     }
   }
 
-  /** Lets entries gather, unless somebody waits for them: many at once cost a fraction of as many one by one. */
+  /** Waits for more entries to accumulate, unless a reader is waiting: batching is much cheaper. */
   private synchronized void gather() {
     if (awaited == 0) {
       try {
@@ -188,14 +188,14 @@ public final class AuditIndex implements Projection, AutoCloseable {
     }
   }
 
-  /** The tenant is sealed, or erased. What comes behind waits too, so that one walk finds all. */
+  /** The tenant is sealed or erased. Its later entries are deferred too, so that one catch-up scan finds them all. */
   private void miss(int tenant, long sequence, IndexBatch batch) {
     if (missed.first(tenant).isEmpty()) {
       batch.add(missed.missing(tenant, sequence));
     }
   }
 
-  /** Takes in what came for a tenant while its keys were not here. */
+  /** Indexes the entries that were skipped while the tenant's keys were unavailable. */
   private void catchUp(int tenant, EntryRecords records, Unsealed open, Names names) {
     for (long from = missed.first(tenant).orElseThrow(); from <= position; from += MANY) {
       IndexBatch batch = new IndexBatch(rows, names, open.tenants());
@@ -229,7 +229,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
         miss(header.tenant(), header.sequence(), batch);
         return;
       }
-      LOG.warn("entry {} is not in the audit index: {}", header.sequence(), e.getMessage());
+      LOG.warn("cannot add entry {} to the audit index: {}", header.sequence(), e.getMessage());
       told.add(EntryRecords.unreadable(header));
     }
     if (entry.entry().event() instanceof AuditEvent.AccessRecorded event) {
@@ -253,7 +253,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
     }
   }
 
-  /** Old records go from here as from the log, at once: a day's may be many. */
+  /** Removes expired records as the log does, writing immediately because a day's worth may be large. */
   private void remove(long sequence, Unsealed open, Names names) {
     Header header = log.requireEntry(sequence).header();
     Optional<TenantKeys> keys = keys(open, header.tenant());
@@ -265,7 +265,10 @@ public final class AuditIndex implements Projection, AutoCloseable {
     }
   }
 
-  /** Rewrites its files if records were removed since the last time; slow. For one thread, not the one that feeds it. */
+  /**
+   * Compacts the files if records were removed since the last call; slow. Call from a single thread other than the one
+   * that feeds the index.
+   */
   public void dropRemoved() {
     removals.compact();
   }
@@ -284,7 +287,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
     }
   }
 
-  /** Waits until it holds the entry of that sequence; false where it does not by the deadline. */
+  /** Waits until the entry at {@code sequence} is indexed; false if the deadline passes first. */
   public synchronized boolean await(long sequence, Instant deadline) throws InterruptedException {
     awaited++;
     notifyAll();
@@ -302,27 +305,27 @@ public final class AuditIndex implements Projection, AutoCloseable {
     }
   }
 
-  /** Whether some of it cannot be read: it is built anew with the next entry of the log. */
+  /** Whether part of the index is unreadable; it is then rebuilt when the next entry arrives. */
   public boolean isDamaged() {
     return rows.isDamaged();
   }
 
-  /** How often it began anew: what was read while this number changed may lack records. */
+  /** Number of rebuilds. A result may be incomplete if this changed while it was read. */
   public int builds() {
     return builds;
   }
 
-  /** Answers questions with the keys of now; for one question. Throws {@link io.spike.store.SealedException} without keys. */
+  /** A reader for one query, using the current keys. Throws {@link io.spike.store.SealedException} while sealed. */
   public IndexReader read() {
     return new IndexReader(rows, unsealed.get(), log.state().tenants().keySet(), missed.tenants());
   }
 
-  /** Bytes on disk, about. */
+  /** Approximate bytes on disk. */
   public long bytes() {
     return rows.bytes();
   }
 
-  /** After {@link io.spike.store.projection.Projections} tells it of nothing any more. */
+  /** Call after {@link io.spike.store.projection.Projections} has stopped feeding it. */
   @Override
   public void close() {
     rows.close();

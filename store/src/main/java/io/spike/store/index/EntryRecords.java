@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 
-/** What one entry of the log tells of who did what. Stateless but for its keys. */
+/** Extracts the audit records from a log entry. Stateless except for its keys. */
 final class EntryRecords {
 
   private static final int SYSTEM = 0;
@@ -34,14 +34,14 @@ final class EntryRecords {
     this.open = open;
   }
 
-  /** Stands for the records of an entry that cannot be decrypted. */
+  /** A placeholder for the records of an entry that cannot be decrypted. */
   static Indexed unreadable(Header header) {
     return new Indexed(new Indexed.Place(header.logTime(), header.sequence(), 0), header.tenant(), "",
         new AccessRecord("", Indexed.GAP, "entry " + header.sequence() + " cannot be decrypted", "", "", "",
             header.logTime(), Indexed.MISSING));
   }
 
-  /** None where the entry tells of nobody, or what it told was removed. */
+  /** Empty if the entry has no actor or its records were removed. */
   List<Indexed> of(StoredEntry stored) throws UnopenableException {
     return decrypt(stored).stream()
         .map(record -> record.isByPolicy() ? record.withPolicyOwner(policyOwners.applyAsInt(record)) : record).toList();
@@ -109,7 +109,7 @@ final class EntryRecords {
   private String path(Header header, boolean denied, String told) {
     Optional<String> inside = switch (header.kind().subject()) {
       case SECRET, SCOPE -> Optional.of(told);
-      // What is said of all secrets of a tenant is judged, and denied, by the path that stands for them.
+      // Tenant-wide metadata is authorized, and denied, by the reserved path that represents all secrets.
       case NOTE -> told.equals(MetadataFields.ALL) ? Optional.of(ReservedPaths.SECRETS) : MetadataFields.path(told);
       default -> denied ? Optional.of(told) : Optional.empty();
     };

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Records on their way into the index: their rows, and how they change totals. For one thread, and one write. */
+/** Collects the rows and the changes to totals for one write to the index. Not thread-safe. */
 final class IndexBatch {
 
   private final SortedRows index;
@@ -39,11 +39,11 @@ final class IndexBatch {
   }
 
   /**
-   * Adds what one entry told.
+   * Adds the records of one entry.
    *
-   * @param told at least one record, in the order of their ordinals
-   * @param keys their tenant's
-   * @param requests gives their blinded ids
+   * @param told at least one record, ordered by ordinal
+   * @param keys their tenant's keys
+   * @param requests returns their blinded request IDs
    */
   void add(List<Indexed> told, TenantKeys keys, Function<Indexed, Blinded> requests) {
     RowCipher cipher = ciphers.computeIfAbsent(keys, TenantKeys::rows);
@@ -88,7 +88,7 @@ final class IndexBatch {
     keys.forEach(key -> sums.merge(ByteBuffer.wrap(key), one, Totals::and));
   }
 
-  /** Where it is found, besides by its position. */
+  /** The lanes that index the record, in addition to its position. */
   private List<Lane> lanes(Indexed record, Blinded request) {
     AccessRecord what = record.what();
     List<Lane> lanes = new ArrayList<>();
@@ -142,7 +142,7 @@ final class IndexBatch {
     rows.add(row);
   }
 
-  /** Writes all of it with a last row, or nothing. */
+  /** Atomically writes the batch and one final row. */
   void write(SortedRows.Row last) {
     rows.add(last);
     List<Map.Entry<ByteBuffer, Totals>> added = new ArrayList<>(totals.entrySet());
@@ -154,7 +154,7 @@ final class IndexBatch {
       rows.add(new SortedRows.Row(added.get(i).getKey().array(),
           (known == null ? sum : Totals.decode(known).and(sum)).encode()));
     }
-    // Neighbours come together: several times quicker.
+    // Writing in key order is several times faster.
     rows.sort((one, other) -> Arrays.compareUnsigned(one.key(), other.key()));
     index.write(rows);
   }

@@ -26,28 +26,28 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds records in the {@linkplain AuditIndex index}. For one question, on one thread. */
+/** Finds records in the {@linkplain AuditIndex audit index}. Serves one query on one thread. */
 public final class IndexReader {
 
   private static final int SYSTEM = 0;
-  /** Records that are opened together. */
+  /** Number of records decrypted together. */
   private static final int TOGETHER = 200;
-  /** Overflow records of one lane that a question examines. */
+  /** Maximum overflow records that a query examines per lane. */
   static final int MAX_OVERFLOWS = 1000;
 
   private final SortedRows rows;
   private final Unsealed open;
   private final Set<Integer> tenants;
-  /** Tenants whose records were unavailable when the question began. */
+  /** Tenants whose records were unavailable when the query began. */
   private final Set<Integer> lacking;
   private final Names names;
   private final Map<Integer, Optional<RowCipher>> ciphers = new HashMap<>();
 
   /**
-   * For one question.
+   * Creates a reader for one query.
    *
-   * @param tenants the numbers of all
-   * @param behind those with entries that the index has not taken in yet
+   * @param tenants all tenant numbers
+   * @param behind tenants with entries that are not indexed yet
    */
   IndexReader(SortedRows rows, Unsealed open, Set<Integer> tenants, Set<Integer> behind) {
     this.lacking = new HashSet<>(behind);
@@ -55,15 +55,15 @@ public final class IndexReader {
     this.rows = rows;
     this.tenants = tenants;
     this.open = open;
-    this.names = new Names(open.keys().of(SYSTEM).orElseThrow(() -> new SealedException("there are no keys")));
+    this.names = new Names(open.keys().of(SYSTEM).orElseThrow(() -> new SealedException("the keys are not loaded")));
   }
 
   /**
-   * Gives records to {@code taker}, newest first, until it says no.
+   * Passes records to {@code taker}, newest first, until it returns false.
    *
-   * @param after the record before the first one; null to begin with the newest
-   * @param most how many records are looked at, wanted or not
-   * @return where to go on, for the next walk; null at the end
+   * @param after start after this record; null to start with the newest
+   * @param most maximum records to scan, matching or not
+   * @return the cursor for the next call; null at the end
    */
   public Indexed.@Nullable Place walk(AuditFilter filter, Indexed.@Nullable Place after, int most,
       Predicate<Indexed> taker) {
@@ -72,12 +72,12 @@ public final class IndexReader {
         : ofRequest(filter, after, most, taker);
   }
 
-  /** Whether records of a tenant were unavailable at any time since the question began. */
+  /** Whether a tenant's records were unavailable at any time since the query began. */
   public boolean lacks(int tenant) {
     return lacking.contains(tenant) || open.isClosed(tenant);
   }
 
-  /** Gives {@code taker} the records that stand for missing ones and are not older than {@code since}, newest first. */
+  /** Passes {@code taker} the gap records that are not older than {@code since}, newest first. */
   public void gaps(long since, Consumer<Indexed> taker) {
     Indexed.Place last = null;
     do {
@@ -159,7 +159,7 @@ public final class IndexReader {
     return end;
   }
 
-  /** All that an entry told. */
+  /** All records of an entry. */
   List<Indexed> ofEntry(long sequence) {
     List<Indexed.Place> places = new ArrayList<>();
     byte[] prefix = RecordBlock.prefix(sequence);
@@ -167,7 +167,7 @@ public final class IndexReader {
     return records(places.reversed());
   }
 
-  /** The lane with the fewest records that may be wanted; empty where positions tell better. */
+  /** The most selective lane for the filter; empty if scanning by position is better. */
   private Optional<Lane> lane(AuditFilter filter) {
     if (!filter.path().isEmpty()) {
       return Optional.of(new Lane(Lane.PATH, names.of(Lane.PATH, filter.path())));
@@ -187,14 +187,14 @@ public final class IndexReader {
   }
 
   /**
-   * The next records of a walk.
+   * The next records of a scan.
    *
-   * @param places of those that may be wanted
-   * @param last the last place that was looked at; null at the end
+   * @param places positions of the candidates
+   * @param last the last position scanned; null at the end
    */
   private record Chunk(List<Indexed.Place> places, Indexed.@Nullable Place last) {
 
-    /** Of all that come next, {@code most} at least where there are more. */
+    /** {@code next} must hold at least {@code most} records unless the scan is at its end. */
     static Chunk of(List<Looked> next, int most) {
       List<Looked> looked = next.subList(0, Math.min(most, next.size()));
       return new Chunk(looked.stream().filter(Looked::wanted).map(Looked::place).toList(),
@@ -202,12 +202,12 @@ public final class IndexReader {
     }
   }
 
-  /** @param wanted whether its entry may be wanted */
+  /** @param wanted whether its entry may match */
   private record Looked(Indexed.Place place, boolean wanted) {}
 
   private Chunk byTime(Lane lane, AuditFilter filter, Indexed.@Nullable Place after, int most) {
     List<Looked> looked = new ArrayList<>();
-    // Several entries may tell of one moment: their records are put in order together.
+    // Several entries may have records in the same time bucket; they are sorted together.
     List<Looked> moment = new ArrayList<>();
     long newest = after != null ? after.time() : filter.until() > 0 ? filter.until() - 1 : Long.MAX_VALUE;
     rows.scan(lane.prefix(), lane.from(newest), (key, row) -> {
@@ -255,7 +255,7 @@ public final class IndexReader {
     return Chunk.of(looked, most);
   }
 
-  /** Those that open, in the order of their places: a tenant's keys may be gone. */
+  /** The records that can be decrypted, in the order of {@code places}; a tenant's keys may be gone. */
   private List<Indexed> records(List<Indexed.Place> places) {
     Map<ByteBuffer, Set<Integer>> blocks = new LinkedHashMap<>();
     for (Indexed.Place place : places) {
@@ -282,20 +282,20 @@ public final class IndexReader {
     try {
       return RecordBlock.decrypt(key, row, cipher.get(), wanted);
     } catch (UnopenableException e) {
-      throw new IllegalStateException("a row of the audit index does not open: " + e.getMessage(), e);
+      throw new IllegalStateException("cannot decrypt a row of the audit index: " + e.getMessage(), e);
     }
   }
 
   /**
-   * Uses of secrets.
+   * A page of secret uses.
    *
-   * @param next where to go on, for uses that are to be added to these; null at the end
+   * @param next the cursor for further uses to add to these; null at the end
    */
   public record Uses(List<SummedUse> uses, Indexed.@Nullable Place next) {}
 
   /**
-   * Who used a path, or what an actor used, in the time that the filter says; {@code most} records are counted at a time. All uses of a
-   * path are summed up already.
+   * Who used a path, or what an actor used, in the filter's time range; counts {@code most} records per call. All-time
+   * uses of a path are precomputed.
    */
   public Uses uses(AuditFilter filter, Indexed.@Nullable Place after, int most) {
     if (after == null && !filter.path().isEmpty()) {
@@ -323,12 +323,12 @@ public final class IndexReader {
     return new Uses(List.copyOf(counted.values()), next);
   }
 
-  /** Who used the secret at a path, and each version of it, ever. */
+  /** All-time uses of the secret at a path, by identity and version. */
   public List<SummedUse> usesOf(String path) {
     return uses(Totals.uses(names.of(Lane.PATH, path)));
   }
 
-  /** The nodes that records name or once named. */
+  /** All nodes that records have ever named. */
   public List<String> nodes() {
     List<String> nodes = new ArrayList<>();
     byte[] prefix = {Totals.NODE};
@@ -336,13 +336,16 @@ public final class IndexReader {
     return nodes;
   }
 
-  /** The newest record of each identity that a tenant's records tell of. */
+  /** The newest record of each identity seen in a tenant. */
   public List<Indexed> seen(int tenant) {
     return uses(Totals.seen(tenant)).stream().map(SummedUse::newest)
         .toList();
   }
 
-  /** When a policy of a tenant last allowed something; {@code rule} as records name it. Nanoseconds since 1970, 0 for never. */
+  /**
+   * When a tenant's policy last allowed a request, in nanoseconds since 1970; 0 for never. {@code rule} is the name
+   * used in records.
+   */
   public long granted(int owner, String rule) {
     byte[] row = rows.get(Totals.granted(names.granted(owner, rule)));
     return row == null ? 0 : Totals.decode(row).newest().time();

@@ -4,13 +4,14 @@ import io.spike.store.audit.AccessRecord;
 import java.util.Comparator;
 
 /**
- * Something that somebody did or was denied, as the index has it.
+ * An indexed audit record: an action or a denial.
  *
- * @param place where it stands
- * @param tenant number
- * @param node that answered; empty for what is an entry of its own and does not say it
- * @param what who, what, when and why; the path of a secret is the whole SPIKE path
- * @param target name of the tenant that a record of the system tenant is about, such as the one that an operator sealed; else empty
+ * @param place its position
+ * @param tenant tenant number
+ * @param node the node that responded; empty for a record derived from an entry that names no node
+ * @param what who, what, when and why; a secret's path is the full SPIKE path
+ * @param target for a system tenant record about another tenant, such as one that an operator sealed, that tenant's
+ *     name; otherwise empty
  * @param policyOwner number of the tenant whose policy allowed it; {@code tenant} if no policy did
  */
 public record Indexed(Place place, int tenant, String node, AccessRecord what, String target, int policyOwner) {
@@ -20,24 +21,24 @@ public record Indexed(Place place, int tenant, String node, AccessRecord what, S
     this(place, tenant, node, what, "", tenant);
   }
 
-  /** The operation of records that stand for audit records which the log lacks. */
+  /** The operation of gap records, which mark audit records missing from the log. */
   public static final String GAP = "record answers";
   /** The operation of records that count denials without their operations, paths and request ids. */
   public static final String OVERFLOW = "denial overflow";
   /** The outcome of a {@link #GAP} record when the index found the gap. */
   public static final String MISSING = "missing";
-  /** How the outcome begins when a node reported the gap. */
+  /** The outcome prefix when a node reported the gap. */
   public static final String LOST = "lost";
 
-  /** The outcome of what was denied. */
+  /** The outcome of a denial. */
   public static final String DENIED = "denied";
 
   /**
-   * Where it stands. Both together are unique.
+   * A record's position. Sequence and ordinal together are unique.
    *
-   * @param time of the newest answer that the record stands for, nanoseconds since 1970
-   * @param sequence of the entry that holds it
-   * @param ordinal its place among the records of that entry, from 0
+   * @param time time of the newest response that the record represents, nanoseconds since 1970
+   * @param sequence the entry that holds it
+   * @param ordinal its index among that entry's records, from 0
    */
   public record Place(long time, long sequence, int ordinal) {
 
@@ -45,29 +46,29 @@ public record Indexed(Place place, int tenant, String node, AccessRecord what, S
     static final Comparator<Place> NEWEST_FIRST = Comparator.comparingLong(Place::time)
         .thenComparingLong(Place::sequence).thenComparingInt(Place::ordinal).reversed();
 
-    /** The same without the time, which the other two do not need to be unique. */
+    /** This position without the time, which is not needed for uniqueness. */
     Place timeless() {
       return new Place(0, sequence, ordinal);
     }
   }
 
-  /** Whether it read the values of a secret, or wrote them, or got those of a whole tenant. */
+  /** Whether the request read or wrote a secret's values, or exported a tenant. */
   public boolean isUse() {
     return what.outcome().isEmpty() && (isExport() || what.version() > 0 && (isRead()
         || what.operation().equals("secret put") || what.operation().equals("secret import")));
   }
 
-  /** Whether it was given all values of the tenant that it is about. */
+  /** Whether the request exported all values of its target tenant. */
   public boolean isExport() {
     return what.operation().equals("tenant export");
   }
 
-  /** Whether it was given the values of a secret. */
+  /** Whether the request read a secret's values. */
   public boolean isRead() {
     return what.operation().equals("secret get");
   }
 
-  /** The same, with the request id that it was found by: an entry of its own has it blinded alone. */
+  /** This record with the request ID that it was found by; an ordinary entry stores only the blinded ID. */
   Indexed ofRequest(String id) {
     return new Indexed(place, tenant, node, new AccessRecord(what.actor(), what.operation(), what.path(), what.policy(),
         what.address(), id, what.time(), what.outcome(), what.version(), what.count(), what.last(), what.presenter()),
@@ -84,7 +85,7 @@ public record Indexed(Place place, int tenant, String node, AccessRecord what, S
     return what.policy().startsWith("policy ");
   }
 
-  /** Without what it was about. */
+  /** Omits the path. */
   @Override
   public String toString() {
     return "Indexed[" + place + ", " + what + "]";

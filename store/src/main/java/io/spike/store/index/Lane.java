@@ -5,40 +5,44 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records that have something in common, newest first. A row says where those stand that one entry tells of one moment, an eighth of a
- * second: {@code u8 table ‖ u64 id ‖ ~u64 moment ‖ ~u64 sequence} holds {@code u32 tenant ‖ (u32 nanoseconds ‖ u32 ordinal)*}.
+ * A secondary index of the records that share an attribute, newest first. Each row lists the positions of one entry's
+ * records in one moment, a time bucket of an eighth of a second: {@code u8 table ‖ u64 id ‖ ~u64 moment ‖ ~u64
+ * sequence} holds {@code u32 tenant ‖ (u32 nanoseconds ‖ u32 ordinal)*}.
  *
- * @param table which thing that is
- * @param id blinded name of it
+ * @param table the attribute
+ * @param id its blinded value
  */
 record Lane(byte table, long id) {
 
-  /** By time: all under 0, those of and about a tenant under its blinded name. */
+  /** By time: all records under 0, and those of or about a tenant under its blinded name. */
   static final byte TIME = 't';
   static final byte ACTOR = 'a';
   static final byte PATH = 'p';
   /** A folder of paths, with its slash. */
   static final byte FOLDER = 'f';
   static final byte REQUEST = 'q';
-  /** Records that stand for missing ones. */
+  /** Gap records, which mark missing ones. */
   static final byte GAP = 'x';
   /** Records that only count denials; see {@link Overflows}. */
   static final byte OVERFLOW = 'o';
 
   private static final String TENANTS = "tenants/";
   private static final int MAX_FOLDERS = 2;
-  /** Nanoseconds of a moment: 2^27. */
+  /** A moment lasts 2^27 nanoseconds. */
   private static final int MOMENT = 27;
 
   static final Lane ALL = new Lane(TIME, 0);
   static final Lane GAPS = new Lane(GAP, 0);
 
-  /** Who asks for the system tenant alone leaves out the others: most that it has is of no tenant. */
+  /**
+   * The system tenant has no lane of its own, since most of its records concern no tenant; its queries filter the lane
+   * of all records.
+   */
   static Lane ofTenant(String name, Names names) {
     return name.isEmpty() ? ALL : new Lane(TIME, names.of(TIME, name));
   }
 
-  /** The folders that records of a path are found by: the first two inside its tenant, since each costs a place in a row. */
+  /** The folders that index a path's records: only the first two inside its tenant, since each takes space in a row. */
   static List<String> folders(String path) {
     List<String> folders = new ArrayList<>(MAX_FOLDERS);
     int inside = path.startsWith(TENANTS) ? path.indexOf('/', TENANTS.length()) + 1 : 0;
@@ -53,17 +57,17 @@ record Lane(byte table, long id) {
     return folders;
   }
 
-  /** What the rows of this lane begin with. */
+  /** The key prefix of this lane's rows. */
   byte[] prefix() {
     return ByteBuffer.allocate(1 + 8).put(table).putLong(id).array();
   }
 
-  /** The first row with records of that time. */
+  /** The key of the first row with records of that time. */
   byte[] from(long time) {
     return ByteBuffer.allocate(1 + 8 + 8).put(table).putLong(id).putLong(~moment(time)).array();
   }
 
-  /** The row of the record that stands there. */
+  /** The key of the row for the record at this position. */
   byte[] key(Indexed.Place place) {
     return ByteBuffer.allocate(1 + 8 + 8 + 8).put(table).putLong(id).putLong(~moment(place.time()))
         .putLong(~place.sequence()).array();
@@ -74,7 +78,7 @@ record Lane(byte table, long id) {
     return time >> MOMENT;
   }
 
-  /** What the row of these records holds. */
+  /** The row value for these records. */
   static byte[] row(List<Indexed> records) {
     ByteBuffer out = ByteBuffer.allocate(4 + records.size() * (4 + 4)).putInt(records.getFirst().tenant());
     for (Indexed record : records) {
@@ -88,7 +92,7 @@ record Lane(byte table, long id) {
     return ByteBuffer.wrap(row).getInt();
   }
 
-  /** Where the records of a row stand, in no order. */
+  /** The positions of a row's records, unordered. */
   static List<Indexed.Place> places(byte[] key, byte[] row) {
     ByteBuffer in = ByteBuffer.wrap(key, 1 + 8, 8 + 8);
     long time = ~in.getLong() << MOMENT;

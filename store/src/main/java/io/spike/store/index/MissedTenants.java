@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tenants whose keys were not here when the index came to their entries, each with the first entry that it lacks. Kept with the index.
- * One thread changes it, any thread reads.
+ * Tenants whose keys were unavailable when the index reached their entries, each with the first skipped entry. Stored
+ * in the index. One thread writes; any thread may read.
  */
 final class MissedTenants {
 
@@ -36,13 +36,13 @@ final class MissedTenants {
     return sequence == null ? OptionalLong.empty() : OptionalLong.of(sequence);
   }
 
-  /** Everything of a tenant is missing from that entry on; to be written with what comes before it. */
+  /** Marks a tenant as unindexed from this entry on; write it together with the preceding entries. */
   Row missing(int tenant, long sequence) {
     first.put(tenant, sequence);
     return new Row(key(tenant), ByteBuffer.allocate(8).putLong(sequence).array());
   }
 
-  /** Nothing of a tenant is missing any more; to be written with the last of it. */
+  /** Marks a tenant as fully indexed; write it together with its last skipped entries. */
   Row whole(int tenant) {
     first.remove(tenant);
     return Row.gone(key(tenant));

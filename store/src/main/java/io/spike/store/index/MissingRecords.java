@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Answers that a node numbered and the log does not have, between two of its entries.
+ * A gap in a node's access record numbers between two of its log entries.
  *
- * @param first number
- * @param last number, not below
+ * @param first the first missing number
+ * @param last the last missing number, at least {@code first}
  */
 record MissingRecords(long first, long last) {
 
-  /** Those before an entry; empty where none are missing. */
+  /** The gap before an entry; empty if there is none. */
   static Optional<MissingRecords> before(AuditEvent.AccessRecorded event, Header header,
       LongFunction<Optional<Entry>> log) {
     long known = header.previous() == 0
@@ -28,7 +28,7 @@ record MissingRecords(long first, long last) {
         : Optional.empty();
   }
 
-  /** As the index has it, behind the records of the entry. */
+  /** The gap record for the index, placed after the entry's records. */
   Indexed record(Header header, AuditEvent.AccessRecorded event) {
     int behind = Math.toIntExact(event.last() - event.first() + 1);
     int count = (int) Math.min(Integer.MAX_VALUE, last - first + 1);

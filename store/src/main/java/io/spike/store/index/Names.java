@@ -4,7 +4,7 @@ import io.spike.store.crypto.TenantKeys;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Blinds names as the index has them, each once. For one batch or one question. */
+/** Blinds names for the index and caches the results. Use for one batch or one query. */
 final class Names {
 
   private static final int ANY = -1;
@@ -12,19 +12,19 @@ final class Names {
   private final TenantKeys system;
   private final Map<Name, Long> known = new HashMap<>();
 
-  /** @param system keys of the system tenant: names of all tenants lie in one order */
+  /** @param system the system tenant's keys, so that all tenants' names share one key space */
   Names(TenantKeys system) {
     this.system = system;
   }
 
-  /** @param tenant whose rule it is; {@link #ANY} for all else */
+  /** @param tenant the tenant that owns the policy; {@link #ANY} for other names */
   private record Name(byte table, int tenant, String text) {}
 
   long of(byte table, String name) {
     return known.computeIfAbsent(new Name(table, ANY, name), _ -> system.indexed(table, name));
   }
 
-  /** What a tenant's policy allowed. */
+  /** The blinded name under which a tenant policy's grants are counted. */
   long granted(int tenant, String rule) {
     return known.computeIfAbsent(new Name(Totals.GRANTED, tenant, rule),
         _ -> system.indexed(Totals.GRANTED, Integer.toUnsignedString(tenant) + ' ' + rule));

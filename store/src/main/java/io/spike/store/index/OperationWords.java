@@ -14,15 +14,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What entries are called: by the word of the operation that writes them, as denials and answers have it, so that one question finds all. */
+/**
+ * Names each entry after the operation that writes it, as denials and access records do, so that one query finds all
+ * three.
+ */
 public final class OperationWords {
 
   private OperationWords() {}
 
   /**
-   * The word for an entry.
+   * The operation name of an entry.
    *
-   * @param path as its descriptor has it
+   * @param path the path in its descriptor
    */
   public static String of(Event event, String path) {
     return switch (event) {
@@ -32,7 +35,7 @@ public final class OperationWords {
     };
   }
 
-  /** Every word that an entry can have. */
+  /** All operation names that entries can have. */
   public static Set<String> all() {
     Set<String> words = new TreeSet<>(List.of("tenant return-key", "tenant suspend", "tenant resume", "tenant seal",
         "tenant unseal", "tenant close", "tenant open", "tenant break-glass", "tenant terms", "token change"));
@@ -42,7 +45,7 @@ public final class OperationWords {
     return words;
   }
 
-  /** A state that is set alone has an operation of its own. */
+  /** A change of a single state setting has its own operation name. */
   private static String of(TenantSettings changes) {
     if (changes.values().size() != 1) {
       return of(EntryKind.TENANT_CHANGED);
@@ -63,7 +66,7 @@ public final class OperationWords {
         : MetadataFields.path(name).isPresent() ? of(EntryKind.NOTE_WRITTEN) : "token change";
   }
 
-  /** The word for most entries of a kind. What nodes write by themselves is called as the kind is. */
+  /** The usual operation name for a kind. Entries that nodes write automatically are named after their kind. */
   public static String of(EntryKind kind) {
     return switch (kind) {
       case INITIALIZED -> "bootstrap verify";

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Files {@linkplain Indexed#OVERFLOW overflow records} by the paths and callers that they may count, so that a question does not read
- * those of other tenants and callers. The reasons below are stored in the log and tell the kinds of record apart: do not reword them.
+ * Indexes {@linkplain Indexed#OVERFLOW overflow records} by the paths and callers that they may count, so that a query
+ * does not read those of other tenants and callers. The reasons below are stored in the log and distinguish the kinds
+ * of record: do not reword them.
  */
 public final class Overflows {
 
@@ -22,7 +23,7 @@ public final class Overflows {
   public static final String ANY_CALLER = "more than 1000 callers were denied at a time: callers, operations and paths are not recorded";
 
   private static final String TENANTS = "tenants/";
-  // Scopes besides tenant names, which cannot look like these.
+  // Scopes other than tenant names; no tenant name can collide with these.
   private static final String ALL = "*";
   private static final String UNKNOWN = "?";
   private static final String OUTSIDE = "/";
@@ -30,7 +31,7 @@ public final class Overflows {
 
   private Overflows() {}
 
-  /** Where an overflow record is filed. */
+  /** The lanes that index an overflow record. */
   static List<Lane> lanes(AccessRecord overflow, Names names) {
     if (overflow.policy().equals(ANY_CALLER)) {
       return List.of(OF_ANY_CALLER);
@@ -48,7 +49,7 @@ public final class Overflows {
     return lanes;
   }
 
-  /** Where the records are that may count denials of a filter's tenant, paths and actor. */
+  /** The lanes whose records may count denials for a filter's tenant, paths and actor. */
   static List<Lane> lanes(AuditFilter filter, TenantNames tenants, Names names) {
     String scope = scope(filter, tenants);
     Lane own = lane(scope, filter.actor(), names);

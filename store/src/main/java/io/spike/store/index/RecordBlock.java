@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * The rows that hold records, by position: up to 16 neighbours of one entry in a row, encrypted together, since a row each would cost
- * more than the record.
+ * The rows that hold records, keyed by position. Each row holds up to 16 adjacent records of one entry, encrypted
+ * together, since the overhead of a row exceeds the size of a record.
  *
- * <p>{@code u8 table ‖ ~u64 sequence ‖ ~u32 block} holds {@code u32 tenant ‖ u16 places ‖ encrypted}, with a bit for each place that has
- * a record, and encrypted is {@code u8 length ‖ node ‖ (u32 policy owner ‖ u8 length ‖ target ‖ u32 length ‖ record)*}.
+ * <p>{@code u8 table ‖ ~u64 sequence ‖ ~u32 block} holds {@code u32 tenant ‖ u16 places ‖ encrypted}, with one bit per
+ * slot that has a record, and encrypted is {@code u8 length ‖ node ‖ (u32 policy owner ‖ u8 length ‖ target ‖ u32
+ * length ‖ record)*}.
  */
 final class RecordBlock {
 
@@ -25,18 +26,18 @@ final class RecordBlock {
 
   private RecordBlock() {}
 
-  /** What the rows of one entry begin with. */
+  /** The key prefix of one entry's rows. */
   static byte[] prefix(long sequence) {
     return ByteBuffer.allocate(1 + 8).put(TABLE).putLong(~sequence).array();
   }
 
-  /** The row of the record that stands there. */
+  /** The key of the row for the record at this position. */
   static byte[] key(Indexed.Place place) {
     return ByteBuffer.allocate(1 + 8 + 4).put(TABLE).putLong(~place.sequence()).putInt(~(place.ordinal() / PLACES))
         .array();
   }
 
-  /** Where the records of a row stand, the last first; without their times. */
+  /** The positions of a row's records, last first, without their times. */
   static List<Indexed.Place> places(byte[] key, byte[] row) {
     int taken = ByteBuffer.wrap(row, 4, 2).getShort();
     List<Indexed.Place> places = new ArrayList<>();
@@ -56,7 +57,7 @@ final class RecordBlock {
     return ~ByteBuffer.wrap(key, 1 + 8, 4).getInt() * PLACES;
   }
 
-  /** A row of records that share one, in the order of their ordinals. */
+  /** Encrypts the records of one row, ordered by ordinal. */
   static byte[] encrypt(byte[] key, List<Indexed> records, RowCipher cipher) {
     byte[] node = records.getFirst().node().getBytes(UTF_8);
     List<byte[]> contents = new ArrayList<>(records.size());
@@ -78,7 +79,7 @@ final class RecordBlock {
         .put(encrypted).array();
   }
 
-  /** Those records of a row that stand at wanted ordinals. */
+  /** Decrypts the records of a row that have the wanted ordinals. */
   static List<Indexed> decrypt(byte[] key, byte[] row, RowCipher cipher, IntPredicate wanted)
       throws UnopenableException {
     ByteBuffer in = ByteBuffer.wrap(cipher.decrypt(key, row, HEAD));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongToIntFunction;
 
-/** Gets deleted rows out of the index's files, where RocksDB would keep them until it happens to compact them. */
+/** Purges deleted rows from the index's files, where RocksDB would otherwise keep them until its next compaction. */
 final class Removals {
 
   /** Holds a u64 that changes with each deletion. */
@@ -27,7 +27,7 @@ final class Removals {
     this.rows = rows;
   }
 
-  /** To be written together with deletions, by the thread that feeds the index. */
+  /** The row to write together with deletions, on the thread that feeds the index. */
   Row mark() {
     byte[] before = rows.get(DELETED);
     return new Row(DELETED, ByteBuffer.allocate(8).putLong(before == null ? 1 : ByteBuffer.wrap(before).getLong() + 1)
@@ -66,7 +66,7 @@ final class Removals {
     rows.write(gone);
   }
 
-  /** Compacts if rows were deleted since the last time, before a restart too. Any one thread. */
+  /** Compacts if rows were deleted since the last compaction, even before a restart. One thread at a time. */
   void compact() {
     byte[] deleted = rows.get(DELETED);
     if (deleted != null && !Arrays.equals(deleted, rows.get(COMPACTED))) {

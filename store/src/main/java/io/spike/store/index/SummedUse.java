@@ -1,11 +1,12 @@
 package io.spike.store.index;
 
 /**
- * How often somebody read, or wrote, one version of a secret. A request with another identity's token is a use by both identities.
+ * How often an identity read, or wrote, one version of a secret. A request with another identity's token is a use by
+ * both identities.
  *
- * @param newest the newest record of it: it names who, what and why
- * @param count how often
- * @param first when for the first time, nanoseconds since 1970; the last time is that of {@code newest}
+ * @param newest the newest such record, which names who, what and why
+ * @param count number of uses
+ * @param first time of the first use, nanoseconds since 1970; the last is that of {@code newest}
  * @param presented whether these are the uses of the record's presenter, with the token of its actor
  */
 public record SummedUse(Indexed newest, long count, long first, boolean presented) {
@@ -15,7 +16,7 @@ public record SummedUse(Indexed newest, long count, long first, boolean presente
     this(newest, count, first, false);
   }
 
-  /** SPIFFE ID of who knows the values by these uses. */
+  /** SPIFFE ID of the identity that knows the values through these uses. */
   public String identity() {
     return presented ? newest.what().presenter() : newest.what().actor();
   }
@@ -25,7 +26,7 @@ public record SummedUse(Indexed newest, long count, long first, boolean presente
     return presented ? newest.what().actor() : "";
   }
 
-  /** Both together, of the same reader and version. */
+  /** The sum of two uses with the same reader and version. */
   public SummedUse and(SummedUse other) {
     return new SummedUse(other.newest.place().time() > newest.place().time() ? other.newest : newest,
         count + other.count,

@@ -4,19 +4,19 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A row that sums up records which have something in common, so that nobody has to walk through them.
+ * A row that aggregates related records, so that queries need not scan them.
  *
- * @param count of answers
- * @param first when the first came, nanoseconds since 1970
- * @param newest where the newest record stands
+ * @param count number of responses
+ * @param first time of the first, nanoseconds since 1970
+ * @param newest position of the newest record
  */
 record Totals(long count, long first, Indexed.Place newest) {
 
   /** Uses of secrets: {@code u8 table ‖ u64 path ‖ u64 actor ‖ u8 read ‖ ~u64 version}, then {@code u64 presenter} for a presenter's. */
   static final byte USED = 'u';
-  /** What a policy allowed: {@code u8 table ‖ u64 rule}. */
+  /** Requests that a policy allowed: {@code u8 table ‖ u64 rule}. */
   static final byte GRANTED = 'g';
-  /** Who was seen: {@code u8 table ‖ u32 tenant ‖ u64 actor}. */
+  /** Identities seen: {@code u8 table ‖ u32 tenant ‖ u64 actor}. */
   static final byte SEEN = 'i';
 
   /** Nodes that records name, former members too: {@code u8 table ‖ name}. */
@@ -30,7 +30,7 @@ record Totals(long count, long first, Indexed.Place newest) {
         .putLong(~version).array();
   }
 
-  /** The row of those among the uses at the key {@code use} for which {@code presenter} presented the actor's token. */
+  /** The key for the subset of {@code use} in which {@code presenter} presented the actor's token. */
   static byte[] presented(byte[] use, long presenter) {
     return ByteBuffer.allocate(USE_KEY + 8).put(use).putLong(presenter).array();
   }
@@ -39,7 +39,7 @@ record Totals(long count, long first, Indexed.Place newest) {
     return key[0] == USED && key.length > USE_KEY;
   }
 
-  /** What the rows of all uses of a path begin with. */
+  /** The key prefix of all uses of a path. */
   static byte[] uses(long path) {
     return ByteBuffer.allocate(1 + 8).put(USED).putLong(path).array();
   }
@@ -53,7 +53,7 @@ record Totals(long count, long first, Indexed.Place newest) {
     return ByteBuffer.allocate(1 + 8).put(GRANTED).putLong(rule).array();
   }
 
-  /** What the rows of all identities seen in a tenant begin with. */
+  /** The key prefix of all identities seen in a tenant. */
   static byte[] seen(int tenant) {
     return ByteBuffer.allocate(1 + 4).put(SEEN).putInt(tenant).array();
   }

@@ -1,4 +1,4 @@
-/** Who did what, as the log has it, in an order that answers questions: an index on this node's disk that can be built anew. */
+/** The audit index: a local, rebuildable index of the log's audit records for audit queries. */
 @NullMarked
 package io.spike.store.index;
 

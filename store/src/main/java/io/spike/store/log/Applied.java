@@ -6,7 +6,7 @@ import io.spike.store.proposal.Proposal.EncryptedPart;
 import java.util.List;
 import java.util.Optional;
 
-/** An entry that came to be a moment ago, with the parts that it brought. */
+/** A newly applied entry with its payloads. */
 public record Applied(Entry entry, List<EncryptedPart> parts) implements StoredEntry {
 
   @Override

@@ -32,13 +32,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides proposals and folds what they cause into state and changes: nothing but the arguments, no clock, no randomness.
+ * Decides proposals and folds the resulting events into the state. Deterministic: uses only its arguments, with no
+ * clock or randomness.
  *
- * <p>One instance applies one batch. Order of decide: form, dedupe, expiry, staleness, rules.
+ * <p>One instance applies one batch. Checks run in this order: form, deduplication, expiry, staleness, rules.
  */
 final class Applier {
 
-  /** How far valid-until may lie above the log's time, nanoseconds. */
+  /** How far valid-until may be ahead of log time, in nanoseconds. */
   static final long MAX_AHEAD = 10L * 60 * 1_000_000_000;
 
   private final int newest;
@@ -50,9 +51,9 @@ final class Applier {
   private LogCommand.@Nullable RecordStateRoot comparison;
 
   /**
-   * On this state.
+   * Starts a batch on this state.
    *
-   * @param newest the highest feature level that this version knows
+   * @param newest the highest feature level that this version supports
    */
   Applier(int newest, LogState state, long stamp, Window window, Transaction batch) {
     this.newest = newest;
@@ -67,17 +68,17 @@ final class Applier {
     return state;
   }
 
-  /** The entries that came to be, in order. */
+  /** The entries appended so far, in order. */
   List<Applied> applied() {
     return applied;
   }
 
-  /** The newest wish of the batch that nodes compare what they hold, whatever became of it. */
+  /** The batch's last request for a state comparison, whether or not it was accepted. */
   Optional<LogCommand.RecordStateRoot> comparison() {
     return Optional.ofNullable(comparison);
   }
 
-  /** Decides one proposal on the state its predecessors left; empty stands for bytes that are none. */
+  /** Decides one proposal on the state that its predecessors left; empty represents undecodable bytes. */
   Outcome apply(Optional<Proposal> proposal) {
     if (proposal.isEmpty() || !ProposalForm.isWellFormed(proposal.get(), level())) {
       return refused(new Refusal.Malformed());
@@ -123,7 +124,7 @@ final class Applier {
     LogState before = state;
     int mark = window.mark();
     int firstApplied = applied.size();
-    // A refused command stages nothing, so only several need a place that can be thrown away.
+    // A rejected command stages nothing, so only a multi-command proposal needs a transaction that can be discarded.
     Transaction inside = proposal.commands().size() == 1 ? batch : new Transaction(batch::get);
     List<Long> versions = new ArrayList<>();
     for (int ordinal = 0; ordinal < proposal.commands().size(); ordinal++) {
@@ -180,7 +181,7 @@ final class Applier {
   }
 
   /**
-   * Begins the cluster epoch in which a log goes on that was taken over: no proposal can do it.
+   * Starts the new cluster epoch of a restored log; no proposal can do this.
    *
    * @param request the same on all nodes
    */
@@ -196,7 +197,7 @@ final class Applier {
     return new Outcome.Refused(refusal, state.sequence(), nextLogTime());
   }
 
-  // ---- may it be decided at all
+  // ---- preconditions
 
   private @Nullable Refusal readiness(boolean control, Proposal proposal) {
     Cluster cluster = state.cluster();
@@ -216,7 +217,7 @@ final class Applier {
     return tenant.state() == Tenant.State.ERASED ? new Refusal.TenantErased() : null;
   }
 
-  /** A tenant that does not serve takes nothing but who was denied. */
+  /** A tenant that is not active accepts only audit entries. */
   private @Nullable Refusal closed(Proposal proposal) {
     Tenant tenant = state.tenants().get(proposal.tenant());
     if (tenant == null || proposal.commands().getFirst().command().kind().subject() == Subject.AUDIT) {
@@ -231,8 +232,8 @@ final class Applier {
   }
 
   /**
-   * What nodes propose for themselves is encrypted under the key of the tenant that it is of, or needs none and says epoch 0.
-   * Nothing may come under an older key, whatever waited for it: what was encrypted anew would not be all.
+   * Control proposals are encrypted with their tenant's key, or need none and have epoch 0. One under an older key is
+   * rejected however long it waited, since re-encryption would miss it.
    */
   private boolean isEncryptedUnderAnOlderKey(Proposal proposal) {
     Tenant tenant = state.tenants().get(proposal.tenant());
@@ -265,7 +266,7 @@ final class Applier {
     return new Outcome.Accepted(clusterEpoch, sequence, logTime, List.copyOf(versions), true);
   }
 
-  /** Two clear payloads hold the same content when they differ in their 32 bytes of salt alone. */
+  /** Two unencrypted payloads have the same content if they differ only in their 32-byte salt. */
   private static boolean sameContent(byte[] a, byte[] b) {
     int content = 1 + 4 + 32;
     return a.length == b.length && Arrays.equals(a, content, a.length, b, content, b.length);

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How proposals share one Raft entry, and outcomes one reply. Stateless and thread-safe. */
+/** Packs proposals into one Raft entry, and their outcomes into one reply. Stateless and thread-safe. */
 public final class BatchFrame {
 
   private BatchFrame() {}
@@ -27,7 +27,9 @@ public final class BatchFrame {
     return batch.build().toByteArray();
   }
 
-  /** An entry without proposals that takes {@code bytes} and a few more in the Raft log, and changes nothing. */
+  /**
+   * A padding entry without proposals. It takes slightly more than {@code bytes} in the Raft log and changes nothing.
+   */
   public static byte[] filler(long stamp, int bytes) {
     return Batch.newBuilder().setStamp(stamp).setFiller(ByteString.copyFrom(new byte[bytes])).build().toByteArray();
   }

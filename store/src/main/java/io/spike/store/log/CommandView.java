@@ -19,12 +19,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one command is decided by.
+ * The state that one command is decided on.
  *
- * @param state after the command before
- * @param inside the rows as the command before left them
- * @param logTime of the entry to come
- * @param newestLevel the highest feature level that this version knows
+ * @param state the state after the previous command
+ * @param inside the rows after the previous command
+ * @param logTime log time of the entry to be appended
+ * @param newestLevel the highest feature level that this version supports
  */
 record CommandView(LogState state, Transaction inside, Proposal proposal, EncryptedCommand command, long logTime,
     int newestLevel) implements LogView {

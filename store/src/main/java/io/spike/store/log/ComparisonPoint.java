@@ -4,11 +4,12 @@ import io.spike.store.entry.ScrubRange;
 import java.util.Optional;
 
 /**
- * A place in the Raft log at which every node compares what it holds: after an entry that asks for it, whether or not that was
- * accepted, so that a node that decides wrongly stops at the same places.
+ * A point in the Raft log at which all nodes compare their state. It follows any entry that requests a comparison,
+ * accepted or not, so that a node that decides wrongly still stops at the same points.
  *
- * @param state after that Raft entry, as it is in memory
+ * @param state the in-memory state after that Raft entry
  * @param scrub the rows to compare byte by byte
- * @param rows as they were then, for the receiver to close; empty when there is no range, or an earlier one is still open
+ * @param rows a snapshot of the rows, which the receiver closes; empty if there is no range or an earlier snapshot is
+ *     still open
  */
 public record ComparisonPoint(LogState state, Optional<ScrubRange> scrub, Optional<FrozenRows> rows) {}

@@ -5,9 +5,9 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds instants in the log, and remembers the log times that it looked at: for good those of landmarks, which lie evenly in the log
- * and further apart the longer it is; those of others for a while, since who reads many things as of one instant looks for it again
- * and again. For as long as the log is the same, in which entries never change. Thread-safe.
+ * Finds the entry for an instant by binary search and caches the log times that it reads. Landmarks, which are evenly
+ * spaced and further apart in a longer log, are cached permanently; other entries temporarily, since reads as of one
+ * instant repeat the same search. Valid until the log is replaced, as entries never change. Thread-safe.
  */
 final class EntryTimes {
 
@@ -28,7 +28,7 @@ final class EntryTimes {
   long find(long instant, long newest, LongUnaryOperator log) {
     long apart = Math.max(1, 2 * Long.highestOneBit(newest / LANDMARKS));
     long found = 0;
-    // By powers of two, so that all searches look at the same entries first, though the log has grown.
+    // Step by powers of two, so that all searches probe the same entries first even as the log grows.
     for (long step = Long.highestOneBit(newest); step > 0; step /= 2) {
       long next = found + step;
       if (next <= newest && time(next, apart, log) <= instant) {

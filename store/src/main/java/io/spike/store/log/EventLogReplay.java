@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Folds an event log from its first entry on, by evolve alone: no proposal is decided again and no payload is read, so it
- * gives the live state root whatever was erased since. One thread, one replay.
+ * Replays an event log from its first entry using only evolvers. It decides no proposal and reads no payload, so it
+ * yields the live state root regardless of what has been erased. Not thread-safe; use once.
  */
 public final class EventLogReplay {
 
-  /** Entries that are folded between two writes: the more, the closer together lie the heads that are read and written. */
+  /** Entries folded per write. Larger batches improve the locality of head reads and writes. */
   private static final int BATCH = 4096;
 
   private final LogStore log;
@@ -26,7 +26,7 @@ public final class EventLogReplay {
   private final Set<Family> kept;
   private final Window window = new Window(this::requests);
   private LogState state = LogState.EMPTY;
-  /** The last entry before the batch: the window looks no further. */
+  /** The last entry before the batch; the deduplication window reads no further. */
   private long settled;
 
   private EventLogReplay(LogStore log, Database heads, Set<Family> kept) {
@@ -36,14 +36,14 @@ public final class EventLogReplay {
   }
 
   /**
-   * The state that entries 1 to {@code upTo} add up to, at no Raft position.
+   * The state after entries 1 to {@code upTo}, without a Raft position.
    *
-   * @param log read only; it may go on meanwhile
+   * @param log only read; it may keep growing meanwhile
    * @param upTo a sequence that the log holds
-   * @param scratch a directory that does not exist yet or is empty, for heads on the way; left for the caller to delete
-   * @throws IOException when {@code scratch} cannot be used
-   * @throws IllegalStateException when an entry is missing
-   * @throws IllegalArgumentException when an entry is not one
+   * @param scratch an empty or nonexistent directory for intermediate heads; the caller deletes it
+   * @throws IOException if {@code scratch} cannot be used
+   * @throws IllegalStateException if an entry is missing
+   * @throws IllegalArgumentException if an entry is malformed
    */
   public static LogState replay(LogStore log, long upTo, Path scratch) throws IOException {
     try (Database heads = Database.open(scratch)) {
@@ -51,7 +51,10 @@ public final class EventLogReplay {
     }
   }
 
-  /** The same; leaves the rows of those families, heads among them, as they were behind the last entry. */
+  /**
+   * Replays into {@code scratch} and leaves the {@code kept} families, which include the heads, as they were after the
+   * last entry.
+   */
   static LogState replay(LogStore log, long upTo, Database scratch, Set<Family> kept) throws IOException {
     EventLogReplay replay = new EventLogReplay(log, scratch, kept);
     while (replay.state.sequence() < upTo) {
@@ -68,7 +71,7 @@ public final class EventLogReplay {
     }
     for (int done = 0; done < entries.size();) {
       int end = done + 1;
-      // The window looks below the batch, so nothing may run out in the batch that adds it.
+      // The window reads only rows from before the batch, so no record may expire in the batch that adds it.
       long longest = entries.get(done).header().logTime() + Window.LENGTH;
       while (end < entries.size() && entries.get(end).header().logTime() <= longest) {
         end++;
@@ -92,14 +95,16 @@ public final class EventLogReplay {
         : heads.get(family, key), heads::getAll, touched), heads::scan);
     for (int i = 0; i < entries.size(); i++) {
       Evolver.Step step = Evolver.evolve(state, entries.get(i), stored.get(i), List.of(), List.of(), changes, window);
-      // Later entries are folded on heads alone.
+      // Folding later entries needs only the heads.
       step.changes().stream().filter(change -> kept.contains(change.family())).forEach(changes::stage);
       state = step.state();
     }
     heads.write(changes.changes());
   }
 
-  /** The rows by age that the window would have, had they been written: they follow from the entries of the requests. */
+  /**
+   * Derives the deduplication window's rows by age from the requests' entries, since the replay does not write them.
+   */
   private void requests(Family family, byte[] prefix, byte[] from, Database.Row row) {
     long next = from.length == 1 ? 1 : Keys.sequenceOfAge(from) + 1;
     while (next <= settled) {

@@ -26,13 +26,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Folds one entry into the state: what it changes follows from the entry and what came before it alone, so that the event
- * log can be replayed without the proposals that made it, and without payloads that were removed since.
+ * Folds one entry into the state. The result depends only on the entry and the preceding state, so the event log can be
+ * replayed without the original proposals and without payloads that were removed since.
  */
 final class Evolver implements Fold {
 
   private static final int FIRST_EPOCH = 1;
-  /** Stands in a replay for a payload that is gone; the state root takes none of its bytes. */
+  /** Placeholder for a removed payload during a replay; the state root does not cover payload bytes. */
   private static final byte[] REMOVED = {};
 
   private final Entry entry;
@@ -44,11 +44,11 @@ final class Evolver implements Fold {
   private LogState state;
 
   /**
-   * What an entry did.
+   * The result of folding an entry.
    *
-   * @param state after it, at the Raft position of the state before
-   * @param leaf of the entry in the Merkle tree, 32 bytes
-   * @param changes to write in the column families that the state root covers
+   * @param state the new state, still at the previous Raft position
+   * @param leaf the entry's Merkle leaf, 32 bytes
+   * @param changes writes to the column families that the state root covers
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Step(LogState state, byte[] leaf, List<Change> changes) {}
@@ -65,12 +65,12 @@ final class Evolver implements Fold {
   /**
    * The state after {@code entry}.
    *
-   * @param before the state its predecessors left
-   * @param bytes of the entry as it is stored
-   * @param stored parts as they are stored; those that are missing were removed later
-   * @param renewed the payloads of a *PayloadsResealed*, as they are stored, in its order; none where they are not at hand
-   * @param view reads the heads as its predecessors left them
-   * @param window gives, and then skips, what runs out with this entry
+   * @param before the state before it
+   * @param bytes the stored entry
+   * @param stored its stored payloads; missing ones were removed later
+   * @param renewed the stored payloads of a *PayloadsResealed*, in its order; none if they are unavailable
+   * @param view reads the heads as they were before the entry
+   * @param window returns, and then skips, the records that expire with this entry
    */
   static Step evolve(LogState before, Entry entry, byte[] bytes, List<EncryptedPart> stored,
       List<byte[]> renewed, Transaction view, Window window) {
@@ -100,7 +100,7 @@ final class Evolver implements Fold {
         changes);
   }
 
-  /** Who changed the level does so behind this: its entry counts all. */
+  /** Updates usage. An entry that raises the feature level takes effect after this and counts all usage itself. */
   private void use() {
     Cluster cluster = state.cluster();
     if (cluster == null || cluster.featureLevel() < FeatureLevel.USE) {
@@ -116,7 +116,7 @@ final class Evolver implements Fold {
     for (int scope : header.scopes()) {
       Blinded stream = Use.stream(header.tenant(), scope);
       byte[] inside = head(Subject.USE, stream);
-      // A number that the tenant never gave means nothing.
+      // Ignore a scope number that the tenant never assigned.
       if (inside != null) {
         put(Subject.USE, stream, Use.decode(inside).plus(change).encode());
       }
@@ -133,7 +133,7 @@ final class Evolver implements Fold {
         .forEach((tenant, use) -> put(Subject.USE, Use.stream(tenant), use.encode()));
   }
 
-  /** Each put is of a row that was not there, each delete of one that was. */
+  /** Every put adds a new row, and every delete removes an existing one. */
   private static long keyRowsAdded(List<Change> changes) {
     long added = 0;
     for (Change change : changes) {
@@ -158,7 +158,7 @@ final class Evolver implements Fold {
     return ByteBuffer.allocate(4 + PartInfo.COMMITMENT).putInt(epoch).put(info.commitment()).array();
   }
 
-  /** The epoch a part was first stored under, which its payload tells as well while it is there. */
+  /** The key epoch that a payload was first stored under, which the payload itself also records while it exists. */
   private int epoch(Part part) {
     return switch (part) {
       case DESCRIPTOR, VALUE -> header.keyEpoch();
@@ -260,9 +260,10 @@ final class Evolver implements Fold {
   public void changeRights(int number) {
     Tenant tenant = state.tenants().get(number);
     if (tenant == null) {
-      throw new IllegalStateException("entry " + header.sequence() + " is of a tenant that does not exist");
+      throw new IllegalStateException("entry " + header.sequence() + " belongs to a tenant that does not exist");
     }
-    // A tenant's record lies under its blinded name, which the entry that created it has as well; the system tenant has no name.
+    // A tenant's record is stored under its blinded name, which is also in the entry that created it; the system tenant
+    // has no name.
     Blinded name = number == 0 ? Blinded.NONE : entry(tenant.named()).stream();
     put(Subject.TENANT, name, tenant.withAuthorization(header.sequence()).encode());
   }
@@ -275,6 +276,6 @@ final class Evolver implements Fold {
 
   private Header entry(long sequence) {
     return EntryCodec.header(Objects.requireNonNull(view.get(Family.ENTRIES, Keys.entry(sequence)),
-        "an entry that another one builds on is missing"));
+        "an entry that another entry depends on is missing"));
   }
 }

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a store as they were after one Raft entry. Removed values stay in the files while it is open, so it must be closed
- * soon. Thread-safe; the store ends it when it closes or is replaced.
+ * A snapshot of the store's rows after one Raft entry. Removed values stay in the files while it is open, so close it
+ * promptly. Thread-safe; the store closes it when the store is closed or replaced.
  */
 public final class FrozenRows implements AutoCloseable {
 
@@ -18,17 +18,17 @@ public final class FrozenRows implements AutoCloseable {
   private final AtomicReference<@Nullable Frozen> frozen;
   private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
 
-  /** @param handle held while the database is used, which is not closed meanwhile */
+  /** @param handle held during each use of the database, to keep it from being closed */
   FrozenRows(Frozen frozen, Lock handle) {
     this.frozen = new AtomicReference<>(frozen);
     this.handle = handle;
   }
 
   /**
-   * The value of a key then, null when there was none.
+   * The value of a key in the snapshot, or null.
    *
-   * @throws IllegalStateException when this is closed
-   * @throws java.io.UncheckedIOException when the store cannot be read
+   * @throws IllegalStateException if this is closed
+   * @throws java.io.UncheckedIOException if the store cannot be read
    */
   public byte @Nullable [] get(Family family, byte[] key) {
     handle.lock();
@@ -45,10 +45,10 @@ public final class FrozenRows implements AutoCloseable {
   }
 
   /**
-   * Walks rows from a key on; the store cannot be closed meanwhile, so a walk must be short.
+   * Scans rows from a key on. This blocks closing the store, so keep it short.
    *
-   * @throws IllegalStateException when this is closed
-   * @throws java.io.UncheckedIOException when the store cannot be read
+   * @throws IllegalStateException if this is closed
+   * @throws java.io.UncheckedIOException if the store cannot be read
    */
   public void scan(Family family, byte[] from, Database.Row row) {
     handle.lock();
@@ -59,7 +59,7 @@ public final class FrozenRows implements AutoCloseable {
     }
   }
 
-  /** Whether reading from it can go on. */
+  /** Whether the snapshot can still be read. */
   public boolean isOpen() {
     return frozen.get() != null;
   }
@@ -67,7 +67,7 @@ public final class FrozenRows implements AutoCloseable {
   private Frozen open() {
     Frozen now = frozen.get();
     if (now == null) {
-      throw new IllegalStateException("the rows are not held any more");
+      throw new IllegalStateException("the frozen view of the store was released");
     }
     return now;
   }
@@ -77,7 +77,7 @@ public final class FrozenRows implements AutoCloseable {
     return closed;
   }
 
-  /** Lets go; idempotent. Not while another thread reads. */
+  /** Releases the snapshot; idempotent. Do not call while another thread reads. */
   @Override
   public void close() {
     handle.lock();
@@ -88,7 +88,7 @@ public final class FrozenRows implements AutoCloseable {
     }
   }
 
-  /** As {@link #close()}, for who holds the database's handle alone. */
+  /** As {@link #close()}, for a caller that holds the database lock exclusively. */
   void release() {
     Frozen now = frozen.getAndSet(null);
     if (now != null) {

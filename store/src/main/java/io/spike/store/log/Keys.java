@@ -5,12 +5,15 @@ import io.spike.store.entry.Part;
 import io.spike.store.entry.Subject;
 import java.nio.ByteBuffer;
 
-/** The keys of the replicated column families, as docs/verify.md lays them out. Big-endian, so that order is meaning. */
+/**
+ * The keys of the replicated column families, as specified in docs/verify.md. Big-endian, so that byte order is numeric
+ * order.
+ */
 final class Keys {
 
-  /** The row of {@code meta} that says where the log stands. */
+  /** The {@code meta} row that holds the log state. */
   static final byte[] STATE = {'s', 't', 'a', 't', 'e'};
-  /** The row of {@code meta} that is there while an empty log is filled from a backup. */
+  /** The {@code meta} row that exists while a backup is being restored into an empty log. */
   static final byte[] FILLING = {'f', 'i', 'l', 'l', 'i', 'n', 'g'};
   /** First byte of window rows by request. */
   static final byte BY_REQUEST = 0;
@@ -23,7 +26,9 @@ final class Keys {
     return ByteBuffer.allocate(8).putLong(sequence).array();
   }
 
-  /** By the last leaf below the node, so that keys ascend as nodes are written and no compaction has to merge them. */
+  /**
+   * Keyed by the last leaf below the node, so that keys ascend as nodes are written and compaction need not merge them.
+   */
   static byte[] node(int level, long index) {
     return ByteBuffer.allocate(9).putLong((index + 1 << level) - 1).put((byte) level).array();
   }
@@ -58,7 +63,7 @@ final class Keys {
     return ByteBuffer.allocate(17).put(BY_AGE).putLong(logTime).putLong(sequence).array();
   }
 
-  /** The sequence in what {@link #age} made. */
+  /** The sequence in a key made by {@link #age}. */
   static long sequenceOfAge(byte[] age) {
     return ByteBuffer.wrap(age).getLong(1 + Long.BYTES);
   }

@@ -15,22 +15,22 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * All of a log as it was at one moment, to be cut into {@link LogPart}s. Holds ciphertext and blinded names alone, as the log does. One
- * thread.
+ * A point-in-time copy of a log, to be split into {@link LogPart} chunks. Like the log, it holds only ciphertext and
+ * blinded names. Not thread-safe.
  */
 public final class LogCopy implements AutoCloseable {
 
-  /** Heads first, so that who reads the entries knows the checkpoint that covers them. */
+  /** Heads first, so that a reader has the checkpoint before the entries that it covers. */
   private static final List<Family> FAMILIES = List.of(Family.HEADS, Family.KEYS, Family.REQUESTS, Family.PAYLOADS,
       Family.ENTRIES);
   /**
-   * What changes or removes keys of entries before it, or their ciphertext, which cannot be undone. Single values may be missing: who
-   * reads them knows that they can be destroyed.
+   * Kinds that irreversibly change or remove the keys or ciphertext of earlier entries. Destroying single values is not
+   * among them: readers expect that a value may be missing.
    */
   private static final Set<EntryKind> FINAL = EnumSet.of(EntryKind.KEYS_REWRAPPED, EntryKind.ROOT_ROTATION_CLOSED,
       EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.TENANT_KEY_RETIRED, EntryKind.TENANT_KEYS_MOVED,
       EntryKind.TENANT_KEYS_ERASED, EntryKind.TENANT_PAYLOADS_ERASED);
-  /** Bytes of rows in a part, unless a single row is larger. */
+  /** Maximum bytes of rows in a chunk, unless a single row is larger. */
   private static final int PART = 1 << 20;
 
   private final LogState state;
@@ -42,10 +42,10 @@ public final class LogCopy implements AutoCloseable {
     void scan(Family family, byte[] from, Database.Row row);
   }
 
-  /** Takes the parts, in their order. */
+  /** Receives the chunks in order. */
   @FunctionalInterface
   public interface Sink {
-    /** One more. */
+    /** Receives the next chunk. */
     void take(LogPart part) throws IOException;
   }
 
@@ -60,33 +60,33 @@ public final class LogCopy implements AutoCloseable {
   }
 
   /**
-   * The log as it was behind an earlier entry: what was written since is not there. Values that were destroyed since are gone.
+   * The log as of an earlier entry, without later writes. Values destroyed since then are missing.
    *
-   * @param log stands still, and stays with the caller
-   * @param scratch a directory that does not exist yet, left for the caller to delete
-   * @throws IllegalArgumentException with one sentence when it cannot be had
+   * @param log must not change meanwhile; the caller keeps ownership
+   * @param scratch a directory that does not exist yet; the caller deletes it
+   * @throws IllegalArgumentException if that state cannot be reconstructed; the message is one sentence
    */
   public static LogCopy before(LogStore log, long sequence, Path scratch) throws IOException {
     long end = log.state().sequence();
     if (sequence < 1 || sequence > end) {
-      throw new IllegalArgumentException("there is no entry " + sequence + ": the backup has 1 to " + end);
+      throw new IllegalArgumentException("entry " + sequence + " is not in the backup, which has entries 1 to " + end);
     }
     Header header = log.requireEntry(sequence).header();
-    // What was written together is there together, or not at all.
+    // Include a proposal's entries either all or not at all.
     long last = header.ordinal() == header.count() - 1 ? sequence : sequence - header.ordinal() - 1;
     for (long next = end; next > last; next--) {
       EntryKind kind = log.requireEntry(next).header().kind();
       if (FINAL.contains(kind)) {
         throw new IllegalArgumentException("entry " + next + " (" + kind.label()
-            + ") changed or removed keys or values of before for good, and no earlier position can be had from this backup: take"
-            + " one that was made before");
+            + ") permanently changed or removed earlier keys or values, so this backup cannot be restored "
+            + "to an earlier position; use an older backup");
       }
     }
     Database past = Database.open(scratch);
     try {
       LogState then = EventLogReplay.replay(log, last, past, EnumSet.of(Family.HEADS, Family.REQUESTS));
       if (then.cluster() == null || !then.cluster().distributed()) {
-        throw new IllegalArgumentException("entry " + sequence + " is from before the cluster was ready");
+        throw new IllegalArgumentException("entry " + sequence + " predates the end of cluster initialization");
       }
       return new LogCopy(then, (family, from, row) -> {
         switch (family) {
@@ -101,17 +101,17 @@ public final class LogCopy implements AutoCloseable {
     }
   }
 
-  /** Where the log stood. */
+  /** The log state at the time of the copy. */
   public LogState state() {
     return state;
   }
 
   /**
-   * Gives all parts.
+   * Passes all chunks to {@code sink}.
    *
-   * @param backup the name in each of them, 32 bytes
-   * @throws IllegalStateException when the rows were taken away meanwhile
-   * @throws java.io.UncheckedIOException when the store cannot be read
+   * @param backup the backup ID for each chunk, 32 bytes
+   * @throws IllegalStateException if the snapshot was closed meanwhile
+   * @throws java.io.UncheckedIOException if the store cannot be read
    */
   public void parts(byte[] backup, Sink sink) throws IOException {
     long number = 0;
@@ -147,7 +147,7 @@ public final class LogCopy implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       throw e;
     } catch (Exception e) {
-      throw new IOException("the copied rows could not be given back", e);
+      throw new IOException("cannot release the copied rows", e);
     }
   }
 }

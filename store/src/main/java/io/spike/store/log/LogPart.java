@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One of the parts of which a backup consists: rows of a log, or, at the end, where that log stood. Each is a proposal by itself, which
- * an empty log takes. Arrays are not copied.
+ * One chunk of a backup: rows of a log or, in the last chunk, the log state. Each chunk is a proposal that an empty log
+ * accepts. Arrays are not copied.
  *
- * @param backup 32 bytes, the same in all parts
+ * @param backup the backup ID, 32 bytes, the same in all chunks
  * @param number from 0
- * @param rows to write; none in the last part
- * @param state of the last part alone: the row of {@link Family#META}; empty in others
+ * @param rows the rows to write; none in the last chunk
+ * @param state the {@link Family#META} row in the last chunk; otherwise empty
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record LogPart(byte[] backup, long number, List<Change> rows, byte[] state) {
 
-  /** Bytes of the name of a backup. */
+  /** Length of a backup ID in bytes. */
   public static final int ID = 32;
 
   /** Whether it is the last. */
@@ -30,7 +30,7 @@ public record LogPart(byte[] backup, long number, List<Change> rows, byte[] stat
     return state.length > 0;
   }
 
-  /** The proposal. */
+  /** Encodes this chunk as a proposal. */
   public byte[] encode() {
     var part = io.spike.store.proto.LogPart.newBuilder().setBackup(UnsafeByteOperations.unsafeWrap(backup))
         .setNumber(number).setState(UnsafeByteOperations.unsafeWrap(state));
@@ -42,7 +42,7 @@ public record LogPart(byte[] backup, long number, List<Change> rows, byte[] stat
     return io.spike.store.proto.Proposal.newBuilder().setFormat(Proposal.FORMAT).setLogPart(part).build().toByteArray();
   }
 
-  /** Reads what {@link #encode} wrote; empty for any other proposal, and for bytes that are none. Never throws. */
+  /** Reads what {@link #encode} wrote; empty for other proposals and for malformed bytes. Never throws. */
   public static Optional<LogPart> decode(ByteString proposal) {
     try {
       var in = io.spike.store.proto.Proposal.parseFrom(proposal);

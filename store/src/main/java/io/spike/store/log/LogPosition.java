@@ -1,14 +1,14 @@
 package io.spike.store.log;
 
 /**
- * The only place in the log that users see: {@code <cluster epoch>.<sequence>}.
+ * A log position as users see it: {@code <cluster epoch>.<sequence>}.
  *
  * @param clusterEpoch from 1; 0 before the cluster is initialized
- * @param sequence of the last entry covered, 0 for none
+ * @param sequence the last entry covered, 0 for none
  */
 public record LogPosition(long clusterEpoch, long sequence) {
 
-  /** Parses {@code 1.42}; throws {@link IllegalArgumentException} with one sentence. */
+  /** Parses {@code 1.42}; throws {@link IllegalArgumentException} with a one-sentence message. */
   public static LogPosition parse(String text) {
     int dot = text.indexOf('.');
     try {
@@ -17,9 +17,9 @@ public record LogPosition(long clusterEpoch, long sequence) {
             Long.parseUnsignedLong(text.substring(dot + 1)));
       }
     } catch (NumberFormatException _) {
-      // falls through to the one sentence
+      // Falls through to the exception below.
     }
-    throw new IllegalArgumentException("position '" + text + "' is not <cluster epoch>.<sequence>");
+    throw new IllegalArgumentException("position '" + text + "' is not of the form <cluster epoch>.<sequence>");
   }
 
   /** {@code <cluster epoch>.<sequence>}. */

@@ -30,12 +30,12 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the event log and its heads hold: entries, payloads, and the state of secrets, policies and tenants. Needs no key.
+ * Reads the event log and its heads: entries, payloads, and the state of secrets, policies and tenants. Needs no key.
  * Thread-safe.
  */
 public abstract class LogReads {
 
-  /** The rows that all is read from. */
+  /** The underlying rows. */
   final Rows rows;
 
   LogReads(Rows rows) {
@@ -79,7 +79,7 @@ public abstract class LogReads {
     return entries;
   }
 
-  /** The entries from {@code first} to {@code last}, which exist, in order; their parts are read when they are asked for. */
+  /** The entries from {@code first} to {@code last}, which must exist, in order; payloads are read lazily. */
   public List<StoredEntry> withParts(long first, long last) {
     return stored(first, last).stream().<StoredEntry>map(bytes -> new WithParts(this, EntryCodec.decode(bytes)))
         .toList();
@@ -92,14 +92,12 @@ public abstract class LogReads {
     }
   }
 
-  /** The stored payload of one part; empty when it was removed or never was. */
+  /** One stored payload; empty if it was removed or never existed. */
   public Optional<byte[]> payload(long sequence, Part part) {
     return Optional.ofNullable(rows.get(part == Part.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.part(sequence, part)));
   }
 
-  /**
-   * The Merkle tree over all entries of {@link #state()}, entry n being leaf n - 1. It may be asked while the log goes on.
-   */
+  /** The Merkle tree over all entries of {@link #state()}; entry n is leaf n - 1. Usable while the log grows. */
   public MerkleTree tree() {
     return new MerkleTree((level, index) -> rows.get(Family.MERKLE, Keys.node(level, index)));
   }
@@ -110,7 +108,7 @@ public abstract class LogReads {
     return head == null ? LogHead.EMPTY : LogHead.decode(head);
   }
 
-  /** Whether the payload of one part is there. */
+  /** Whether a payload is still stored. */
   public boolean holds(long sequence, Part part) {
     return rows.has(part == Part.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.part(sequence, part));
   }
@@ -121,17 +119,17 @@ public abstract class LogReads {
         .map(Secret::decode);
   }
 
-  /** What sees entries with their descriptors. */
+  /** A visitor of entries and their descriptors. */
   @FunctionalInterface
   public interface Described {
-    /** One entry, with the stored payload of its part 1, null when it was removed. */
+    /** Visits one entry and its stored descriptor, which is null if it was removed. */
     void see(Header header, byte @Nullable [] descriptor);
   }
 
   /**
-   * Walks over entries that exist, in their order; the store cannot be closed meanwhile, so a walk must be short.
+   * Visits existing entries in order. This blocks closing the store, so keep it short.
    *
-   * @param sequences of the entries, ascending
+   * @param sequences ascending
    */
   public void described(long[] sequences, Described each) {
     rows.read(database -> {
@@ -148,14 +146,14 @@ public abstract class LogReads {
     });
   }
 
-  /** How many shares {@link #named} makes of a tenant's secrets. */
+  /** Number of partitions into which {@link #named} splits a tenant's secrets. */
   public static final int SHARES = 4;
 
   /**
-   * Walks the heads of one share of a tenant's secrets, all of about the same size.
+   * Scans the heads in one partition of a tenant's secrets; partitions are about equal in size.
    *
    * @param share from 0, below {@link #SHARES}
-   * @param each takes {@link Secret#named}
+   * @param each receives {@link Secret#named}
    */
   public void named(int tenant, int share, LongConsumer each) {
     byte[] prefix = Keys.heads(tenant, Subject.SECRET);
@@ -171,12 +169,12 @@ public abstract class LogReads {
     });
   }
 
-  /** The stored head of a note by its blinded name; empty when it was never written. */
+  /** The stored head of a metadata record by its blinded name; empty if it was never written. */
   public Optional<byte[]> note(int tenant, Blinded stream) {
     return Optional.ofNullable(rows.get(Family.HEADS, Keys.head(tenant, Subject.NOTE, stream)));
   }
 
-  /** Walks the blinded names of all notes of a tenant. */
+  /** Scans the blinded names of all of a tenant's metadata records. */
   public void notes(int tenant, Consumer<Blinded> each) {
     byte[] prefix = Keys.heads(tenant, Subject.NOTE);
     rows.scan(Family.HEADS, prefix, prefix, (key, _) -> {
@@ -192,18 +190,18 @@ public abstract class LogReads {
         .isPresent();
   }
 
-  /** What a tenant uses; nothing before the log has reached the feature level from which on that is counted. */
+  /** A tenant's usage; zero until the log reaches the feature level that tracks usage. */
   public Use use(int tenant) {
     return use(tenant, 0);
   }
 
-  /** What a scope of a tenant uses, by its number: all of it once that is counted. */
+  /** A scope's usage; complete once its existing secrets have been counted. */
   public Use use(int tenant, int scope) {
     byte[] head = rows.get(Family.HEADS, Keys.head(0, Subject.USE, Use.stream(tenant, scope)));
     return head == null ? Use.NONE : Use.decode(head);
   }
 
-  /** The head of a scope by its number; empty where the tenant has none of that. */
+  /** The head of a scope by its number; empty if the tenant has no such scope. */
   public Optional<ScopeHead> scope(int tenant, int scope) {
     return Optional.ofNullable(rows.get(Family.HEADS, Keys.head(tenant, Subject.SCOPE, ScopeHead.stream(scope))))
         .map(ScopeHead::decode);
@@ -215,7 +213,7 @@ public abstract class LogReads {
         .map(Policy::decode);
   }
 
-  /** Walks the heads of all policies of a tenant, those not in force included. */
+  /** Scans the heads of all of a tenant's policies, including inactive ones. */
   public void policies(int tenant, Consumer<Policy> each) {
     byte[] prefix = Keys.heads(tenant, Subject.POLICY);
     rows.scan(Family.HEADS, prefix, prefix, (_, value) -> {
@@ -224,18 +222,21 @@ public abstract class LogReads {
     });
   }
 
-  /** How far the log has a node's records of what it answered to callers of a tenant. */
+  /** How far the log has a node's access records for a tenant. */
   public AccessHead accesses(int tenant, String node) {
     byte[] head = rows.get(Family.HEADS, Keys.head(tenant, Subject.AUDIT, NodeErasure.stream(node)));
     return AccessHead.find(head);
   }
 
-  /** How long the log tells of a tenant's answers and denials. */
+  /** The retention of a tenant's access and denial records. */
   public RetentionHead retention(int tenant) {
     return RetentionHead.find(rows.get(Family.HEADS, Keys.head(tenant, Subject.AUDIT, RetentionHead.STREAM)));
   }
 
-  /** How far each node's files are known to be rid of what was removed, by node; those that never said so are missing. */
+  /**
+   * For each node, the sequence up to which its files are known to be purged of removed data. Omits nodes that never
+   * reported.
+   */
   public Map<String, Long> erasures() {
     Map<String, Long> erasures = new HashMap<>();
     byte[] prefix = Keys.heads(0, Subject.NODE);
@@ -253,14 +254,14 @@ public abstract class LogReads {
     return head == null ? StateRootHead.EMPTY : StateRootHead.decode(head);
   }
 
-  /** What sees the stored parts 3, in the order of their entries. */
+  /** A visitor of the stored keys payloads, in entry order. */
   @FunctionalInterface
   public interface KeyRow {
-    /** The stored payload of the entry at {@code sequence}; false to see no more. */
+    /** Visits the keys payload of the entry at {@code sequence}; returns false to stop. */
     boolean see(long sequence, byte[] stored);
   }
 
-  /** Walks all stored parts 3, as they are at one moment. */
+  /** Scans a consistent snapshot of all stored keys payloads. */
   public void keys(KeyRow each) {
     rows.scan(Family.KEYS, new byte[0], new byte[0], (key, value) -> each.see(ByteBuffer.wrap(key).getLong(), value));
   }

@@ -12,26 +12,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the log stands, as one immutable value that every reader sees whole.
+ * The log's current state, as one immutable value that readers see atomically.
  *
  * @param raft the last Raft entry applied
- * @param sequence of the last entry, 0 for none
- * @param logTime of the last entry, nanoseconds since 1970
+ * @param sequence sequence of the last entry, 0 for none
+ * @param logTime log time of the last entry, nanoseconds since 1970
  * @param root the state root R(sequence), 32 bytes, not copied
  * @param cluster null before *Initialized*
- * @param tenants by number; a record changes when somebody changes the tenant. What changes with each write, such as counters, is
- *     a head of its own, which decide reads like that of a secret
- * @param keyRows how many rows of wrapped keys there are
- * @param rights sequence of the last entry that changed any right of any tenant
+ * @param tenants by number; a record changes only when the tenant is modified. Data that changes with each write, such
+ *     as counters, has its own head, which deciders read like a secret's
+ * @param keyRows number of wrapped-key rows
+ * @param permissions sequence of the last entry that changed any permission in any tenant
  */
 public record LogState(RaftPosition raft, long sequence, long logTime, byte[] root, @Nullable Cluster cluster,
-    Map<Integer, Tenant> tenants, long keyRows, long rights) {
+    Map<Integer, Tenant> tenants, long keyRows, long permissions) {
 
   private static final int FORMAT = 1;
   /** Before the first entry. */
   public static final LogState EMPTY = new LogState(RaftPosition.NONE, 0, 0, new byte[32], null, Map.of(), 0, 0);
 
-  /** Keeps no map that others could change. */
+  /** Never keeps a map that the caller could modify. */
   public LogState {
     tenants = TenantTable.of(tenants);
   }
@@ -48,25 +48,25 @@ public record LogState(RaftPosition raft, long sequence, long logTime, byte[] ro
     return cluster;
   }
 
-  /** The place that users see. */
+  /** The position as users see it. */
   public LogPosition position() {
     return new LogPosition(cluster == null ? 0 : cluster.clusterEpoch(), sequence);
   }
 
-  /** The largest number that a tenant has or had; 0 where there is none but the system tenant. */
+  /** The largest tenant number ever assigned; 0 if only the system tenant exists. */
   public int largestTenant() {
     return cluster == null ? 0 : cluster.largestTenant();
   }
 
-  /** Sequence of the last entry that changed any right of {@code tenant}; 0 for an unknown one. */
+  /** Sequence of the last entry that changed any permission in {@code tenant}; 0 for an unknown tenant. */
   public long authorization(int tenant) {
     Tenant record = tenants.get(tenant);
     return record == null ? 0 : record.authorization();
   }
 
   /**
-   * A hash over all that decisions are taken from and that this value keeps in memory, heads included, but the Raft position.
-   * Nodes that have applied the same Raft entries have the same; 32 bytes.
+   * A 32-byte hash of all in-memory state that deciders read, including heads but not the Raft position. Equal on nodes
+   * that have applied the same Raft entries.
    */
   public byte[] digest() {
     MessageDigest digest = Crypto.sha256();
@@ -81,21 +81,21 @@ public record LogState(RaftPosition raft, long sequence, long logTime, byte[] ro
   }
 
   LogState at(RaftPosition position) {
-    return new LogState(position, sequence, logTime, root, cluster, tenants, keyRows, rights);
+    return new LogState(position, sequence, logTime, root, cluster, tenants, keyRows, permissions);
   }
 
   LogState after(long nextSequence, long nextLogTime, byte[] nextRoot, long nextKeyRows) {
-    return new LogState(raft, nextSequence, nextLogTime, nextRoot, cluster, tenants, nextKeyRows, rights);
+    return new LogState(raft, nextSequence, nextLogTime, nextRoot, cluster, tenants, nextKeyRows, permissions);
   }
 
   LogState with(Cluster next) {
-    return new LogState(raft, sequence, logTime, root, next, tenants, keyRows, rights);
+    return new LogState(raft, sequence, logTime, root, next, tenants, keyRows, permissions);
   }
 
-  /** Costs the same however many tenants there are. */
+  /** The cost does not depend on the number of tenants. */
   LogState with(Tenant tenant) {
     return new LogState(raft, sequence, logTime, root, cluster, TenantTable.of(tenants).with(tenant), keyRows,
-        Math.max(rights, tenant.authorization()));
+        Math.max(permissions, tenant.authorization()));
   }
 
   /** The row in {@code meta}: u16 format, u64 Raft term and index, u64 sequence, u64 log time, state root. */

@@ -37,21 +37,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event log and its heads on disk: applies proposals, keeps the view that readers see, needs no key.
+ * The on-disk event log and its heads. Applies proposals and publishes the view that readers see; needs no key.
  *
- * <p>{@link Replica}'s methods come from one thread; everything else may be called from any.
+ * <p>Call the {@link Replica} methods from one thread; everything else is thread-safe.
  */
 public final class LogStore extends LogReads implements Replica {
 
   /** Follows the log on the apply thread, before the view that holds the entries is published. Must not throw. */
   public interface Follower {
-    /** More entries, in their order. */
+    /** Receives the next entries, in order. */
     default void applied(List<? extends StoredEntry> entries) {}
 
-    /** The whole state is about to be exchanged, and nobody reads rows meanwhile: everything derived from it is void. */
+    /**
+     * The whole state is about to be replaced, which invalidates everything derived from it. No rows are read
+     * meanwhile.
+     */
     default void replacing() {}
 
-    /** The new state is there. */
+    /** The new state is in place. */
     default void replaced() {}
   }
 
@@ -64,10 +67,10 @@ public final class LogStore extends LogReads implements Replica {
   private NewRequests requests = new NewRequests(Long.MAX_VALUE);
   private final List<Follower> followers = new ArrayList<>();
   private volatile @Nullable Consumer<ComparisonPoint> comparing;
-  /** Of the database that is open. */
+  /** Valid for the currently open database. */
   private volatile EntryTimes times = new EntryTimes();
   private volatile LogState state = LogState.EMPTY;
-  /** The newest view of which rows may be readable already; it becomes {@link #state} once all of them are. */
+  /** The newest view whose rows may already be readable; it becomes {@link #state} once all of them are. */
   private volatile LogState coming = LogState.EMPTY;
   private volatile long removedBy = -1;
   private volatile Consumer<DamagedException> damage = _ -> {};
@@ -80,10 +83,10 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /**
-   * Opens or creates the store in {@code directory}.
+   * Opens or creates the store in {@code directory}. Exception messages are one sentence that names the directory.
    *
-   * @throws DamagedException with one sentence that names it, when its files do not hold what was written
-   * @throws IOException with one sentence that names it, for any other reason
+   * @throws DamagedException if its files are corrupt
+   * @throws IOException for any other failure
    */
   public static LogStore open(Path directory) throws IOException {
     return open(directory, FeatureLevel.NEWEST, DiskWatch.NONE);
@@ -94,7 +97,7 @@ public final class LogStore extends LogReads implements Replica {
     return open(directory, FeatureLevel.NEWEST, watch);
   }
 
-  /** As {@link #open(Path)}, by a version that knows feature levels up to {@code newest}. */
+  /** As {@link #open(Path)}, acting as a version that supports feature levels up to {@code newest}. */
   static LogStore open(Path directory, int newest) throws IOException {
     return open(directory, newest, DiskWatch.NONE);
   }
@@ -115,18 +118,18 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /**
-   * Reads every byte of what {@link #copyTo} made against its checksums.
+   * Verifies the checksums of every byte of a copy made by {@link #copyTo}.
    *
-   * @param scratch an empty directory for whatever must be written meanwhile
-   * @throws DamagedException with one sentence that names it, when it does not hold what was written
+   * @param scratch an empty directory for temporary files
+   * @throws DamagedException if the copy is corrupt; the message is one sentence that names it
    */
   public static void verify(Path copy, Path scratch) throws IOException {
     Database.verify(copy, scratch);
   }
 
   /**
-   * Sets who is told, on whatever thread finds it, that the store's files do not hold what was written. The call that found it
-   * fails, and no answer of this store can be trusted any more.
+   * Sets the listener for corruption, which runs on whichever thread detects it. That call fails, and no later result
+   * from this store can be trusted.
    */
   public void onDamage(Consumer<DamagedException> listener) {
     damage = listener;
@@ -138,7 +141,7 @@ public final class LogStore extends LogReads implements Replica {
     rows.open(database);
     try {
       byte[] row = rows.get(Family.META, Keys.STATE);
-      // Half filled from a backup, it is still empty.
+      // A partly restored store still counts as empty.
       boolean filling = rows.get(Family.META, Keys.FILLING) != null;
       LogState read = row == null ? LogState.EMPTY : LogState.decode(row);
       state = row == null || filling ? read : withHeads(read);
@@ -159,8 +162,9 @@ public final class LogStore extends LogReads implements Replica {
   private void requireKnownLevel(LogState read) {
     Cluster cluster = read.cluster();
     if (cluster != null && cluster.featureLevel() > newest) {
-      throw new NewerLogException("it is at feature level " + cluster.featureLevel() + ", this version knows up to "
-          + newest);
+      throw new NewerLogException(
+          "it is at feature level " + cluster.featureLevel() + ", but this version supports only up to "
+              + newest);
     }
   }
 
@@ -187,14 +191,14 @@ public final class LogStore extends LogReads implements Replica {
     return count[0];
   }
 
-  /** Adds a follower, told after those before it; before the first entry is applied by this process. */
+  /** Adds a follower, which is notified after the earlier ones. Call before this process applies its first entry. */
   public void follow(Follower next) {
     followers.add(next);
   }
 
   /**
-   * Sets who is told, on the apply thread, of every point at which nodes compare what they hold; before the first entry is
-   * applied by this process. Must not block.
+   * Sets the listener for comparison points, which runs on the apply thread and must not block. Call before this
+   * process applies its first entry.
    */
   public void compareWith(Consumer<ComparisonPoint> next) {
     comparing = next;
@@ -206,15 +210,15 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /**
-   * Whether all that can be read until now was written under the rights of {@code view}: then a read that was judged on it
-   * before it read anything mixes no old rights with new data.
+   * Whether everything readable so far was written under the permissions of {@code view}. If so, a read that was
+   * authorized against that view beforehand did not mix old permissions with new data.
    */
-  public boolean rightsAreThoseOf(LogState view) {
-    return coming.rights() == view.rights();
+  public boolean hasPermissionsOf(LogState view) {
+    return coming.permissions() == view.permissions();
   }
 
-  /** The same of the rights of one tenant alone. */
-  public boolean rightsAreThoseOf(LogState view, int tenant) {
+  /** The same check for one tenant's permissions only. */
+  public boolean hasPermissionsOf(LogState view, int tenant) {
     return coming.authorization(tenant) == view.authorization(tenant);
   }
 
@@ -256,7 +260,7 @@ public final class LogStore extends LogReads implements Replica {
     List<byte[]> outcomes = proposals.stream().map(proposal -> applier.apply(proposal).encode()).toList();
     LogState next = applier.state().at(at);
     changes.stage(Change.put(Family.META, Keys.STATE, next.encode()));
-    // Readers see rows before they see the view: from now on they must not trust the old one's rights.
+    // Readers see the rows before the view, so from now on they must not trust the old view's permissions.
     coming = next;
     byte[] reply = BatchFrame.reply(outcomes);
     if (next.cluster() == state.cluster() && next.tenants() == state.tenants()) {
@@ -267,14 +271,14 @@ public final class LogStore extends LogReads implements Replica {
     if (removed(next) != removed(state)) {
       removedBy = at.index();
     }
-    // Before the view moves, so that whoever stands here knows of the place.
+    // Before the view is published, so that the comparison point is known once this position is visible.
     applier.comparison().ifPresent(mutation -> reached(next, mutation.scrub()));
     state = next;
     waiters.reached(next.sequence());
     return reply;
   }
 
-  /** Takes parts of a backup, and nothing else until the last of them is there. */
+  /** Accepts backup chunks, and nothing else until the last one has arrived. */
   private List<Outcome> fill(RaftPosition at, Batch batch) throws IOException {
     List<Outcome> outcomes = new ArrayList<>();
     for (ByteString proposal : batch.getProposalsList()) {
@@ -289,7 +293,7 @@ public final class LogStore extends LogReads implements Replica {
           .orElseGet(() -> new Outcome.Accepted(state.position().clusterEpoch(), state.sequence(), state.logTime(),
               List.of(), false)));
     }
-    // Parts that were taken before are known when this entry comes again after a crash.
+    // Chunks that were already accepted are recognized if this entry is replayed after a crash.
     if (state.cluster() == null) {
       rows.write(List.of(Change.put(Family.META, Keys.STATE, state.at(at).encode())));
       state = state.at(at);
@@ -314,7 +318,7 @@ public final class LogStore extends LogReads implements Replica {
     return Optional.empty();
   }
 
-  /** The last part of a backup is there: its log is this one's from here on, in another cluster epoch. */
+  /** Completes a restore after its last chunk: the backup's log continues here in a new cluster epoch. */
   private Optional<Refusal> goOn(RaftPosition at, long stamp, @Nullable RestoreProgress filling, LogPart last)
       throws IOException {
     LogState taken;
@@ -348,7 +352,7 @@ public final class LogStore extends LogReads implements Replica {
     return Optional.empty();
   }
 
-  /** What was remembered of the rows is of none of them any more. */
+  /** Clears the caches of the old rows. */
   private void forget(long sequence) {
     window = new Window(rows::scan);
     edge = new TreeEdge();
@@ -375,22 +379,25 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /**
-   * Holds the rows as they are now, for the caller to close soon.
+   * Takes a snapshot of the rows, which the caller must close promptly.
    *
-   * @throws IllegalStateException while rows of before are held
+   * @throws IllegalStateException while an earlier snapshot is open
    */
   public synchronized FrozenRows freeze() {
     return rows.freeze();
   }
 
-  /** All of the log as it is now, for a backup; the caller closes it soon. Empty while rows of before are held. */
+  /**
+   * A copy of the current log for a backup, which the caller must close promptly. Empty while an earlier snapshot is
+   * open.
+   */
   public synchronized Optional<LogCopy> copy() {
     return rows.isFrozen() ? Optional.empty() : Optional.of(new LogCopy(state, freeze()));
   }
 
   /**
-   * Rewrites the files that hold payloads and wrapped keys, so that removed ones are in none of them. Takes seconds per
-   * gigabyte and goes on beside everything but a change of the whole state, which waits.
+   * Rewrites the files that hold payloads and wrapped keys, to purge removed ones. Takes seconds per gigabyte and
+   * blocks only a replacement of the whole state.
    */
   public void dropRemoved() throws IOException {
     rows.dropRemoved();
@@ -449,7 +456,7 @@ public final class LogStore extends LogReads implements Replica {
     return file.toString().endsWith(".sst");
   }
 
-  /** Runs with the log standing still: for a follower that has caught up and wants to miss nothing. */
+  /** Runs {@code work} with apply paused, so that a follower that has caught up misses no entry. */
   public synchronized <T> T standingStill(Supplier<T> work) {
     return work.get();
   }
@@ -470,14 +477,14 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /**
-   * What its database weighs on disk.
+   * The database's size and write pressure.
    *
-   * @param bytes of its files
-   * @param slowed whether writes are held up, since files are not merged as quickly as they come
+   * @param bytes size of its files
+   * @param slowed whether writes are throttled because compaction is not keeping up
    */
   public record Load(long bytes, boolean slowed) {}
 
-  /** How its database bears what is written; empty while there is none. */
+  /** The database's current load; empty while no database is open. */
   public Optional<Load> load() {
     try {
       return Optional.of(rows.read(database -> new Load(database.bytes(), database.slowsWrites())));
@@ -487,8 +494,8 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /**
-   * Raft index at or below which the newest entry came that removed something for good: where it was applied, or where the
-   * store stood when it was opened or replaced. Read it after the view that it is asked for.
+   * An upper bound on the Raft index of the newest entry that permanently removed data: the index where it was applied,
+   * or the store's position when it was opened or replaced. Read it after the view that it should cover.
    */
   public long removedBy() {
     return removedBy;

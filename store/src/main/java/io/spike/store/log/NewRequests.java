@@ -7,10 +7,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Tells of most requests that the window surely has no record of them, so that what nearly every request comes to, nothing, is
- * not looked up. Only remembers what the store holds: whoever is not told so looks there. One thread.
+ * Bloom filters over the deduplication window, so that most new requests need no lookup. Only a cache: on a possible
+ * match, the caller reads the store. Not thread-safe.
  *
- * <p>Filters of so many records each go with the last of them, the oldest earlier when there would be too many: 16 MiB at most.
+ * <p>Each filter covers a fixed number of records and is dropped with the last of them, or earlier, oldest first, to
+ * stay within 16 MiB.
  */
 final class NewRequests {
 
@@ -18,12 +19,12 @@ final class NewRequests {
   private static final int FILTERS = 16;
 
   private final int records;
-  private final int most;
+  private final int max;
   private final Deque<Filter> filters = new ArrayDeque<>();
   /** Records up to this sequence may be in the store and in no filter. */
   private long unknown;
 
-  /** With 16 bits for each record a full one lets less than one new request in a hundred pass for a known one. */
+  /** At 16 bits per record, a full filter has a false-positive rate below 1%. */
   private static final class Filter {
     private final long[] words;
     private int records;
@@ -54,25 +55,25 @@ final class NewRequests {
   }
 
   /**
-   * Knows nothing yet.
+   * Starts with no filters.
    *
-   * @param sequence of the newest entry that the store holds
+   * @param sequence the newest entry in the store
    */
   NewRequests(long sequence) {
     this(sequence, RECORDS, FILTERS);
   }
 
-  /** As {@link #NewRequests(long)}, with at most {@code most} filters of {@code records} each, a power of two from 4 on. */
-  NewRequests(long sequence, int records, int most) {
+  /** As {@link #NewRequests(long)}, with at most {@code max} filters of {@code records} each, a power of two from 4 on. */
+  NewRequests(long sequence, int records, int max) {
     unknown = sequence;
     this.records = records;
-    this.most = most;
+    this.max = max;
   }
 
   /**
-   * Whether there is no record under this key for sure.
+   * Whether there is definitely no record under this key.
    *
-   * @param key of a record by request
+   * @param key key of a record by request
    * @param removed sequence up to which the window has removed every record
    */
   boolean isNew(byte[] key, long removed) {
@@ -98,7 +99,7 @@ final class NewRequests {
       filters.removeFirst();
     }
     if (filters.isEmpty() || filters.getLast().records == records) {
-      if (filters.size() == most) {
+      if (filters.size() == max) {
         unknown = filters.removeFirst().last;
       }
       filters.addLast(new Filter(records));
@@ -108,7 +109,7 @@ final class NewRequests {
     filter.last = Keys.sequenceOfAge(change.key());
   }
 
-  /** The end of a key is that of a blinded request: a MAC, and so as good as random. */
+  /** A key ends with a blinded request ID, which is a MAC and therefore effectively random. */
   private static long hash(byte[] key) {
     return ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
   }

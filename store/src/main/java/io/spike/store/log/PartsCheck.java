@@ -19,15 +19,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the parts of a backup in their order, holds none of them, and needs no key: they must go together, and their entries must be
- * those that the log's own newest checkpoint was signed over. One thread.
+ * Verifies the chunks of a backup in order, without retaining them and without a key. They must be consistent with each
+ * other, and their entries must match the log's newest signed checkpoint. Not thread-safe.
  */
 public final class PartsCheck {
 
   private static final byte[] CLUSTER = Keys.head(0, Subject.CLUSTER, Blinded.NONE);
   private static final byte[] LOG = Keys.head(0, Subject.LOG, Blinded.NONE);
 
-  /** The newest node of each level of the Merkle tree: all that is asked for. */
+  /** The newest node on each level of the Merkle tree; no others are needed. */
   private final Map<Integer, Node> edge = new HashMap<>();
   private final MerkleTree tree = new MerkleTree((level, index) -> {
     Node node = edge.get(level);
@@ -41,13 +41,14 @@ public final class PartsCheck {
   private @Nullable LogState state;
 
   /**
-   * One more.
+   * Checks the next chunk.
    *
-   * @throws DamagedException with one clause when it does not follow the one before it, or contradicts what was signed
+   * @throws DamagedException if it does not follow the previous one or contradicts the checkpoint; the message is one
+   *     clause
    */
   public void take(LogPart part) throws DamagedException {
     if (state != null || part.number() != parts || backup != null && !Arrays.equals(backup, part.backup())) {
-      throw damaged("part " + part.number() + " is not the one that comes next");
+      throw damaged("chunk " + part.number() + " is out of order");
     }
     backup = part.backup();
     parts++;
@@ -57,7 +58,7 @@ public final class PartsCheck {
         end(LogState.decode(part.state()));
       }
     } catch (IllegalArgumentException | IllegalStateException | BufferUnderflowException e) {
-      throw new DamagedException("part " + part.number() + " does not hold what belongs there: " + e.getMessage(), e);
+      throw new DamagedException("chunk " + part.number() + " has invalid content: " + e.getMessage(), e);
     }
   }
 
@@ -79,31 +80,32 @@ public final class PartsCheck {
     }
   }
 
-  /** The log's own checkpoint, which is in the heads, is over the entries up to here. */
+  /** The log's own checkpoint, stored in the heads, covers the entries up to here. */
   private void requireSigned() {
     SignedCheckpoint signed = SignedCheckpoint.parse(head.checkpoint())
-        .orElseThrow(() -> new IllegalArgumentException("the newest checkpoint is none"));
+        .orElseThrow(() -> new IllegalArgumentException("the latest checkpoint is malformed"));
     if (cluster == null || !signed.isSignedBy(cluster.logPublicKey())
         || !Arrays.equals(signed.checkpoint().root(), tree.root(entries))) {
-      throw new IllegalArgumentException("the entries up to " + entries + " are not those that the log's key signed");
+      throw new IllegalArgumentException("the entries up to " + entries + " do not match the signed checkpoint");
     }
   }
 
   private void end(LogState row) {
     if (cluster == null || row.sequence() != entries || head.size() > entries) {
-      throw new IllegalArgumentException("the log ends at entry " + row.sequence() + ", " + entries + " are there");
+      throw new IllegalArgumentException(
+          "the log should end at entry " + row.sequence() + ", but has " + entries + " entries");
     }
     state = new LogState(row.raft(), row.sequence(), row.logTime(), row.root(), cluster, Map.of(), 0, 0);
   }
 
   /**
-   * Where the log stood; knows the cluster, and no tenants.
+   * The backup's log state, with the cluster but without tenants.
    *
-   * @throws DamagedException when the last part is missing
+   * @throws DamagedException if the last chunk is missing
    */
   public LogState state() throws DamagedException {
     if (state == null) {
-      throw damaged("its end is missing");
+      throw damaged("the final chunk is missing");
     }
     return state;
   }
@@ -113,7 +115,7 @@ public final class PartsCheck {
     return new Checkpoint(Checkpoint.origin(state().initialized()), entries, tree.root(entries));
   }
 
-  /** Up to which entry the log's own newest checkpoint reaches; 0 where there is none. */
+  /** The last entry covered by the log's newest checkpoint; 0 if there is none. */
   public long signedUpTo() {
     return head.size();
   }

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that a batch is sure to ask for, read at once: request records and heads. What is asked for besides is read when
- * it is asked for. One thread, one batch.
+ * Reads the rows that a batch will certainly need, request records and heads, in bulk. Other rows are read on demand.
+ * Serves one batch on one thread.
  */
 final class Prefetch implements BiFunction<Family, byte[], byte @Nullable []> {
 
@@ -25,11 +25,11 @@ final class Prefetch implements BiFunction<Family, byte[], byte @Nullable []> {
   private final Map<ByteBuffer, byte @Nullable []> heads;
 
   /**
-   * Reads now.
+   * Reads the rows immediately.
    *
-   * @param one reads a row of the store as it was before the batch
-   * @param many reads several of one family, in their order
-   * @param heads keys of heads, in any order, some of them twice or more
+   * @param one reads a row as it was before the batch
+   * @param many reads several rows of one family, in order
+   * @param heads keys of heads, in any order, possibly with duplicates
    */
   Prefetch(BiFunction<Family, byte[], byte @Nullable []> one,
       BiFunction<Family, List<byte[]>, List<byte @Nullable []>> many, List<byte[]> heads) {
@@ -44,9 +44,9 @@ final class Prefetch implements BiFunction<Family, byte[], byte @Nullable []> {
   }
 
   /**
-   * What deciding these proposals is sure to ask for.
+   * Prefetches the rows needed to decide these proposals.
    *
-   * @param isNew whether there is no request record under a key for sure, so that nobody need look
+   * @param isNew whether there is definitely no request record under a key, so that the lookup can be skipped
    */
   static Prefetch of(List<Optional<Proposal>> proposals, Predicate<byte[]> isNew,
       BiFunction<Family, byte[], byte @Nullable []> one,

@@ -13,19 +13,22 @@ import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPart;
 import java.util.Optional;
 
-/** What a proposal must look like before it is decided, whatever the state. Needs no key. */
+/** Structural validation of a proposal before it is decided, independent of the state. Needs no key. */
 final class ProposalForm {
 
   private ProposalForm() {}
 
-  /** Whether this is a control entry: no expiry, no authorization sequences, and of the system tenant but for those of the audit. */
+  /**
+   * Whether this is a control entry: no expiry, no authorization sequences, and in the system tenant unless it is an
+   * audit entry.
+   */
   static boolean isControl(Proposal proposal) {
     return proposal.commands().getFirst().command().kind().control();
   }
 
   /**
-   * Whether kinds, parts, suites and clear commitments fit together, and the log may hold such entries yet: what a version
-   * that knows only {@code level} cannot read is no proposal to any.
+   * Whether kinds, payloads, suites and unencrypted commitments are consistent and the feature level allows such
+   * entries. Every version treats as malformed what a version that supports only {@code level} cannot read.
    */
   static boolean isWellFormed(Proposal proposal, int level) {
     boolean control = isControl(proposal);

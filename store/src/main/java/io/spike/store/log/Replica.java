@@ -5,51 +5,53 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * One node's copy of the event log and of all that is derived from it, as the replication layer drives it.
+ * One node's copy of the event log and everything derived from it, as driven by the replication layer.
  *
- * <p>{@link #apply}, {@link #passed}, {@link #copyTo} and {@link #replaceWith} come from one thread at a time;
- * {@link #applied()} may be asked from any thread. Whatever {@link #apply} returned is part of
- * the state that readers see. Any {@link RuntimeException} or {@link IOException} means that this replica can no longer
- * be trusted and the process must end: an expected no is an outcome, never an exception.
+ * <p>Call {@link #apply}, {@link #passed}, {@link #copyTo} and {@link #replaceWith} from one thread at a time, and
+ * {@link #applied()} from any thread. When {@link #apply} returns, its effects are visible to readers. Any {@link
+ * RuntimeException} or {@link IOException} means that this replica can no longer be trusted and the process must exit;
+ * an expected rejection is an outcome, never an exception.
  */
 public interface Replica extends AutoCloseable {
 
-  /** A place in the Raft log; the first entry has index 0 or greater. */
+  /** A position in the Raft log; the first entry has index 0 or greater. */
   record RaftPosition(long term, long index) {
     /** Nothing has been applied yet. */
     public static final RaftPosition NONE = new RaftPosition(0, -1);
   }
 
-  /** Where the state stands: the last Raft entry applied or passed. */
+  /** The last Raft entry applied or passed. */
   RaftPosition applied();
 
-  /** Whether no proposal was ever accepted here, so that a node which comes late has missed nothing. */
+  /** Whether no proposal was ever accepted here, so that a node that joins late has missed nothing. */
   default boolean isBlank() {
     return false;
   }
 
   /**
-   * Decides and applies the proposals of one Raft entry, in one atomic store batch.
+   * Decides and applies the proposals of one Raft entry in one atomic store batch.
    *
-   * @param at the entry's place, greater than {@link #applied()}; callers skip what is already applied
-   * @param batch as {@link BatchFrame} encodes it; any bytes at all are tolerated and give refusals
-   * @param decided is told what is returned as soon as nothing can change it any more, although readers do not see it yet; not
-   *     of an entry that changes anybody's rights. Must not block
+   * @param at the entry's position, greater than {@link #applied()}; callers skip entries that are already applied
+   * @param batch as encoded by {@link BatchFrame}; malformed bytes are tolerated and yield refusals
+   * @param decided receives the return value as soon as it is final, before readers see the effects; not called for an
+   *     entry that changes permissions. Must not block
    * @return the outcomes, one per proposal in order, as {@link BatchFrame#outcomes} reads them
    */
   byte[] apply(RaftPosition at, byte[] batch, Consumer<byte[]> decided) throws IOException;
 
-  /** The same where nobody wants to know early. */
+  /** Applies without early notification. */
   default byte[] apply(RaftPosition at, byte[] batch) throws IOException {
     return apply(at, batch, _ -> {});
   }
 
-  /** Notes a Raft entry that carries nothing for us (configuration, a leader's first); kept with the next batch. */
+  /**
+   * Records a Raft entry without proposals (a configuration or a leader's first entry); persisted with the next batch.
+   */
   void passed(RaftPosition at);
 
   /**
-   * Does beforehand what makes a {@link #copyTo} right after it short; entries are applied meanwhile. Blocks; not for
-   * the thread that applies.
+   * Does preparatory work so that a following {@link #copyTo} is quick; entries are applied meanwhile. Blocks; do not
+   * call on the apply thread.
    */
   default void prepareCopy() throws IOException {}
 
@@ -62,7 +64,7 @@ public interface Replica extends AutoCloseable {
    */
   RaftPosition copyTo(Path directory) throws IOException;
 
-  /** Closes the live state, takes over a copy made by {@link #copyTo} on some node, and opens it. */
+  /** Closes the live state and opens a copy made by {@link #copyTo} on any node in its place. */
   void replaceWith(Path copy) throws IOException;
 
   /** Flushes everything to disk and closes; idempotent. */

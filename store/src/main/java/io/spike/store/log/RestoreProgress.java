@@ -11,12 +11,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far an empty log is filled from a backup: which one, and which part comes next. Parts come in their order, each once; another
- * one that was taken before changes nothing. Until the last is there the log takes nothing else. Immutable.
+ * The progress of restoring a backup into an empty log. Chunks are accepted in order, each once; a repeated chunk
+ * changes nothing. The log accepts nothing else until the last one arrives. Immutable.
  *
- * @param backup 32 bytes
- * @param next number of the part that is due
- * @param entries sequence of the newest entry that is there
+ * @param backup the backup ID, 32 bytes
+ * @param next number of the next expected chunk
+ * @param entries sequence of the newest restored entry
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record RestoreProgress(byte[] backup, long next, long entries) {
@@ -26,7 +26,7 @@ record RestoreProgress(byte[] backup, long next, long entries) {
     return ByteBuffer.allocate(LogPart.ID + 2 * Long.BYTES).put(backup).putLong(next).putLong(entries).array();
   }
 
-  /** Of the log with this row; null where no backup has begun. */
+  /** Decodes the row; null if no restore has begun. */
   static @Nullable RestoreProgress of(byte @Nullable [] row) {
     if (row == null) {
       return null;
@@ -37,12 +37,12 @@ record RestoreProgress(byte[] backup, long next, long entries) {
     return new RestoreProgress(backup, in.getLong(), in.getLong());
   }
 
-  /** Whether this part was taken before. */
+  /** Whether this chunk was already accepted. */
   static boolean has(@Nullable RestoreProgress now, LogPart part) {
     return now != null && Arrays.equals(now.backup, part.backup()) && part.number() < now.next;
   }
 
-  /** Why the part is not taken; empty when it is the one that is due. */
+  /** Why the chunk is rejected; empty if it is the expected one. */
   static Optional<Refusal> refusal(@Nullable RestoreProgress now, LogPart part) {
     if (now == null) {
       return part.number() == 0 ? Optional.empty() : Optional.of(new Refusal.NothingNew());
@@ -54,9 +54,9 @@ record RestoreProgress(byte[] backup, long next, long entries) {
   }
 
   /**
-   * Stages the rows of the part that is due, and the nodes of the Merkle tree that its entries complete.
+   * Stages the rows of the expected chunk and the Merkle nodes that its entries complete.
    *
-   * @return false when its entries do not go on where those before ended: then nothing of {@code changes} may be written
+   * @return false if its entries do not continue the previous ones; {@code changes} must then be discarded
    */
   static boolean stage(@Nullable RestoreProgress now, LogPart part, Transaction changes) {
     long entries = now == null ? 0 : now.entries;
@@ -79,7 +79,7 @@ record RestoreProgress(byte[] backup, long next, long entries) {
     return true;
   }
 
-  /** The id under which the entry that ends it stands in the log: the same on all nodes. */
+  /** The request ID of the entry that completes the restore; the same on all nodes. */
   static Blinded request(LogPart last) {
     return Blinded.of(Arrays.copyOf(last.backup(), Blinded.BYTES));
   }

@@ -14,13 +14,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a store: its database, which is closed, or exchanged for another one, only while nobody reads. Thread-safe.
+ * Guards a store's database, so that it is closed or replaced only while no thread reads it. Thread-safe.
  *
- * <p>Whatever needs the database throws {@link IllegalStateException} while there is none.
+ * <p>Methods that need the database throw {@link IllegalStateException} while none is open.
  */
 final class Rows {
 
-  /** Rewriting waits so long for who reads rows of before, then takes them away. Seconds. */
+  /** Seconds that a rewrite waits for an open snapshot before closing it. */
   private static final long LONGEST_FREEZE = 120;
 
   private final Path directory;
@@ -28,7 +28,7 @@ final class Rows {
   private @Nullable Database database;
   private volatile @Nullable FrozenRows frozen;
 
-  /** Of the store in {@code directory}; there is no database yet. */
+  /** For the store in {@code directory}; no database is open yet. */
   Rows(Path directory) {
     this.directory = directory;
   }
@@ -36,11 +36,11 @@ final class Rows {
   /** Uses the database, or its files. */
   @FunctionalInterface
   interface Work {
-    /** Throws what the caller shall see. */
+    /** Exceptions propagate to the caller. */
     void run() throws IOException;
   }
 
-  /** Does {@code work} while nobody reads. */
+  /** Runs {@code work} with exclusive access. */
   void alone(Work work) throws IOException {
     handle.writeLock().lock();
     try {
@@ -50,7 +50,7 @@ final class Rows {
     }
   }
 
-  /** Reads from {@code next} from now on, and closes it in the end. */
+  /** Switches to {@code next} and takes ownership of it. */
   void open(Database next) {
     handle.writeLock().lock();
     try {
@@ -85,7 +85,7 @@ final class Rows {
     return database;
   }
 
-  /** What {@code read} finds; the store cannot be closed meanwhile, so it must be short. */
+  /** Runs {@code read}. This blocks closing the store, so keep it short. */
   <T> T read(Function<Database, T> read) {
     handle.readLock().lock();
     try {
@@ -149,7 +149,7 @@ final class Rows {
     }
   }
 
-  /** Whether rows of an earlier moment are held. */
+  /** Whether a snapshot is open. */
   boolean isFrozen() {
     FrozenRows held = frozen;
     return held != null && held.isOpen();
@@ -158,7 +158,7 @@ final class Rows {
   /** As {@link LogStore#freeze}; one thread at a time. */
   FrozenRows freeze() {
     if (isFrozen()) {
-      throw new IllegalStateException("store " + directory + " holds rows of an earlier moment already");
+      throw new IllegalStateException("store " + directory + " already has a frozen view");
     }
     handle.readLock().lock();
     try {
@@ -190,7 +190,7 @@ final class Rows {
       alone(held::release);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("store " + directory + " was not rewritten: interrupted", e);
+      throw new IOException("interrupted while rewriting store " + directory, e);
     }
   }
 }

@@ -8,7 +8,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/** One hash over everything that entries ever did, so that two replicas agree in all or differ at a known entry. */
+/**
+ * A running hash of all entries and their effects, so that two replicas either agree completely or differ at a known
+ * entry.
+ */
 final class StateRoot {
 
   private static final Comparator<Change> ORDER = (a, b) -> a.family() == b.family()

@@ -5,13 +5,13 @@ import io.spike.store.entry.Header;
 import io.spike.store.entry.Part;
 import java.util.Optional;
 
-/** An entry with what is stored of its parts: what everything derived from the log is told of. */
+/** An entry with its stored payloads: the input to all projections. */
 public interface StoredEntry {
 
   /** The entry, which never changes. */
   Entry entry();
 
-  /** The stored payload of a part; empty when the entry has none such, or it was removed. */
+  /** One stored payload; empty if the entry never had it or it was removed. */
   Optional<byte[]> stored(Part part);
 
   /** The entry's header. */

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Changes not yet written, and reads that see them. One thread. */
+/** Staged changes, with reads that see them. Not thread-safe. */
 final class Transaction {
 
   private static final Comparator<Change> BY_KEY = (a, b) -> Arrays.compareUnsigned(a.key(), b.key());
@@ -23,17 +23,17 @@ final class Transaction {
   private final Window.Scan rows;
   private final Map<Family, Map<ByteBuffer, Change>> staged = new EnumMap<>(Family.class);
 
-  /** For who reads single rows. */
+  /** For point reads only. */
   Transaction(BiFunction<Family, byte[], byte @Nullable []> below) {
     this(below, (_, _, _, _) -> {
-      throw new IllegalStateException("these rows cannot be walked");
+      throw new IllegalStateException("these rows do not support iteration");
     });
   }
 
   /**
    * For whole batches.
    *
-   * @param rows walks rows as they were before
+   * @param rows scans the rows as they were before the transaction
    */
   Transaction(BiFunction<Family, byte[], byte @Nullable []> below, Window.Scan rows) {
     this.below = below;
@@ -45,7 +45,7 @@ final class Transaction {
     return change == null ? below.apply(family, key) : change.value();
   }
 
-  /** Walks all heads, those of one tenant together but for what was staged, which comes last. */
+  /** Scans all heads, grouped by tenant, except that staged heads come last. */
   void heads(BiConsumer<byte[], byte[]> each) {
     Map<ByteBuffer, Change> changed = staged.getOrDefault(Family.HEADS, Map.of());
     rows.scan(Family.HEADS, new byte[0], new byte[0], (key, value) -> {
@@ -66,12 +66,12 @@ final class Transaction {
     staged.computeIfAbsent(change.family(), _ -> new LinkedHashMap<>()).put(ByteBuffer.wrap(change.key()), change);
   }
 
-  /** Takes over everything a transaction on top of this one staged. */
+  /** Merges in everything that a nested transaction staged. */
   void merge(Transaction above) {
     above.staged.values().forEach(changes -> changes.values().forEach(this::stage));
   }
 
-  /** Family by family in the order of keys, which memtables take quicker. */
+  /** Sorted by family and key, which memtables insert faster. */
   List<Change> changes() {
     List<Change> all = new ArrayList<>();
     for (Map<ByteBuffer, Change> family : staged.values()) {

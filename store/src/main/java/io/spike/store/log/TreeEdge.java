@@ -6,16 +6,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest complete node of each level of the Merkle tree, which are all that appending a leaf asks for. Only remembers what
- * the store holds: at first nothing. One thread.
+ * Caches the newest complete node on each level of the Merkle tree, which is all that appending a leaf needs. Initially
+ * empty. Not thread-safe.
  *
- * <p>A fault here gives nodes above it another hash than on other replicas, which the comparison of rows finds.
+ * <p>A fault here would make higher nodes differ from those of other replicas, which the row comparison detects.
  */
 final class TreeEdge {
 
   private static final int LEVELS = 64;
 
-  /** By level; what wrote the node. */
+  /** The change that wrote the node, by level. */
   private final @Nullable Change[] newest = new Change[LEVELS];
 
   /** The node under a key of {@link Family#MERKLE}; null when it is not on the edge, or not known to be. */

@@ -12,7 +12,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The Merkle tree of a store: how entries come into it, and how a store written before there was one gets it. Stateless. */
+/** Maintains a store's Merkle tree: appends entries, and backfills the tree of a store that predates it. Stateless. */
 final class TreeFill {
 
   private static final Logger LOG = LoggerFactory.getLogger(TreeFill.class);
@@ -36,15 +36,16 @@ final class TreeFill {
   }
 
   /**
-   * Makes the tree cover all entries up to {@code sequence}. Does nothing where it does; an interrupted run is repeated.
+   * Extends the tree to cover all entries up to {@code sequence}, if it does not already. An interrupted run is
+   * repeated.
    *
-   * @throws IllegalStateException when an entry is missing
+   * @throws IllegalStateException if an entry is missing
    */
   static void complete(Database database, long sequence) throws IOException {
     if (sequence == 0 || database.get(Family.MERKLE, Keys.node(0, sequence - 1)) != null) {
       return;
     }
-    LOG.info("hashing {} entries into the Merkle tree, once", sequence);
+    LOG.info("adding {} entries to the Merkle tree (one-time migration)", sequence);
     long done = 0;
     while (done < sequence) {
       Transaction changes = new Transaction(database::get);

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Counts what all tenants use, from the heads of their secrets and policies. This is done once, at the entry from which on each entry
- * tells what it changes of that: so logs that were begun before have the same counts on all nodes, too.
+ * Counts the usage of all tenants from the heads of their secrets and policies. Runs once, at the entry that starts
+ * incremental tracking, so that older logs also get the same counts on all nodes.
  */
 final class UseCount {
 
@@ -27,9 +27,9 @@ final class UseCount {
   }
 
   /**
-   * By the tenant's number, ascending; those that use nothing are missing.
+   * Usage by tenant number, ascending; omits tenants without usage.
    *
-   * @param valueBytes size of the value that an entry brought
+   * @param valueBytes returns the size of an entry's value
    */
   static Map<Integer, Use> of(Transaction rows, LongUnaryOperator valueBytes) {
     UseCount use = new UseCount(valueBytes);
@@ -61,7 +61,7 @@ final class UseCount {
     values[count++] = entry;
   }
 
-  /** In the order of the entries, which lie beside each other then. */
+  /** Reads in entry order, for locality. */
   private void settle() {
     Arrays.sort(values, 0, count);
     long bytes = 0;

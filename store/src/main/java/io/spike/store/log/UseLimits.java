@@ -7,27 +7,30 @@ import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
 import org.jspecify.annotations.Nullable;
 
-/** Whether what a tenant, or a scope of it, would use is within its limits. Only what grows is refused: a limit may lie below what is there. */
+/**
+ * Checks the usage of a tenant or scope against its limits. Only growth is rejected, since a limit may be below current
+ * usage.
+ */
 public final class UseLimits {
 
-  /** Of a value that is not wrapped in a message yet. */
+  /** Allowance in bytes for the message that wraps a value. */
   private static final int AROUND = 8;
 
   private UseLimits() {}
 
   /**
-   * Null when all is well.
+   * The limit that would be exceeded, or null.
    *
-   * @param scope of the tenant that it is about, by number; 0 for the whole
-   * @param limits of that
-   * @param use as it is
-   * @param change that is wished for
-   * @param value size of the value of a secret that comes, padding included; 0 for none
+   * @param scope scope number; 0 for the whole tenant
+   * @param limits its limits
+   * @param use its current usage
+   * @param change the requested change
+   * @param value size of the new secret value, padding included; 0 for none
    */
   public static @Nullable Refusal refusal(int scope, TenantSettings limits, Use use, Use change, int value) {
-    long most = limits.get(TenantSetting.MAX_VALUE_BYTES);
-    if (most != 0 && most <= Integer.MAX_VALUE / 2 && value > Payload.sizeOf((int) most + AROUND)) {
-      return new Refusal.LimitReached(scope, TenantSetting.MAX_VALUE_BYTES.code(), most, value);
+    long max = limits.get(TenantSetting.MAX_VALUE_BYTES);
+    if (max != 0 && max <= Integer.MAX_VALUE / 2 && value > Payload.sizeOf((int) max + AROUND)) {
+      return new Refusal.LimitReached(scope, TenantSetting.MAX_VALUE_BYTES.code(), max, value);
     }
     for (TenantSetting limit : limits.values().keySet()) {
       long used = of(use, limit);

@@ -17,8 +17,8 @@ public final class UsePreview {
   private UsePreview() {}
 
   /**
-   * The change by each command, each decided on the current state. Empty if apply has its own answer: the proposal repeats an accepted
-   * request, or is refused.
+   * The change by each command, each decided on the current state. Empty if apply would return another outcome: the
+   * proposal repeats an accepted request, or is rejected.
    */
   public static Optional<List<Use>> of(LogStore log, Proposal proposal) {
     return log.standingStill(() -> {

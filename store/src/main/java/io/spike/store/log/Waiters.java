@@ -30,7 +30,7 @@ final class Waiters {
     }
   }
 
-  /** Completes the waiters off this thread, since it is the apply thread. */
+  /** Completes the waiters on another thread, since this is the apply thread. */
   void reached(long sequence) {
     lock.lock();
     try {

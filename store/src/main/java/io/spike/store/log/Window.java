@@ -8,14 +8,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Which records of the request window have run out, oldest first. Only remembers where to look: what it says follows from
- * the store alone. One thread.
+ * Finds the expired records of the request deduplication window, oldest first. Caches only scan positions: results
+ * depend only on the store. Not thread-safe.
  */
 final class Window {
 
   /** How long a request id is remembered, nanoseconds of log time. */
   static final long LENGTH = 20L * 60 * 1_000_000_000;
-  /** How many records may go with one entry. */
+  /** Maximum records removed per entry. */
   static final int PER_ENTRY = 64;
   /** How many records are read ahead. */
   static final int FETCH = 1024;
@@ -52,7 +52,10 @@ final class Window {
     this.store = store;
   }
 
-  /** Called before a batch; forgets what the last one took. What was read ahead stays true: younger records come behind it. */
+  /**
+   * Called before a batch; drops what the previous batch took. Prefetched records stay valid, since newer ones sort
+   * after them.
+   */
   void begin() {
     first = Long.MAX_VALUE;
     if (next == 0) {
@@ -71,15 +74,15 @@ final class Window {
     return removed;
   }
 
-  /** Where the next {@link #take} starts, to come back to by {@link #rewind}. */
+  /** The position of the next {@link #take}, for {@link #rewind}. */
   int mark() {
     return next;
   }
 
-  /** Gives back what was taken since {@code mark}: the proposal was refused. */
+  /** Returns the records taken since {@code mark}, because the proposal was rejected. */
   void rewind(int mark) {
     next = mark;
-    // Its log time is nobody's now, and what is written next may be earlier.
+    // Its log time is unused now, and the next entry may have an earlier one.
     oldest = Long.MIN_VALUE;
   }
 
@@ -107,7 +110,7 @@ final class Window {
       fetched.add(new Expired(in.getLong(), in.getLong(), value));
       return fetched.size() < before + FETCH;
     });
-    // Nothing older exists, and what this batch adds is as young as its first entry.
+    // Nothing older exists, and nothing that this batch adds is older than its first entry.
     oldest = fetched.size() == before ? first : Long.MIN_VALUE;
     return next < fetched.size() ? fetched.get(next).logTime : oldest;
   }

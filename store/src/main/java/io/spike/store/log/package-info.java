@@ -1,4 +1,4 @@
-/** The event log: what replication drives, how entries are framed, where they are kept. */
+/** The event log: the replicated state machine, batch framing and storage. */
 @NullMarked
 package io.spike.store.log;
 

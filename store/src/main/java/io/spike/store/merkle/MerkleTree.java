@@ -6,19 +6,20 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Roots and proofs of a tree whose complete subtrees are kept, at any size up to the current one (RFC 9162, section 2.1).
+ * Computes roots and proofs for any tree size up to the current one from stored complete subtrees (RFC 9162, section
+ * 2.1).
  *
- * <p>A complete subtree never changes once its last leaf is there, so every earlier tree is made of nodes of the current one
- * and a handful of hashes: each method reads O(log² size) nodes at most. Thread-safe where the nodes' source is.
+ * <p>A complete subtree never changes, so every earlier tree consists of nodes of the current one plus a few hashes:
+ * each method reads at most O(log² size) nodes. Thread-safe if the node source is.
  *
- * <p>Sizes and indexes are from 0 to 2^62. A size beyond the leaves that are there throws {@link IllegalStateException},
- * since a node is missing then.
+ * <p>Sizes and indexes range from 0 to 2^62. A size beyond the stored leaves throws {@link IllegalStateException},
+ * since a node is missing.
  */
 public final class MerkleTree {
 
   private final Nodes nodes;
 
-  /** Where the nodes of complete subtrees are. */
+  /** The source of the nodes of complete subtrees. */
   @FunctionalInterface
   public interface Nodes {
     /**
@@ -30,7 +31,7 @@ public final class MerkleTree {
   }
 
   /**
-   * One node to keep.
+   * A node to store.
    *
    * @param level 0 for leaves
    * @param index among the nodes of its level, from 0
@@ -45,9 +46,9 @@ public final class MerkleTree {
   }
 
   /**
-   * The nodes that leaf number {@code index} completes, itself first; two on average. The caller keeps them.
+   * The nodes that leaf {@code index} completes, starting with the leaf itself; two on average. The caller stores them.
    *
-   * @param index the tree's size before
+   * @param index the tree's size before the append
    * @param leaf {@link TreeHash#leaf} of the entry
    */
   public List<Node> append(long index, byte[] leaf) {
@@ -79,7 +80,7 @@ public final class MerkleTree {
    */
   public List<byte[]> inclusion(long index, long size) {
     if (index < 0 || index >= size) {
-      throw new IllegalArgumentException("leaf " + index + " is not in a tree of " + size);
+      throw new IllegalArgumentException("leaf " + index + " is not in a tree of size " + size);
     }
     List<byte[]> path = new ArrayList<>();
     inclusion(index, 0, size, path);
@@ -101,14 +102,15 @@ public final class MerkleTree {
   }
 
   /**
-   * Hashes of the subtrees that have none of some leaves, from left to right: with those leaves they give the root.
+   * A multi-leaf proof: the hashes, left to right, of the subtrees that contain none of {@code leaves}. Together with
+   * those leaves they yield the root.
    *
-   * @param leaves from 0
-   * @throws IllegalArgumentException where one of them is not below {@code size}, from 1
+   * @param leaves indexes, from 0
+   * @throws IllegalArgumentException if a leaf is not below {@code size}, which must be at least 1
    */
   public List<byte[]> beside(SortedSet<Long> leaves, long size) {
     if (size < 1 || !leaves.isEmpty() && (leaves.first() < 0 || leaves.last() >= size)) {
-      throw new IllegalArgumentException("not all leaves are in a tree of " + size);
+      throw new IllegalArgumentException("not all leaves are in a tree of size " + size);
     }
     List<byte[]> hashes = new ArrayList<>();
     beside(leaves, 0, size, hashes);
@@ -133,7 +135,7 @@ public final class MerkleTree {
    */
   public List<byte[]> consistency(long first, long size) {
     if (first <= 0 || first > size) {
-      throw new IllegalArgumentException("a tree of " + size + " does not extend one of " + first);
+      throw new IllegalArgumentException("a tree of size " + size + " cannot extend a tree of size " + first);
     }
     List<byte[]> proof = new ArrayList<>();
     consistency(first, 0, size, true, proof);
@@ -142,7 +144,7 @@ public final class MerkleTree {
 
   private void consistency(long first, long begin, long end, boolean known, List<byte[]> proof) {
     if (begin + first == end) {
-      // A subtree that is the whole first tree is what the verifier has already.
+      // The verifier already has the subtree that is the whole first tree.
       if (!known) {
         proof.add(hash(begin, end));
       }

@@ -3,7 +3,7 @@ package io.spike.store.merkle;
 import java.security.MessageDigest;
 import java.util.List;
 
-/** Verification of proofs, from its arguments alone and total: whatever is given, the answer is yes or no. */
+/** Verifies Merkle proofs. Pure and total: any input yields true or false. */
 public final class Proofs {
 
   private Proofs() {}
@@ -47,7 +47,7 @@ public final class Proofs {
     if (first == second) {
       return proof.isEmpty() && MessageDigest.isEqual(firstRoot, secondRoot);
     }
-    // A first tree that is complete is a node of the second and not sent: the verifier has it.
+    // A complete first tree is a node of the second and is not sent, since the verifier has it.
     boolean complete = Long.bitCount(first) == 1;
     if (proof.isEmpty() && !complete) {
       return false;

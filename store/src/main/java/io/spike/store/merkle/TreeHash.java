@@ -12,17 +12,17 @@ public final class TreeHash {
 
   private TreeHash() {}
 
-  /** Of a leaf: SHA-256(0x00 ‖ entry); {@code entry} as stored. */
+  /** The leaf hash: SHA-256(0x00 ‖ entry), with {@code entry} as stored. */
   public static byte[] leaf(byte[] entry) {
     return Crypto.sha256(LEAF, entry);
   }
 
-  /** Of an inner node: SHA-256(0x01 ‖ left ‖ right). */
+  /** The inner node hash: SHA-256(0x01 ‖ left ‖ right). */
   public static byte[] node(byte[] left, byte[] right) {
     return Crypto.sha256(NODE, left, right);
   }
 
-  /** Of the tree without leaves: SHA-256 of nothing. */
+  /** The hash of the empty tree: SHA-256 of no bytes. */
   public static byte[] empty() {
     return Crypto.sha256(new byte[0]);
   }

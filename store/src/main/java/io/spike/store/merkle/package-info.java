@@ -1,4 +1,7 @@
-/** The Merkle tree over the log's entries, as RFC 9162 section 2.1 defines it. Pure functions; knows no store and no key. */
+/**
+ * The Merkle tree over the log's entries, as defined in RFC 9162, section 2.1. Pure functions, independent of the store
+ * and of keys.
+ */
 @NullMarked
 package io.spike.store.merkle;
 

@@ -10,13 +10,13 @@ import io.spike.store.proposal.Refusal;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What is proposed about a note. */
+/** Commands on metadata records. */
 public sealed interface MetadataCommand extends Command {
 
   /**
-   * Write a note, or replace its text, which is the value of the wish.
+   * Writes or replaces a metadata record; its text is the mutation's value.
    *
-   * @param expected sequence of the entry that holds the text which whoever proposes it saw, 0 for none: else it is refused
+   * @param expected sequence of the entry with the text that the proposer saw, 0 for none; a mismatch is rejected
    */
   record WriteNote(long expected) implements MetadataCommand {
 

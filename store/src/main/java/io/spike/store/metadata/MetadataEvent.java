@@ -5,10 +5,10 @@ import io.spike.store.entry.Event;
 import io.spike.store.entry.Fold;
 import io.spike.store.entry.Header;
 
-/** What happens to a note. */
+/** Events on metadata records. */
 public sealed interface MetadataEvent extends Event {
 
-  /** A note says this from here on: its text is encrypted, and takes the place of the one before. */
+  /** A metadata record was written. Its encrypted text replaces the previous one. */
   record NoteWritten() implements MetadataEvent {
 
     @Override
@@ -32,10 +32,10 @@ public sealed interface MetadataEvent extends Event {
     fold.put(MetadataHead.encode(header.sequence()));
   }
 
-  /** Reads what {@link #facts} gave, of a kind about a note. */
+  /** Decodes the {@link #facts} of a metadata entry kind. */
   static MetadataEvent read(EntryKind kind) {
     if (kind != EntryKind.NOTE_WRITTEN) {
-      throw new IllegalArgumentException("kind " + kind + " is not about a note");
+      throw new IllegalArgumentException("kind " + kind + " is not a metadata event");
     }
     return new NoteWritten();
   }

@@ -3,7 +3,7 @@ package io.spike.store.metadata;
 import io.spike.store.entry.Fields;
 import java.nio.ByteBuffer;
 
-/** The head of a note's stream: the sequence of its newest entry, which holds the text. */
+/** The head of a metadata record's stream: the sequence of its newest entry, which holds the text. */
 public final class MetadataHead {
 
   private static final int FORMAT = 1;
@@ -18,7 +18,7 @@ public final class MetadataHead {
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */
   public static long decode(byte[] stored) {
     ByteBuffer in = ByteBuffer.wrap(stored);
-    Fields.requireFormat(in, FORMAT, "note head");
+    Fields.requireFormat(in, FORMAT, "metadata head");
     return in.getLong();
   }
 }

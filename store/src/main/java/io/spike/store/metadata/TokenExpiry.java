@@ -4,20 +4,20 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.crypto.UnopenableException;
 
 /**
- * When a token ends, where that is not what it says itself.
+ * Overrides the expiry stated in a token.
  *
- * @param until nanoseconds since 1970; 0: it was revoked
+ * @param until nanoseconds since 1970; 0 if the token was revoked
  */
 public record TokenExpiry(long until) {
 
   private static final String TOKEN = "token/";
 
-  /** The name of the note about the token with this hash. */
+  /** The name of the metadata record for the token with this hash. */
   public static String name(String hash) {
     return TOKEN + hash;
   }
 
-  /** The text of the note: protobuf. */
+  /** The record's text: protobuf. */
   public byte[] encode() {
     return io.spike.store.proto.TokenTerm.newBuilder().setUntil(until).build().toByteArray();
   }
@@ -27,7 +27,7 @@ public record TokenExpiry(long until) {
     try {
       return new TokenExpiry(io.spike.store.proto.TokenTerm.parseFrom(content).getUntil());
     } catch (InvalidProtocolBufferException e) {
-      throw new UnopenableException("the note is not about a token: " + e.getMessage());
+      throw new UnopenableException("malformed token metadata: " + e.getMessage());
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Notes: what is kept beside secrets, about them or about tokens. */
+/** Metadata records for secrets and tokens. */
 @NullMarked
 package io.spike.store.metadata;
 

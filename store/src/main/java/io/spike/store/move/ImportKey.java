@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The public key that a tenant is encrypted for: only nodes of the cluster that has the private one, unsealed, open it. People copy it, so its
- * text has a check: {@code spike-import+<8 hex digits>+<base64>}.
+ * A cluster's public key for tenant imports; only that cluster's unsealed nodes can decrypt an export encrypted to it.
+ * Users copy it by hand, so its text form has a checksum: {@code spike-import+<8 hex digits>+<base64>}.
  *
  * @param publicKey raw X25519, 32 bytes, not copied
  */
@@ -22,7 +22,7 @@ public record ImportKey(byte[] publicKey) {
   private static final Pattern TEXT = Pattern.compile("spike-import\\+([0-9a-f]{8})\\+([A-Za-z0-9+/]{43}=)");
   private static final int CHECK = 4;
 
-  /** Reads {@link #toString}; throws {@link IllegalArgumentException} with one clause. */
+  /** Parses {@link #toString}; throws {@link IllegalArgumentException} with a one-clause message. */
   public static ImportKey parse(String text) {
     Matcher parts = TEXT.matcher(text);
     if (parts.matches()) {
@@ -31,10 +31,11 @@ public record ImportKey(byte[] publicKey) {
         return key;
       }
     }
-    throw new IllegalArgumentException("it is no key as 'spike tenant import-key' prints it");
+    throw new IllegalArgumentException(
+        "not a valid import key; get one with 'spike tenant import-key' on the destination cluster");
   }
 
-  /** What people copy. */
+  /** The text form that users copy. */
   @Override
   public String toString() {
     byte[] check = Arrays.copyOf(Crypto.sha256("spike-import".getBytes(US_ASCII), publicKey), CHECK);

@@ -5,13 +5,13 @@ import io.spike.store.audit.AuditEvent;
 /**
  * Controls of an exported tenant that are not stored among its settings.
  *
- * @param answerDays retention of audit records of answers, 0 for ever
- * @param denialDays retention of audit records of denials, 0 for ever
+ * @param answerDays retention of access records, 0 for unlimited
+ * @param denialDays retention of denial records, 0 for unlimited
  * @param keyHeld whether the tenant holds its own key
  */
 public record MovedControls(int answerDays, int denialDays, boolean keyHeld) {
 
-  /** The defaults, and all that files of earlier releases tell. */
+  /** The defaults, also used for exports from earlier releases. */
   public static final MovedControls NONE = new MovedControls(0, 0, false);
 
   /** Throws {@link IllegalArgumentException} for a retention that the log would refuse. */

@@ -2,5 +2,5 @@ package io.spike.store.move;
 
 import io.spike.store.policy.PolicyText;
 
-/** A policy of a tenant on its way. */
+/** A policy in a tenant export. */
 public record MovedPolicy(String name, PolicyText text) {}

@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A secret on its way, or some of its versions. Times are nanoseconds since 1970.
+ * A secret in a tenant export, with some or all of its versions. Times are nanoseconds since 1970.
  *
- * @param path inside its tenant
- * @param created when it was created
- * @param maxVersions how many versions it keeps
- * @param terms what holds for it besides, as its note says it; not copied, empty for nothing
+ * @param path relative to its tenant
+ * @param created creation time
+ * @param maxVersions number of versions kept
+ * @param metadata its encoded metadata; not copied, empty for none
  * @param versions ascending
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record MovedSecret(String path, long created, int maxVersions, byte[] terms, List<Version> versions) {
+public record MovedSecret(String path, long created, int maxVersions, byte[] metadata, List<Version> versions) {
 
-  /** What readers get of a version. */
+  /** The state of a version. */
   public enum State {
-    /** Its values. */
+    /** Readable. */
     LIVE,
-    /** Nothing, until somebody brings it back. */
+    /** Soft-deleted; can be undeleted. */
     HIDDEN,
-    /** Nothing, for good. */
+    /** Permanently removed. */
     GONE
   }
 
@@ -30,13 +30,13 @@ public record MovedSecret(String path, long created, int maxVersions, byte[] ter
    * One version.
    *
    * @param created when it was written
-   * @param value JSON text, null or an object; empty where it is gone; not copied
-   * @param sequence of the entry that wrote it
-   * @param author SPIFFE ID of who had it written, empty where the log does not have that any more
+   * @param value JSON text (null or an object); empty if removed; not copied
+   * @param sequence the entry that wrote it
+   * @param author SPIFFE ID of the writer; empty if the log no longer has it
    */
   public record Version(long number, long created, State state, Optional<byte[]> value, long sequence, String author) {
 
-    /** The number alone. */
+    /** Shows only the number. */
     @Override
     public String toString() {
       return "Version[" + number + "]";
@@ -48,7 +48,7 @@ public record MovedSecret(String path, long created, int maxVersions, byte[] ter
     versions.forEach(version -> version.value.ifPresent(Crypto::wipe));
   }
 
-  /** How many versions of which secret nobody may learn. */
+  /** Shows the number of versions but not the path. */
   @Override
   public String toString() {
     return "MovedSecret[" + versions.size() + " versions]";

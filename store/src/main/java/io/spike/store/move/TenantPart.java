@@ -21,27 +21,28 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One part of the file in which a tenant moves, in the clear. Wipes its values on close.
+ * One decrypted chunk of a tenant export. Wipes its values on close.
  *
  * @param number from 0
- * @param last whether no other follows
- * @param description in the first part
- * @param terms what holds for all its secrets, as its note says it, in the first part; not copied, empty for nothing
- * @param settings in the last part
- * @param scopes limits of parts of the tenant by folder, in the last part
- * @param history a page of its history in the log that it comes from, by itself in a part behind all else; not copied, empty for none
- * @param controls in the last part
+ * @param last whether this is the last chunk
+ * @param description in the first chunk
+ * @param metadata the encoded tenant-wide metadata, in the first chunk; not copied, empty for none
+ * @param settings in the last chunk
+ * @param scopes scope limits by folder, in the last chunk
+ * @param history a page of the tenant's history in the source log, in a chunk of its own after the other data; not
+ *     copied, empty for none
+ * @param controls in the last chunk
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record TenantPart(Origin origin, long number, boolean last, TenantDescription description, byte[] terms,
+public record TenantPart(Origin origin, long number, boolean last, TenantDescription description, byte[] metadata,
     List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
     SortedMap<String, TenantSettings> scopes, byte[] history, MovedControls controls) implements AutoCloseable {
 
-  /** A part with default controls. */
-  public TenantPart(Origin origin, long number, boolean last, TenantDescription description, byte[] terms,
+  /** A chunk with default controls. */
+  public TenantPart(Origin origin, long number, boolean last, TenantDescription description, byte[] metadata,
       List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
       SortedMap<String, TenantSettings> scopes, byte[] history) {
-    this(origin, number, last, description, terms, secrets, policies, settings, scopes, history, MovedControls.NONE);
+    this(origin, number, last, description, metadata, secrets, policies, settings, scopes, history, MovedControls.NONE);
   }
 
   @Override
@@ -55,10 +56,10 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
         .setCheckpoint(origin.checkpoint()).setEpoch(origin.position().clusterEpoch())
         .setSequence(origin.position().sequence()).setTime(origin.time()).setTenant(origin.tenant())
         .setFile(ByteString.copyFrom(origin.file())).setNumber(number).setLast(last)
-        .setDescription(ByteString.copyFrom(description.encode())).setTerms(ByteString.copyFrom(terms));
+        .setDescription(ByteString.copyFrom(description.encode())).setTerms(ByteString.copyFrom(metadata));
     secrets.forEach(secret -> {
       var moved = out.addSecretsBuilder().setPath(secret.path()).setCreated(secret.created())
-          .setMaxVersions(secret.maxVersions()).setTerms(ByteString.copyFrom(secret.terms()));
+          .setMaxVersions(secret.maxVersions()).setTerms(ByteString.copyFrom(secret.metadata()));
       // Wrapped, not copied: there is no further copy to wipe.
       secret.versions().forEach(version -> moved.addVersionsBuilder().setNumber(version.number())
           .setCreated(version.created()).setState(version.state().ordinal())
@@ -74,7 +75,10 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
     return out.setHistory(UnsafeByteOperations.unsafeWrap(history)).build().toByteArray();
   }
 
-  /** Reads what {@link #encode} wrote, whoever did: what the log could not hold is refused. Keeps nothing of {@code content}. */
+  /**
+   * Decodes an untrusted {@link #encode} result and rejects anything that the log could not hold. Keeps no reference to
+   * {@code content}.
+   */
   public static TenantPart decode(byte[] content) throws UnopenableException {
     List<MovedSecret> secrets = new ArrayList<>();
     try {
@@ -91,7 +95,7 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
       SortedMap<String, TenantSettings> scopes = new TreeMap<>();
       for (var scope : in.getScopesList()) {
         if (scopes.put(scope.getFolder(), TenantSettings.of(scope.getLimitsList())) != null) {
-          throw new IllegalArgumentException("it has the limits of a folder twice");
+          throw new IllegalArgumentException("it contains duplicate limits for a scope");
         }
       }
       require(scopes.values().stream().allMatch(each -> ScopeEvent.LIMITS.containsAll(each.values().keySet())));
@@ -100,12 +104,12 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
           new Origin(in.getLogKey(), in.getCheckpoint(), new LogPosition(in.getEpoch(), in.getSequence()),
               in.getTime(), in.getTenant(), in.getFile().toByteArray()),
           in.getNumber(), in.getLast(), TenantDescription.decode(in.getDescription().toByteArray()),
-          terms(in.getTerms()), List.copyOf(secrets), List.copyOf(policies),
+          metadata(in.getTerms()), List.copyOf(secrets), List.copyOf(policies),
           TenantSettings.of(in.getSettingsList()), scopes, in.getHistory().toByteArray(),
           new MovedControls(in.getAnswerRetentionDays(), in.getDenialRetentionDays(), in.getKeyHeld()));
     } catch (IOException | IllegalArgumentException | UnopenableException e) {
       secrets.forEach(MovedSecret::wipe);
-      throw new UnopenableException("it is no part of a tenant that this version can read: " + e.getMessage());
+      throw new UnopenableException("not a tenant export chunk that this version can read: " + e.getMessage());
     }
   }
 
@@ -120,23 +124,23 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
           state == State.GONE ? Optional.empty() : Optional.of(version.getValue().toByteArray()),
           version.getSequence(), version.getAuthor()));
     }
-    return new MovedSecret(in.getPath(), in.getCreated(), in.getMaxVersions(), terms(in.getTerms()),
+    return new MovedSecret(in.getPath(), in.getCreated(), in.getMaxVersions(), metadata(in.getTerms()),
         List.copyOf(versions));
   }
 
-  private static byte[] terms(ByteString in) throws UnopenableException {
-    byte[] terms = in.toByteArray();
-    MetadataFields.decode(terms);
-    return terms;
+  private static byte[] metadata(ByteString in) throws UnopenableException {
+    byte[] metadata = in.toByteArray();
+    MetadataFields.decode(metadata);
+    return metadata;
   }
 
   private static void require(boolean holds) {
     if (!holds) {
-      throw new IllegalArgumentException("a number in it is out of range");
+      throw new IllegalArgumentException("it contains a number that is out of range");
     }
   }
 
-  /** Without what it says. */
+  /** Omits the contents. */
   @Override
   public String toString() {
     return "TenantPart[" + number + ", " + secrets.size() + " secrets]";

@@ -1,4 +1,4 @@
-/** A tenant on its way to another cluster: what the parts of its file say, and for whom. */
+/** Tenant exports: the contents of their chunks and the key that they are encrypted to. */
 @NullMarked
 package io.spike.store.move;
 

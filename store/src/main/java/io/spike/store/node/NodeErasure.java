@@ -10,10 +10,10 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * The head of a node's stream: how far its files are known to be rid of what was removed. Immutable.
+ * The head of a node's stream: how far its files are known to be purged of removed data. Immutable.
  *
  * @param node its name
- * @param upTo nothing that entries up to this sequence removed is in its files
+ * @param upTo its files hold nothing that entries up to this sequence removed
  * @param last sequence of the stream's newest entry
  */
 public record NodeErasure(String node, long upTo, long last) {
@@ -23,7 +23,7 @@ public record NodeErasure(String node, long upTo, long last) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
   private static final String LABEL = "spike/v1/node";
 
-  /** Whether a node can be called so: 1 to 63 letters, digits, dots, underscores and hyphens. */
+  /** Whether this is a valid node name: 1 to 63 letters, digits, dots, underscores and hyphens. */
   public static boolean isName(String node) {
     return NAME.matcher(node).matches();
   }

@@ -14,14 +14,14 @@ import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
 import java.nio.ByteBuffer;
 
-/** What happens to one node. Each is proposed as it will stand in the log. */
+/** Events about one node. Each event is also its own command. */
 public sealed interface NodeEvent extends Event, Command {
 
   /**
-   * Nothing that entries up to {@code upTo} removed is in the files of this node any more.
+   * This node's files no longer hold anything that entries up to {@code upTo} removed.
    *
    * @param node its name
-   * @param upTo a sequence; 0 takes back what the node said before, since files of it came from another one
+   * @param upTo a sequence; 0 withdraws earlier reports, because the node received files from another node
    */
   record NodeErased(String node, long upTo) implements NodeEvent {
 
@@ -51,7 +51,7 @@ public sealed interface NodeEvent extends Event, Command {
         }
         byte[] head = log.head();
         long known = head == null ? 0 : NodeErasure.decode(head).upTo();
-        // With 0 a node takes back what it said, since files of it came from another node.
+        // 0 withdraws earlier reports, because the node received files from another node.
         boolean news = e.upTo() > known || e.upTo() == 0 && known > 0;
         yield news && e.upTo() <= log.sequence() ? Decision.accept(e) : Decision.refuse(new Refusal.NothingNew());
       }
@@ -70,10 +70,10 @@ public sealed interface NodeEvent extends Event, Command {
     }
   }
 
-  /** Reads what {@link #facts} gave, of a kind about a node. */
+  /** Decodes the {@link #facts} of a node entry kind. */
   static NodeEvent read(EntryKind kind, ByteBuffer in) {
     if (kind != EntryKind.NODE_ERASED) {
-      throw new IllegalArgumentException("kind " + kind + " is not about a node");
+      throw new IllegalArgumentException("kind " + kind + " is not a node event");
     }
     long upTo = in.getLong();
     return new NodeErased(Fields.name(in), upTo);

@@ -1,4 +1,4 @@
-/** Single nodes: what their files are rid of. */
+/** Per-node state: how far each node has purged removed data from its files. */
 @NullMarked
 package io.spike.store.node;
 

@@ -7,15 +7,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * The policies in force of all tenants, and what they decided lately. One thread changes, any thread reads; a reader sees
- * each tenant's set whole.
+ * The active policies of all tenants, with a cache of recent decisions. One thread writes; any thread may read and sees
+ * each tenant's set atomically.
  */
 public final class ActivePolicies {
 
   private static final int SYSTEM = 0;
-  /** No secret has a longer one, SPIKE's limit. */
+  /** SPIKE's limit on the length of a secret path. */
   private static final int MAX_PATH = 500;
-  /** Decisions remembered, over all tenants; a power of two. */
+  /** Size of the decision cache, shared by all tenants; a power of two. */
   private static final int REMEMBERED = 1 << 14;
 
   private final Map<Integer, PolicySet> sets = new ConcurrentHashMap<>();
@@ -33,18 +33,18 @@ public final class ActivePolicies {
     sets.put(tenant, set);
   }
 
-  /** The set of a tenant; empty of policies where none was ever set. */
+  /** A tenant's policy set; empty if none was ever set. */
   public PolicySet of(int tenant, String name) {
     PolicySet set = sets.get(tenant);
     return set == null ? PolicySet.of(name, List.of()) : set;
   }
 
   /**
-   * The policy that allows it: one of the system tenant, or of the tenant that the path is in.
+   * The policy that allows the request, from the system tenant or the path's tenant.
    *
    * @param caller SPIFFE ID
    * @param path SPIKE path as the caller sent it
-   * @param tenant that the path is in
+   * @param tenant the path's tenant
    */
   public Optional<ActivePolicy> allowing(String caller, String path, int tenant, Permission wanted) {
     if (path.length() > MAX_PATH) {

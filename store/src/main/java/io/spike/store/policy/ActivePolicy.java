@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** A policy in force, compiled. Immutable. Times are nanoseconds since 1970. */
+/** A compiled, active policy. Immutable. Times are nanoseconds since 1970. */
 public final class ActivePolicy {
 
   private final String name;
@@ -19,13 +19,13 @@ public final class ActivePolicy {
   private final Set<String> reserved;
 
   /**
-   * Compiles.
+   * Compiles a policy.
    *
    * @param version from 1
-   * @param sequence of the entry that wrote this version
-   * @param created when it came into force, the first time since it was deleted last
+   * @param sequence the entry that wrote this version
+   * @param created when it was created, or recreated after its last deletion
    * @param updated log time of that entry
-   * @throws IllegalArgumentException when a pattern does not compile, or lies beyond the limits
+   * @throws IllegalArgumentException if a pattern does not compile or exceeds the limits
    */
   public ActivePolicy(String name, long version, long sequence, long created, long updated, PolicyText text) {
     this.name = name;
@@ -54,7 +54,7 @@ public final class ActivePolicy {
     this.reserved = same.reserved;
   }
 
-  /** The same, in force since {@code time}. */
+  /** A copy with another creation time. */
   public ActivePolicy withCreated(long time) {
     return new ActivePolicy(this, time);
   }
@@ -64,17 +64,17 @@ public final class ActivePolicy {
     return name;
   }
 
-  /** From 1; rises with each write. */
+  /** Starts at 1 and increases with each write. */
   public long version() {
     return version;
   }
 
-  /** Of the entry that wrote this version. */
+  /** Sequence of the entry that wrote this version. */
   public long sequence() {
     return sequence;
   }
 
-  /** When it came into force, the first time since it was deleted last. */
+  /** When it was created, or recreated after its last deletion. */
   public long created() {
     return created;
   }
@@ -84,21 +84,21 @@ public final class ActivePolicy {
     return updated;
   }
 
-  /** What it says. */
+  /** Its patterns and permissions. */
   public PolicyText text() {
     return text;
   }
 
-  /** Whether it permits this, to whom and wherever. */
+  /** Whether it grants this permission, ignoring caller and path. */
   boolean permits(Permission wanted) {
     return permissions.contains(Permission.SUPER) || permissions.contains(wanted);
   }
 
   /**
-   * Whether it is about this caller and path.
+   * Whether it matches this caller and path.
    *
    * @param full the SPIKE path
-   * @param inner the same inside the policy's tenant
+   * @param inner the path relative to the policy's tenant
    */
   boolean isAbout(String caller, String full, String inner) {
     String matched = text.form() == PatternForm.FULL ? full : inner;
@@ -107,16 +107,16 @@ public final class ActivePolicy {
   }
 
   /**
-   * Whether it is about this caller and any path that begins so.
+   * Whether it matches this caller and any path with this prefix.
    *
-   * @param full how the SPIKE path begins
-   * @param inner the same inside the policy's tenant
+   * @param full the SPIKE path prefix
+   * @param inner the prefix relative to the policy's tenant
    */
   boolean isAboutAny(String caller, String full, String inner) {
     return spiffeId.matches(caller) && path.matchesBehind(text.form() == PatternForm.FULL ? full : inner);
   }
 
-  /** The one thing that keeps it from allowing this; empty where there is none, or more than one. */
+  /** The single reason why it does not allow this; empty if there is none or more than one. */
   Optional<Explanation.Missing> missing(String caller, String full, String inner, Permission wanted) {
     EnumSet<Explanation.Missing> missing = EnumSet.noneOf(Explanation.Missing.class);
     if (!permits(wanted)) {
@@ -133,33 +133,35 @@ public final class ActivePolicy {
     return missing.size() == 1 ? missing.stream().findFirst() : Optional.empty();
   }
 
-  /** Whether it surely allows all that the other one does. */
+  /** Whether it provably allows everything that the other policy does. */
   boolean covers(ActivePolicy other) {
     return text.form() == other.text.form() && other.permissions.stream().allMatch(this::permits)
         && reserved.containsAll(other.reserved) && spiffeId.covers(other.spiffeId) && path.covers(other.path);
   }
 
-  /** Whether it is about a path, full or inside its tenant as this policy is, or about one that stands for operations. */
+  /**
+   * Whether its path pattern matches a secret path (full or tenant-relative, according to its form) or a reserved path.
+   */
   public boolean isAboutPath(String matched) {
     return path.matches(matched);
   }
 
-  /** The operations that it is about. */
+  /** The reserved paths that it may act on. */
   public Set<String> reserved() {
     return reserved;
   }
 
-  /** What the caller's ID begins with where this is about it; may be empty. */
+  /** A prefix of every caller ID that it matches; may be empty. */
   String callerPrefix() {
     return spiffeId.prefix();
   }
 
-  /** What the path, full or inner as this policy is, begins with where this is about it; may be empty. */
+  /** A prefix of every path that it matches, full or tenant-relative according to its form; may be empty. */
   public String pathPrefix() {
     return path.prefix();
   }
 
-  /** Without the patterns, which say who may do what. */
+  /** Omits the patterns, which reveal who may do what. */
   @Override
   public String toString() {
     return "policy " + name + " version " + version;

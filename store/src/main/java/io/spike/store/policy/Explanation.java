@@ -7,26 +7,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why policies do or do not allow something.
+ * Explains why policies allow or deny a request.
  *
- * @param allowing the one that does, the same that a decision names
- * @param near where none does: those that lack one thing only, what lacks least first; at most {@link #MAX_NEAR}
+ * @param allowing the allowing policy, the same one that the decision names
+ * @param near if none allows it, the policies that miss by one condition, closest first; at most {@link #MAX_NEAR}
  */
 public record Explanation(Optional<ActivePolicy> allowing, List<Near> near) {
 
-  /** How many policies are named that nearly allow something. */
+  /** Maximum number of near misses reported. */
   public static final int MAX_NEAR = 20;
 
-  /** The one thing that keeps a policy from allowing something. */
+  /** The single condition that a policy fails. */
   public enum Missing {
-    /** It does not permit that. */
-    PERMISSION("does not permit it"),
-    /** It is not about that path. */
-    PATH("is not about that path"),
-    /** It is not about that caller. */
-    CALLER("is not about that caller"),
+    /** It does not grant the permission. */
+    PERMISSION("does not grant this permission"),
+    /** It does not match the path. */
+    PATH("does not match this path"),
+    /** It does not match the caller. */
+    CALLER("does not match this caller"),
     /** Its patterns are not precise enough for a reserved path. */
-    PRECISION("may not reach a reserved path by patterns that are found in a part of it");
+    PRECISION("has patterns that are too broad for a reserved path");
 
     private final String words;
 
@@ -40,11 +40,11 @@ public record Explanation(Optional<ActivePolicy> allowing, List<Near> near) {
     }
   }
 
-  /** A policy that would allow it, but for one thing. */
+  /** A policy that would allow the request except for one condition. */
   public record Near(ActivePolicy policy, Missing missing) {}
 
   /**
-   * Explains by these sets, of which the earlier one decides.
+   * Explains a request against these sets; earlier sets take precedence.
    *
    * @param caller SPIFFE ID
    * @param path SPIKE path

@@ -1,8 +1,8 @@
 package io.spike.store.policy;
 
-/** What a path pattern is matched against; fixed when a policy is written. Codes are part of the stored form. */
+/** What a path pattern is matched against; fixed when a policy is written. Codes are part of the storage format. */
 public enum PatternForm {
-  /** The whole SPIKE path, with {@code tenants/<t>/} in front where the secret is a tenant's. */
+  /** The full SPIKE path, including {@code tenants/<t>/} for a tenant's secret. */
   FULL(1),
   /** The path inside the policy's own tenant. */
   INNER(2);
@@ -28,8 +28,8 @@ public enum PatternForm {
   }
 
   /**
-   * The form of a new policy: full for the system tenant's, and for a tenant's whose pattern begins with its own
-   * {@code tenants/<t>/}, or finds nothing but what begins with {@code tenants/}.
+   * The form of a new policy. It is full for system tenant policies, and for a tenant policy whose pattern begins with
+   * its own {@code tenants/<t>/} or matches only paths that begin with {@code tenants/}.
    *
    * @param tenant name of the policy's tenant, "" for the system tenant
    */

@@ -8,29 +8,29 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Whether all paths that a pattern is found in lie below one place, by whole segments. Decided for the pattern as a whole, never by
- * how it begins; what cannot be decided counts as not.
+ * Whether every path that a pattern matches is below one folder, by whole segments. Analyzes the whole pattern, never
+ * just its prefix; an undecidable pattern counts as not confined.
  */
 public sealed interface PatternReach {
 
-  /** They all do. */
+  /** All matching paths are inside. */
   record Inside() implements PatternReach {}
 
-  /** One does not, such as this. */
+  /** An example of a matching path that is outside. */
   record Outside(String path) implements PatternReach {}
 
-  /** Nobody can tell: {@code why} is a clause whose subject is the pattern. */
+  /** Undecidable; {@code why} is a clause whose subject is the pattern. */
   record Unclear(String why) implements PatternReach {}
 
-  /** States of the pattern looked at before it counts as unclear: some tens of milliseconds. */
+  /** Pattern states to examine before giving up; takes tens of milliseconds. */
   int MAX_WORK = 5_000_000;
 
   /**
-   * Looks for a path outside.
+   * Searches for a matching path outside {@code root}.
    *
    * @param pattern without a {@linkplain PolicyPattern#fault fault}
-   * @param root what paths inside begin with: ends with a slash, or is empty for everywhere
-   * @param form whether paths are whole ones, or such inside a tenant
+   * @param root the prefix of inside paths; ends with a slash, or is empty for everywhere
+   * @param form whether paths are full or tenant-relative
    */
   static PatternReach of(String pattern, String root, PatternForm form) {
     if (root.isEmpty() || PatternShape.of(pattern).prefix().startsWith(root)) {
@@ -43,16 +43,16 @@ public sealed interface PatternReach {
     }
   }
 
-  /** What whole paths of tenants begin with. */
+  /** The prefix of full tenant paths. */
   String TENANTS = "tenants/";
 
-  /** All that matters of a text for how it can go on. */
+  /** The search state: everything that determines how a text can continue. */
   record Reached(BitSet states, boolean found, int place) {}
 
-  /** A text, and what it has led to. */
+  /** A text and the state that it leads to. */
   record Tried(String text, Reached reached) {}
 
-  /** Shortest first. */
+  /** Breadth-first, so the shortest text is found first. */
   private static PatternReach search(PatternSteps steps, String root, PatternForm form) {
     Deque<Tried> open = new ArrayDeque<>();
     Set<Reached> known = new HashSet<>();
@@ -78,22 +78,24 @@ public sealed interface PatternReach {
         }
       }
       if (work > MAX_WORK) {
-        return new Unclear("is too intricate to be followed");
+        return new Unclear("is too complex to analyze");
       }
     }
     return new Inside();
   }
 
-  /** Of what does not begin with {@link #TENANTS} not all are paths either; those count as some, which is on the safe side. */
+  /**
+   * Some texts without the {@link #TENANTS} prefix are not valid paths either; treating them as valid is conservative.
+   */
   private static boolean isPath(String text, PatternForm form) {
     return form == PatternForm.INNER
         || (text.startsWith(TENANTS) ? TenantPath.find(text).isPresent() : !TENANTS.startsWith(text + "/"));
   }
 
-  /** No path begins so. */
+  /** No path has this prefix. */
   int NOWHERE = -1;
 
-  /** The same for texts that can go on in the same ways, to paths and to {@code root}. */
+  /** Equal for texts that can be extended in the same ways, to valid paths and to {@code root}. */
   private static int place(String text, String root, PatternForm form) {
     int elsewhere = root.length();
     if (root.startsWith(text)) {

@@ -4,28 +4,28 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * What can be told of an RE2 pattern without compiling it: how large it would become, and which literal text a match must
- * hold. Never says more than is sure: a pattern that it does not follow has no literal text.
+ * Static analysis of an RE2 pattern without compiling it: its compiled size, and the literal text that a match must
+ * contain. Conservative: a pattern that it cannot analyze has no literal text.
  *
  * @param nesting depth of its groups
- * @param repeats the largest product of counts of repeats inside each other, 1 for none
- * @param atoms how many single characters, classes and assertions it has once its repeats are written out
- * @param prefix every match begins at the start of the text, with this; empty where that is not sure
- * @param required every match holds this; empty where that is not sure
+ * @param repeats the largest product of nested repeat counts, 1 for none
+ * @param atoms number of characters, classes and assertions after expanding repeats
+ * @param prefix every match is anchored at the start of the text and begins with this; empty if unknown
+ * @param required every match contains this; empty if unknown
  * @param exact whether only {@code prefix} itself matches
  */
 record PatternShape(int nesting, long repeats, long atoms, String prefix, String required, boolean exact) {
 
-  /** Follows {@code pattern}, which need not be one that compiles. */
+  /** Analyzes {@code pattern}, which need not compile. */
   static PatternShape of(String pattern) {
     return new Scan(pattern).run();
   }
 
-  /** One group, or the whole. */
+  /** A group, or the whole pattern. */
   private static final class Group {
     private long atoms;
     private long repeats = 1;
-    /** Of what a repeat that follows would repeat. */
+    /** Atoms in the element that a following repeat would apply to. */
     private long lastAtoms;
     private long lastRepeats = 1;
 
@@ -53,19 +53,19 @@ record PatternShape(int nesting, long repeats, long atoms, String prefix, String
   }
 
   private static final class Scan {
-    /** Letters that stand after a backslash for a class, an assertion or one character. */
+    /** Letters that, after a backslash, denote a class, an assertion or one character. */
     private static final String CLASSES = "dDsSwWbBAzCafnrtvpPx";
     private final String pattern;
     private final Deque<Group> groups = new ArrayDeque<>();
     private Group group = new Group();
     private int at;
     private int nesting;
-    /** Alternatives outside all groups, flags, quotes: then no literal text is sure. */
+    /** Set by top-level alternatives, flags or quotes, which make all literal text uncertain. */
     private boolean opaque;
     private final StringBuilder literal = new StringBuilder();
     private String longest = "";
     private String prefix = "";
-    /** Nothing but literal text has come since the pattern's first character, which says that it matches at the start. */
+    /** Only literal text has followed the pattern's leading start anchor. */
     private boolean inPrefix;
     private boolean exact;
 
@@ -210,7 +210,7 @@ record PatternShape(int nesting, long repeats, long atoms, String prefix, String
       at = end < 0 ? pattern.length() : end + 2;
     }
 
-    /** A class or character by its name in braces, or by so many letters. */
+    /** A class or character named in braces or by {@code letters} letters. */
     private void named(int letters) {
       boolean braces = at < pattern.length() && pattern.charAt(at) == '{';
       int end = braces ? pattern.indexOf('}', at) + 1 : at + letters;

@@ -12,32 +12,32 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * An RE2 pattern as an automaton over some characters, which stand for all others: of those that no part of the pattern tells apart
- * one is enough. Which ones a part takes RE2 itself says. For one thread.
+ * An RE2 pattern as an automaton over a reduced alphabet, with one representative for each class of characters that the
+ * pattern does not distinguish. RE2 itself determines which characters an atom matches. Not thread-safe.
  */
 final class PatternSteps {
 
-  /** In what order they are tried, so that an example is short and looks like one. */
+  /** The order in which characters are tried, so that examples are short and look natural. */
   private static final String FIRST = "xabcdefghijklmnopqrstuvwyz0123456789-_./";
   private static final int LAST_ASCII = 0x7e;
-  /** One letter beyond ASCII, and the two that are as one of ASCII where case does not count. */
+  /** One non-ASCII letter, and the two that case-fold to ASCII letters. */
   private static final String BEYOND = "\u00e9\u017f\u212a";
 
   /** What a state does. */
   private enum Does {
-    /** Takes a character. */
+    /** Consumes a character. */
     TAKE,
-    /** Goes on in two ways. */
+    /** Branches in two. */
     SPLIT,
-    /** Goes on at the beginning of a text. */
+    /** Continues only at the start of the text. */
     BEGIN,
-    /** Goes on at its end. */
+    /** Continues only at the end of the text. */
     END,
-    /** Says that the pattern is found. */
+    /** Accepts. */
     FOUND
   }
 
-  /** @param taken by {@link Does#TAKE}, as bits over {@link #characters} */
+  /** @param taken the characters that {@link Does#TAKE} consumes, as bits over {@link #characters} */
   private record Step(Does does, int next, int other, BitSet taken) {}
 
   private static final BitSet NOTHING = new BitSet();
@@ -48,7 +48,7 @@ final class PatternSteps {
   private final int[] representatives;
   private final int start;
 
-  /** @param apart characters that whoever walks it tells apart himself */
+  /** @param apart characters that the caller needs to distinguish */
   PatternSteps(String pattern, String apart) throws PatternTree.UnfollowedException {
     PatternTree tree = PatternTree.of(pattern);
     characters = IntStream.concat(IntStream.concat(FIRST.codePoints(), IntStream.rangeClosed(' ', LAST_ASCII)),
@@ -60,7 +60,7 @@ final class PatternSteps {
     representatives = representatives(apart);
   }
 
-  /** Of characters that are alike to all parts of the pattern, and not told apart, the first. */
+  /** The first character of each class that neither the pattern nor {@code apart} distinguishes. */
   private int[] representatives(String apart) {
     Map<String, Integer> kinds = new TreeMap<>();
     for (int i = 0; i < characters.length; i++) {
@@ -77,7 +77,7 @@ final class PatternSteps {
     return steps.size() - 1;
   }
 
-  /** Where {@code tree} begins if {@code next} follows it. */
+  /** Adds the states for {@code tree} followed by {@code next}, and returns the start state. */
   private int add(PatternTree tree, int next) {
     return switch (tree) {
       case PatternTree.One(String atom) -> add(new Step(Does.TAKE, next, 0, atoms.computeIfAbsent(atom, this::taken)));
@@ -102,11 +102,11 @@ final class PatternSteps {
 
   private int add(PatternTree.Repeated repeated, int next) {
     int first = next;
-    if (repeated.most() == PatternTree.ENDLESS) {
+    if (repeated.max() == PatternTree.ENDLESS) {
       first = split(next, next);
       steps.set(first, new Step(Does.SPLIT, add(repeated.part(), first), next, NOTHING));
     }
-    for (int i = repeated.least(); i < repeated.most(); i++) {
+    for (int i = repeated.least(); i < repeated.max(); i++) {
       first = split(add(repeated.part(), first), next);
     }
     for (int i = 0; i < repeated.least(); i++) {
@@ -127,7 +127,7 @@ final class PatternSteps {
     return taken;
   }
 
-  /** Characters to go on with, which stand for all others, by their numbers. */
+  /** The numbers of the representative characters. */
   int[] representatives() {
     return representatives;
   }
@@ -137,7 +137,7 @@ final class PatternSteps {
     return Character.toString(characters[number]);
   }
 
-  /** How many states there are, which is what a step costs at most. */
+  /** The number of states, which bounds the cost of a step. */
   int size() {
     return steps.size();
   }
@@ -147,7 +147,7 @@ final class PatternSteps {
     return reached(new BitSet(), true, false);
   }
 
-  /** The states behind one more character. */
+  /** The states after one more character. */
   BitSet next(BitSet states, int character) {
     BitSet next = new BitSet();
     for (int i = states.nextSetBit(0); i >= 0; i = states.nextSetBit(i + 1)) {
@@ -159,7 +159,10 @@ final class PatternSteps {
     return reached(next, false, false);
   }
 
-  /** Whether the pattern is found in the text that led to these states, if it ends here or {@code goesOn} somehow. */
+  /**
+   * Whether the pattern matches the text that led to these states, assuming that it ends here or, with {@code goesOn},
+   * continues.
+   */
   boolean isFound(BitSet states, boolean goesOn) {
     BitSet all = goesOn ? states : reached(states, false, true);
     for (int i = all.nextSetBit(0); i >= 0; i = all.nextSetBit(i + 1)) {
@@ -170,7 +173,7 @@ final class PatternSteps {
     return false;
   }
 
-  /** Whether the pattern is found in any text that begins with {@code text}, whose characters are told apart. */
+  /** Whether the pattern matches any text that begins with {@code text}, whose characters must be distinguished. */
   boolean isFoundBehind(String text) {
     BitSet states = begin();
     for (int c : text.codePoints().toArray()) {
@@ -196,7 +199,7 @@ final class PatternSteps {
     return !states.isEmpty();
   }
 
-  /** These, the start, since a pattern is found anywhere, and all that is reached from there without a character. */
+  /** The epsilon closure of these states and the start state, which is included because patterns are unanchored. */
   private BitSet reached(BitSet from, boolean atBegin, boolean atEnd) {
     BitSet all = new BitSet(steps.size());
     Deque<Integer> open = new ArrayDeque<>();

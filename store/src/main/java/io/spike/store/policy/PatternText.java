@@ -1,11 +1,11 @@
 package io.spike.store.policy;
 
 /**
- * How an RE2 pattern is written, as far as {@link PolicyLint} asks.
+ * The syntactic properties of an RE2 pattern that {@link PolicyLint} needs.
  *
  * @param bareDots dots outside character classes that are neither escaped nor repeated
  * @param bareBars alternatives outside parentheses
- * @param endsAnchored whether it ends with a {@code $} that is not escaped
+ * @param endsAnchored whether it ends with an unescaped {@code $}
  */
 record PatternText(int bareDots, int bareBars, boolean endsAnchored) {
 
@@ -26,7 +26,7 @@ record PatternText(int bareDots, int bareBars, boolean endsAnchored) {
         switch (c) {
           case '[' -> {
             inClass = true;
-            // A bracket that comes first stands for itself.
+            // A leading bracket is a literal.
             i += pattern.startsWith("^]", i + 1) ? 2 : pattern.startsWith("]", i + 1) ? 1 : 0;
           }
           case '(' -> depth++;

@@ -4,28 +4,28 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** An RE2 pattern as a tree. What single characters a part takes stays in RE2's own words. */
+/** The syntax tree of an RE2 pattern. Single-character atoms are kept as RE2 source text. */
 sealed interface PatternTree {
 
-  /** One character of those that {@code atom} takes, a pattern of its own. */
+  /** One character that matches {@code atom}, itself a pattern. */
   record One(String atom) implements PatternTree {}
 
-  /** One behind the other. */
+  /** Concatenation. */
   record All(List<PatternTree> parts) implements PatternTree {}
 
-  /** Any of them. */
+  /** Alternation. */
   record Any(List<PatternTree> ways) implements PatternTree {}
 
-  /** Again and again; {@code most} is {@link #ENDLESS} for any number. */
-  record Repeated(PatternTree part, int least, int most) implements PatternTree {}
+  /** Repetition; {@code max} is {@link #ENDLESS} if unbounded. */
+  record Repeated(PatternTree part, int least, int max) implements PatternTree {}
 
-  /** The beginning of the text, or its end. */
+  /** The start or end anchor. */
   record Edge(boolean end) implements PatternTree {}
 
-  /** No end of repeats. */
+  /** No upper bound on repeats. */
   int ENDLESS = -1;
 
-  /** The pattern has a part that nobody follows here. The message is a clause that names it. */
+  /** The pattern uses an unsupported construct. The message is a clause that names it. */
   final class UnfollowedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -34,14 +34,14 @@ sealed interface PatternTree {
     }
   }
 
-  /** Reads {@code pattern}, which compiles. */
+  /** Parses {@code pattern}, which must compile. */
   static PatternTree of(String pattern) throws UnfollowedException {
     return new Scan(pattern).ways();
   }
 
-  /** Goes over a pattern once, from left to right. */
+  /** A single-pass, left-to-right parser. */
   final class Scan {
-    /** After a backslash: classes and characters that are the same for all texts. */
+    /** Escapes for classes and characters that do not depend on context. */
     private static final String PLAIN = "dDsSwWafnrtv";
     private static final String IGNORING_CASE = "(?i)";
 
@@ -53,7 +53,7 @@ sealed interface PatternTree {
       this.pattern = pattern;
     }
 
-    /** All up to the end of the group, or of the pattern. */
+    /** Parses up to the end of the group or pattern. */
     private PatternTree ways() throws UnfollowedException {
       List<PatternTree> ways = new ArrayList<>();
       List<PatternTree> parts = new ArrayList<>();
@@ -89,7 +89,7 @@ sealed interface PatternTree {
       }
     }
 
-    /** What stands in the pattern here, so many characters of it. */
+    /** Parses the next {@code length} characters as one atom. */
     private PatternTree one(int length) throws UnfollowedException {
       at += length;
       return one(pattern.substring(at - length, at));
@@ -97,7 +97,7 @@ sealed interface PatternTree {
 
     private PatternTree one(String atom) throws UnfollowedException {
       if (ignoresCase && atom.chars().anyMatch(c -> c > 0x7e)) {
-        throw new UnfollowedException("ignores the case of letters beyond ASCII");
+        throw new UnfollowedException("uses case-insensitive matching of non-ASCII letters");
       }
       return new One(ignoresCase ? IGNORING_CASE + atom : atom);
     }
@@ -113,7 +113,7 @@ sealed interface PatternTree {
       ignoresCase = outside;
     }
 
-    /** Reads a group's name, or its flags; whether they are for what follows the group. */
+    /** Reads a group's name or flags; returns whether the flags apply to what follows the group. */
     private boolean flags() {
       at++;
       if (pattern.startsWith("P<", at) || pattern.startsWith("<", at)) {
@@ -132,7 +132,7 @@ sealed interface PatternTree {
           }
           case '-' -> on = false;
           case 'i' -> ignoresCase = on;
-          // The others are about line ends, which no path has, and about which match is found.
+          // The other flags affect only line ends, which paths do not contain, and which match is preferred.
           default -> {
           }
         }
@@ -174,7 +174,7 @@ sealed interface PatternTree {
 
     private static void requirePlain(char escaped) throws UnfollowedException {
       if (Character.isLetterOrDigit(escaped) && PLAIN.indexOf(escaped) < 0) {
-        throw new UnfollowedException("has a \\" + escaped);
+        throw new UnfollowedException("contains the escape \\" + escaped);
       }
     }
 
@@ -192,7 +192,7 @@ sealed interface PatternTree {
       boolean counted = counts.length >= 1 && counts.length <= 2 && isCount(counts[0])
           && (counts.length == 1 || counts[1].isEmpty() || isCount(counts[1]));
       if (!counted) {
-        // A brace that counts nothing stands for itself.
+        // A brace that starts no repeat is a literal.
         at++;
         parts.add(new One("\\{"));
         return;
@@ -206,12 +206,12 @@ sealed interface PatternTree {
       return !text.isEmpty() && text.length() <= 4 && text.chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
-    private void repeat(List<PatternTree> parts, int least, int most) {
+    private void repeat(List<PatternTree> parts, int least, int max) {
       at++;
       if (pattern.startsWith("?", at)) {
         at++;
       }
-      parts.add(new Repeated(parts.removeLast(), least, most));
+      parts.add(new Repeated(parts.removeLast(), least, max));
     }
   }
 }

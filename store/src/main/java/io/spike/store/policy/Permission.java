@@ -3,13 +3,13 @@ package io.spike.store.policy;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What a policy permits, SPIKE's five. Codes are part of the stored form and never reused. */
+/** SPIKE's five policy permissions. Codes are part of the storage format and never reused. */
 public enum Permission {
   /** Get a secret and its metadata. */
   READ(1, "read"),
   /** Put, delete, undelete and destroy a secret. */
   WRITE(2, "write"),
-  /** Learn names. */
+  /** List names. */
   LIST(3, "list"),
   /** Use the cipher. */
   EXECUTE(4, "execute"),
@@ -29,7 +29,7 @@ public enum Permission {
     return code;
   }
 
-  /** SPIKE's word on the wire. */
+  /** SPIKE's name on the wire. */
   public String word() {
     return word;
   }
@@ -40,7 +40,7 @@ public enum Permission {
         .orElseThrow(() -> new IllegalArgumentException("permission " + code + " is unknown"));
   }
 
-  /** The permission of SPIKE's word; exact. */
+  /** Looks up a permission by its exact SPIKE name. */
   public static Optional<Permission> ofWord(String word) {
     return Arrays.stream(values()).filter(permission -> permission.word.equals(word)).findFirst();
   }

@@ -6,12 +6,12 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of a policy's stream: what its events add up to, its text excepted. Immutable. Times are nanoseconds since 1970.
+ * The head of a policy's stream: its state, except for its text. Immutable. Times are nanoseconds since 1970.
  *
- * @param current the version in force, 0 for none
- * @param highest the largest version ever given; a deleted policy that is written anew goes on counting
- * @param text sequence of the entry with the text in force, 0 for none
- * @param created when it came into force, the first time since it was deleted last
+ * @param current the active version, 0 for none
+ * @param highest the largest version ever assigned; numbering continues when a deleted policy is recreated
+ * @param text sequence of the entry with the active text, 0 for none
+ * @param created when it was created, or recreated after its last deletion
  * @param updated log time of the newest entry
  * @param named sequence of the first entry
  * @param last sequence of the newest entry
@@ -20,15 +20,15 @@ public record Policy(long current, long highest, long text, long created, long u
 
   private static final int FORMAT = 1;
 
-  /** Whether it counts. */
+  /** Whether it is active. */
   public boolean inForce() {
     return current != 0;
   }
 
   /**
-   * The state after one more entry of this stream; takes every event ever accepted.
+   * The state after the next entry of this stream; must handle every event that was ever accepted.
    *
-   * @param policy the state so far, null before the first
+   * @param policy the state so far, null before the first entry
    */
   public static Policy evolve(@Nullable Policy policy, Header header, PolicyEvent event) {
     return switch (event) {

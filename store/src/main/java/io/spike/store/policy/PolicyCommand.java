@@ -8,13 +8,13 @@ import io.spike.store.proto.ExpectedVersion;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What is proposed about a policy. */
+/** Policy commands. */
 public sealed interface PolicyCommand extends Command {
 
-  /** The version in force that whoever proposes it saw, 0 for none; empty: no check. */
+  /** The active version that the proposer saw, 0 for none; empty to skip the check. */
   OptionalLong expectedVersion();
 
-  /** Create a policy or replace its text, which is the value of the wish. */
+  /** Creates a policy or replaces its text, which is the mutation's value. */
   record WritePolicy(OptionalLong expectedVersion) implements PolicyCommand {
 
     @Override
@@ -28,7 +28,7 @@ public sealed interface PolicyCommand extends Command {
     }
   }
 
-  /** End a policy. */
+  /** Deletes a policy. */
   record DeletePolicy(OptionalLong expectedVersion) implements PolicyCommand {
 
     @Override
@@ -57,7 +57,7 @@ public sealed interface PolicyCommand extends Command {
     return switch (in.getBodyCase()) {
       case WRITE_POLICY -> new WritePolicy(expected(in.getWritePolicy()));
       case DELETE_POLICY -> new DeletePolicy(expected(in.getDeletePolicy()));
-      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not about a policy");
+      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not a policy command");
     };
   }
 

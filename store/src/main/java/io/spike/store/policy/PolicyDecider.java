@@ -6,7 +6,7 @@ import io.spike.store.proposal.Refusal;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Turns wishes about one policy into events, from its arguments alone. */
+/** Turns policy commands into events. Pure. */
 final class PolicyDecider {
 
   private static final long GENERATION = 1;
@@ -31,7 +31,7 @@ final class PolicyDecider {
     return Decision.write(policy == null ? 1 : policy.highest() + 1, GENERATION, new PolicyEvent.PolicyWritten());
   }
 
-  /** Refused when none is in force. */
+  /** Rejected if the policy is not active. */
   private static Decision delete(@Nullable Policy policy, PolicyCommand.DeletePolicy command) {
     if (policy == null || !policy.inForce()) {
       return Decision.refuse(new Refusal.PolicyUnknown());

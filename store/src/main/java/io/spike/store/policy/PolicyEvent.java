@@ -9,10 +9,10 @@ import io.spike.store.entry.Fold;
 import io.spike.store.entry.Header;
 import java.nio.ByteBuffer;
 
-/** What happens to a policy. Each changes the rights in its tenant. */
+/** Policy events. Each changes the permissions in its tenant. */
 public sealed interface PolicyEvent extends Event {
 
-  /** A policy came into force, or its text was replaced; the version is in the header, the text is encrypted. */
+  /** A policy was created or its text was replaced. The version is in the header; the text is encrypted. */
   record PolicyWritten() implements PolicyEvent {
 
     @Override
@@ -26,7 +26,7 @@ public sealed interface PolicyEvent extends Event {
     }
   }
 
-  /** A policy is no longer in force; {@code version} was. */
+  /** A policy was deleted; {@code version} was its active version. */
   record PolicyDeleted(long version) implements PolicyEvent {
 
     @Override
@@ -59,12 +59,12 @@ public sealed interface PolicyEvent extends Event {
     fold.changeRights(header.tenant());
   }
 
-  /** Reads what {@link #facts} gave, of a kind about a policy. */
+  /** Decodes the {@link #facts} of a policy entry kind. */
   static PolicyEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case POLICY_WRITTEN -> new PolicyWritten();
       case POLICY_DELETED -> new PolicyDeleted(in.getLong());
-      default -> throw new IllegalArgumentException("kind " + kind + " is not about a policy");
+      default -> throw new IllegalArgumentException("kind " + kind + " is not a policy event");
     };
   }
 }

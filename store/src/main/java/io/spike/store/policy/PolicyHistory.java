@@ -8,20 +8,20 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * A page of what happened to a policy, newest first.
+ * A page of a policy's history, newest first.
  *
  * @param changes at least one
- * @param next sequence of the entry that the next page begins with, 0 where there is none
+ * @param next sequence of the first entry of the next page, 0 if there is none
  */
 public record PolicyHistory(List<Change> changes, long next) {
 
   /**
    * One entry of the policy's stream.
    *
-   * @param version that was written or deleted
-   * @param sequence of the entry
+   * @param version the version written or deleted
+   * @param sequence the entry's sequence
    * @param time its log time, nanoseconds since 1970
-   * @param deleted whether it ended that version instead of writing it
+   * @param deleted whether it deleted that version instead of writing it
    */
   public record Change(long version, long sequence, long time, boolean deleted) {}
 
@@ -44,7 +44,7 @@ public record PolicyHistory(List<Change> changes, long next) {
     }
     Entry newest = log.apply(head.last());
     Entry first = from == 0 ? newest : log.apply(from);
-    // Callers name the entry: it must not lead them to another policy's.
+    // The caller chooses the entry, so it must not lead to another policy's history.
     if (!isOfOneStream(first.header(), newest.header())) {
       return Optional.empty();
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Finds the few policies that can be about a caller and a path, by what both must begin with. Immutable. */
+/** Finds the few policies that can match a caller and a path, by their literal prefixes. Immutable. */
 final class PolicyIndex {
 
   private final List<ActivePolicy> all;
@@ -14,9 +14,9 @@ final class PolicyIndex {
   private final Prefixes byPath;
 
   /**
-   * Of these policies, whose order is kept.
+   * Indexes these policies and keeps their order.
    *
-   * @param root what every full path of their tenant begins with
+   * @param root the prefix of every full path in their tenant
    */
   PolicyIndex(List<ActivePolicy> policies, String root) {
     all = policies;
@@ -31,7 +31,7 @@ final class PolicyIndex {
     return all;
   }
 
-  /** All that can be about them, and others. */
+  /** A superset of the policies that match this caller and path. */
   Iterable<ActivePolicy> candidates(String caller, String path) {
     List<List<ActivePolicy>> ofCaller = byCaller.of(caller);
     List<List<ActivePolicy>> ofPath = byPath.of(path);
@@ -39,7 +39,7 @@ final class PolicyIndex {
     return () -> fewer.stream().flatMap(List::stream).iterator();
   }
 
-  /** All that can be about a caller, and others. */
+  /** A superset of the policies that match this caller. */
   Iterable<ActivePolicy> candidates(String caller) {
     return () -> byCaller.of(caller).stream().flatMap(List::stream).iterator();
   }
@@ -52,10 +52,10 @@ final class PolicyIndex {
     return count;
   }
 
-  /** Policies by a prefix; looked up by one hash for each length of prefix that occurs. */
+  /** Policies by prefix; a lookup computes one hash per distinct prefix length. */
   private static final class Prefixes {
     private final Map<String, List<ActivePolicy>> byPrefix = new HashMap<>();
-    /** Longest first: what says most is looked at first. */
+    /** Longest first, so that the most specific prefix is tried first. */
     private final int[] lengths;
 
     private Prefixes(List<ActivePolicy> policies, Function<ActivePolicy, String> prefix) {

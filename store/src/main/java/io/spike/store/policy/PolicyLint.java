@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Says what about policies is probably not meant. It says nothing where it cannot tell, unless a rule says otherwise. */
+/** Finds likely mistakes in policies. Reports nothing when it is unsure, unless a rule states otherwise. */
 public final class PolicyLint {
 
   private static final String TENANTS = "tenants/";
 
   private PolicyLint() {}
 
-  /** What there is to say. */
+  /** The lint rules. */
   public enum Rule {
-    /** A pattern matches in the middle of a text, or goes on where it ends. */
+    /** A pattern is not anchored at its start or at its end. */
     UNANCHORED("unanchored"),
-    /** A dot in an ID stands for any character. */
+    /** A dot in an ID pattern matches any character. */
     UNESCAPED_DOT("unescaped-dot"),
-    /** A policy of the system tenant can reach the secrets of more than one tenant. Also said where it cannot be told. */
+    /** A system tenant policy can reach the secrets of more than one tenant. Also reported if that is undecidable. */
     CROSSES_TENANTS("crosses-tenants"),
     /** Another policy allows all that this one does. */
     SHADOWED("shadowed"),
@@ -41,19 +41,19 @@ public final class PolicyLint {
   }
 
   /**
-   * One remark.
+   * One finding.
    *
-   * @param policy its name
+   * @param policy the policy's name
    * @param text one sentence without a full stop
    */
   public record Finding(String policy, Rule rule, String text) {}
 
   /**
-   * Looks at some policies of one tenant.
+   * Checks some policies of one tenant.
    *
-   * @param these to look at
-   * @param all of that tenant that are in force, with these
-   * @param used whether a policy is about any secret that exists; may say so where it does not know
+   * @param these the policies to check
+   * @param all all active policies of that tenant, including these
+   * @param used whether a policy matches any existing secret; may return true if unknown
    */
   public static List<Finding> of(Collection<ActivePolicy> these, PolicySet all, Predicate<ActivePolicy> used) {
     List<Finding> findings = new ArrayList<>();
@@ -66,16 +66,17 @@ public final class PolicyLint {
           .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
       if (PatternText.of(id).bareDots() > 0) {
         findings.add(new Finding(policy.name(), Rule.UNESCAPED_DOT,
-            "a dot in spiffeidPattern stands for any character: write \\."));
+            "an unescaped dot in spiffeidPattern matches any character; write \\."));
       }
       if (all.isSystem() && crossesTenants(policy.pathPrefix())) {
         findings.add(new Finding(policy.name(), Rule.CROSSES_TENANTS,
-            "pathPattern can reach more than one tenant: begin it with ^" + TENANTS + "<name>/ or another place"));
+            "pathPattern can match more than one tenant; start it with ^" + TENANTS
+                + "<name>/ or another fixed prefix"));
       }
       all.covering(policy).ifPresent(other -> findings.add(new Finding(policy.name(), Rule.SHADOWED,
-          "policy " + other.name() + " allows all that this one does")));
+          "policy " + other.name() + " already grants everything that this policy grants")));
       if (!used.test(policy)) {
-        findings.add(new Finding(policy.name(), Rule.UNUSED, "pathPattern matches the path of no secret"));
+        findings.add(new Finding(policy.name(), Rule.UNUSED, "pathPattern does not match any existing secret"));
       }
     }
     return findings;
@@ -84,15 +85,15 @@ public final class PolicyLint {
   private static Optional<String> unanchored(String field, String pattern) {
     PatternText text = PatternText.of(pattern);
     if (text.bareBars() > 0) {
-      return Optional.of(field + " has alternatives outside parentheses, and ^ and $ belong to one of them only");
+      return Optional.of(field + " has alternatives outside parentheses, so ^ and $ each anchor only one alternative");
     }
     boolean start = pattern.startsWith("^") || pattern.startsWith(".*");
     boolean end = text.endsAnchored() || pattern.endsWith(".*");
     return start && end
         ? Optional.empty()
-        : Optional.of(field + (start ? "" : " is also found in the middle of a text: begin it with ^")
+        : Optional.of(field + (start ? "" : " can match in the middle of a string: start it with ^")
             + (start || end ? "" : ", and")
-            + (end ? "" : (start ? "" : " it") + " also matches what goes on behind it: end it with $ or .*"));
+            + (end ? "" : (start ? "" : " it") + " allows any suffix: end it with $ or .*"));
   }
 
   private static boolean crossesTenants(String prefix) {

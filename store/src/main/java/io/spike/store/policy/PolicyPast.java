@@ -5,18 +5,17 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Which text of a policy was in force at an earlier sequence, or was one of its versions. Times are nanoseconds since
- * 1970.
+ * Locates a policy's text as of an earlier sequence or version. Times are nanoseconds since 1970.
  *
  * @param text sequence of the entry with the text
- * @param created when it came into force, the first time since it was deleted last
+ * @param created when it was created, or recreated after its last deletion
  */
 public record PolicyPast(long text, long created) {
 
   /**
-   * As of {@code sequence}; empty when the policy was not in force then. Walks the stream back from its head.
+   * The policy as of {@code sequence}; empty if it was not active then. Walks the stream back from its head.
    *
-   * @param log gives the entry of a sequence, one that exists
+   * @param log returns the entry at an existing sequence
    */
   public static Optional<PolicyPast> of(Policy head, long sequence, LongFunction<Entry> log) {
     if (head.named() > sequence) {
@@ -33,8 +32,8 @@ public record PolicyPast(long text, long created) {
   }
 
   /**
-   * Of one version, in force or not; empty when none of that number was written up to {@code sequence}. Walks the stream
-   * back from its head.
+   * One version, active or not; empty if it had not been written by {@code sequence}. Walks the stream back from its
+   * head.
    *
    * @param log as in {@link #of}
    */

@@ -6,22 +6,22 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An RE2 pattern, found anywhere in a text as SPIKE does. Immutable.
+ * An RE2 pattern that matches anywhere in a text, as in SPIKE. Immutable.
  *
- * <p>RE2/J compiles what Go refuses, without an end to its memory, so a pattern is measured first.
+ * <p>RE2/J compiles patterns that Go rejects, with unbounded memory use, so the size is checked first.
  */
 public final class PolicyPattern {
 
-  /** Of groups in each other. */
+  /** Maximum nesting of groups. */
   static final int MAX_NESTING = 50;
-  /** Of counts of repeats in each other. */
+  /** Maximum product of nested repeat counts. */
   static final int MAX_REPEATS = 1000;
-  /** Of single steps once compiled: what a match costs at most for each character. */
+  /** Maximum compiled steps, which bounds the matching cost per character. */
   static final int MAX_SIZE = 1000;
 
   private final String text;
   private final PatternShape shape;
-  /** Null where comparing does. */
+  /** Null if a string comparison is enough. */
   private final @Nullable Pattern compiled;
 
   private PolicyPattern(String text, PatternShape shape, @Nullable Pattern compiled) {
@@ -31,9 +31,9 @@ public final class PolicyPattern {
   }
 
   /**
-   * What is wrong with a pattern: one sentence that names {@code field} and the limit; null when nothing is.
+   * Validates a pattern. Returns one sentence that names {@code field} and the limit, or null if it is valid.
    *
-   * @param maxBytes of its UTF-8 form
+   * @param maxBytes maximum length in UTF-8
    */
   public static @Nullable String fault(String field, String pattern, int maxBytes) {
     int bytes = pattern.getBytes(StandardCharsets.UTF_8).length;
@@ -45,26 +45,26 @@ public final class PolicyPattern {
       return field + " must nest groups at most " + MAX_NESTING + " deep, not " + shape.nesting();
     }
     if (shape.repeats() > MAX_REPEATS) {
-      return field + " must repeat at most " + MAX_REPEATS + " times, repeats in repeats multiplied";
+      return field + " must have at most " + MAX_REPEATS + " repetitions (nested repetition counts are multiplied)";
     }
     if (shape.atoms() > MAX_SIZE) {
-      return field + " must have at most " + MAX_SIZE + " steps once its repeats are written out";
+      return field + " is too complex: it must have at most " + MAX_SIZE + " elements after expanding repetitions";
     }
     try {
       int size = Pattern.compile(pattern).programSize();
       return size > MAX_SIZE
-          ? field + " must have at most " + MAX_SIZE + " steps once compiled, not " + size
+          ? field + " is too complex: it must compile to at most " + MAX_SIZE + " instructions, not " + size
           : null;
     } catch (PatternSyntaxException e) {
-      return field + " is not an RE2 pattern: " + e.getDescription();
+      return field + " is not a valid RE2 pattern: " + e.getDescription();
     }
   }
 
-  /** Compiles a pattern that has no fault; throws {@link IllegalArgumentException} for one that does not compile. */
+  /** Compiles a validated pattern; throws {@link IllegalArgumentException} if it does not compile. */
   static PolicyPattern of(String pattern) {
     PatternShape shape = PatternShape.of(pattern);
     if (shape.nesting() > MAX_NESTING || shape.repeats() > MAX_REPEATS || shape.atoms() > MAX_SIZE) {
-      throw new IllegalArgumentException("a pattern is beyond the limits of this version");
+      throw new IllegalArgumentException("a pattern exceeds the limits of this version");
     }
     return new PolicyPattern(pattern, shape, shape.exact() ? null : compile(pattern));
   }
@@ -77,7 +77,7 @@ public final class PolicyPattern {
     }
   }
 
-  /** Whether it is found in {@code text}. Time is linear in the text. */
+  /** Whether it matches anywhere in {@code text}. Takes linear time. */
   boolean matches(String text) {
     if (compiled == null) {
       return text.equals(shape.prefix());
@@ -85,7 +85,7 @@ public final class PolicyPattern {
     return text.startsWith(shape.prefix()) && text.contains(shape.required()) && compiled.matcher(text).find();
   }
 
-  /** Whether it is found in any text that begins with {@code start}; it is where nobody can tell. */
+  /** Whether it matches any text that begins with {@code start}; true if undecidable. */
   boolean matchesBehind(String start) {
     if (shape.prefix().startsWith(start)) {
       return true;
@@ -100,7 +100,10 @@ public final class PolicyPattern {
     }
   }
 
-  /** Whether it surely matches whatever the other one does: it is the same, or all that begins in some way. */
+  /**
+   * Whether it provably matches everything that the other does: it is identical, or matches every text with some
+   * prefix.
+   */
   boolean covers(PolicyPattern other) {
     if (text.equals(other.text)) {
       return true;
@@ -115,7 +118,7 @@ public final class PolicyPattern {
     return before.exact() && other.shape.prefix().startsWith(before.prefix());
   }
 
-  /** What every text that it is found in begins with; may be empty. */
+  /** A prefix of every text that it matches; may be empty. */
   String prefix() {
     return shape.prefix();
   }

@@ -9,14 +9,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All policies of one tenant that are in force. Immutable; thread-safe. A change gives a new set, whose index the first
- * decision or list builds.
+ * One tenant's active policies. Immutable and thread-safe. A change returns a new set, whose index is built on the
+ * first decision or listing.
  *
- * <p>A policy allows what it is about and permits; there is no deny and no order. Of several the same one is named each time.
+ * <p>A policy grants its permissions on whatever it matches; there are no deny rules and no precedence. If several
+ * match, the same one is always reported.
  */
 public final class PolicySet {
 
-  /** Stands for this set where the set itself must not be held. */
+  /** Identifies this set without keeping it reachable. */
   private final Object identity = new Object();
   private final String root;
   private final Map<String, ActivePolicy> byName;
@@ -28,7 +29,7 @@ public final class PolicySet {
   }
 
   /**
-   * A set of these, whose names differ.
+   * A set of policies with distinct names.
    *
    * @param tenant name of their tenant, "" for the system tenant
    */
@@ -38,12 +39,12 @@ public final class PolicySet {
     return new PolicySet(tenant.isEmpty() ? "" : "tenants/" + tenant + "/", byName);
   }
 
-  /** This set with one more, in place of the one of its name. */
+  /** A copy with this policy added, replacing one of the same name. */
   public PolicySet with(ActivePolicy policy) {
     return with(List.of(policy));
   }
 
-  /** This set with these, each in place of the one of its name. */
+  /** A copy with these policies added, replacing those of the same names. */
   public PolicySet with(Collection<ActivePolicy> policies) {
     Map<String, ActivePolicy> next = new HashMap<>(byName);
     policies.forEach(policy -> next.put(policy.name(), policy));
@@ -62,7 +63,7 @@ public final class PolicySet {
     return Optional.ofNullable(byName.get(name));
   }
 
-  /** All of them by name. */
+  /** All policies, sorted by name. */
   public List<ActivePolicy> all() {
     return index().all();
   }
@@ -78,10 +79,10 @@ public final class PolicySet {
   }
 
   /**
-   * The policy that allows it; empty when none does.
+   * The policy that allows the request; empty if none does.
    *
    * @param caller SPIFFE ID
-   * @param path SPIKE path; in a tenant's set one of that tenant
+   * @param path SPIKE path; for a tenant's set, a path in that tenant
    */
   public Optional<ActivePolicy> allowing(String caller, String path, Permission wanted) {
     if (byName.isEmpty() || !path.startsWith(root)) {
@@ -97,7 +98,8 @@ public final class PolicySet {
   }
 
   /**
-   * Whether any allows it at {@code place}, the path of a secret or of a folder, or anywhere below; so it is where nobody can tell.
+   * Whether any policy grants the permission at or below {@code place}, a secret or folder path. Also true if that is
+   * undecidable.
    *
    * @param place empty for everywhere
    */
@@ -121,7 +123,7 @@ public final class PolicySet {
     return false;
   }
 
-  /** The policies that would allow it, but for one thing; by name. */
+  /** The policies that miss by one condition, sorted by name. */
   List<Explanation.Near> near(String caller, String path, Permission wanted) {
     if (!path.startsWith(root)) {
       return List.of();
@@ -132,11 +134,11 @@ public final class PolicySet {
   }
 
   /**
-   * Another policy that allows all that this one does, where that can be told from their texts. Of two that say the same the
-   * one whose name comes first covers the other.
+   * Another policy that provably allows everything that this one does. Of two equivalent policies, the one whose name
+   * sorts first covers the other.
    */
   Optional<ActivePolicy> covering(ActivePolicy policy) {
-    // Whatever covers it begins with a part of what it begins with.
+    // A covering policy's prefix is a prefix of this one's.
     String path = policy.text().form() == PatternForm.FULL ? policy.pathPrefix() : root + policy.pathPrefix();
     for (ActivePolicy other : index().candidates(policy.callerPrefix(), path)) {
       if (!other.name().equals(policy.name()) && other.covers(policy)

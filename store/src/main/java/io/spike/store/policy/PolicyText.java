@@ -5,14 +5,14 @@ import io.spike.store.crypto.UnopenableException;
 import java.util.List;
 
 /**
- * What a policy says: whoever matches the one pattern may do this where the other matches. Both are RE2, and match where
- * they are found, as in SPIKE: nothing is anchored that does not say so.
+ * A policy's content: callers that match one pattern get these permissions on paths that match the other. Both are RE2
+ * and, as in SPIKE, unanchored unless they contain anchors.
  *
  * @param permissions as written, at least one
  */
 public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permission> permissions, PatternForm form) {
 
-  /** The content of the value part: protobuf, the same bytes for the same text. */
+  /** The content of the value payload: deterministic protobuf. */
   public byte[] encode() {
     var out = io.spike.store.proto.PolicyText.newBuilder().setSpiffeIdPattern(spiffeIdPattern)
         .setPathPattern(pathPattern).setForm(form.code());
@@ -27,11 +27,11 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
       return new PolicyText(in.getSpiffeIdPattern(), in.getPathPattern(),
           in.getPermissionsList().stream().map(Permission::of).toList(), PatternForm.of(in.getForm()));
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-      throw new UnopenableException("the text is not that of a policy: " + e.getMessage());
+      throw new UnopenableException("malformed policy text: " + e.getMessage());
     }
   }
 
-  /** Without the patterns, which say who may do what. */
+  /** Omits the patterns, which reveal who may do what. */
   @Override
   public String toString() {
     return "PolicyText[" + form + ", " + permissions + "]";

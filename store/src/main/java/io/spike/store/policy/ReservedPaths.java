@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The paths that stand for operations and not for secrets, and SPIKE's rule (its ADR-0033) for which policies may reach
- * them: only one whose path pattern describes the whole path, for identities that it describes from end to end.
+ * The paths that represent operations instead of secrets, and SPIKE's rule (its ADR-0033) for access to them: the
+ * policy's path pattern must match the whole path, and its identity pattern the whole ID.
  */
 public final class ReservedPaths {
 
@@ -30,24 +30,26 @@ public final class ReservedPaths {
     return ALL.contains(path);
   }
 
-  /** Those that a policy with these patterns may act on. */
+  /** The reserved paths that a policy with these patterns may act on. */
   static Set<String> reachable(PolicyPattern path, String spiffeIdPattern, String pathPattern) {
     return ALL.stream().filter(reserved -> path.matches(reserved) && isWhole(pathPattern, reserved)
         && isPrecise(spiffeIdPattern)).collect(Collectors.toUnmodifiableSet());
   }
 
   /**
-   * Why a new policy must not be written: it would reach the first reserved path that it matches, and must not. Null when
-   * it does not. Both patterns compile.
+   * Why a new policy is rejected: its patterns are not precise enough for the first reserved path that it matches. Null
+   * if it is acceptable. Both patterns must compile.
    */
   public static @Nullable String fault(String spiffeIdPattern, String pathPattern) {
     Pattern path = Pattern.compile(pathPattern);
     for (String reserved : ALL) {
       if (path.matcher(reserved).find()) {
         return !isWhole(pathPattern, reserved)
-            ? "pathPattern reaches the reserved path " + reserved + " by a part of it: anchor it or name it whole"
+            ? "pathPattern matches a substring of the reserved path " + reserved
+                + "; anchor the pattern or use the full path"
             : !isPrecise(spiffeIdPattern)
-                ? "spiffeidPattern must begin with ^ and end with $ where pathPattern reaches " + reserved
+                ? "spiffeidPattern must start with ^ and end with $ when pathPattern matches the reserved path "
+                    + reserved
                 : null;
       }
     }

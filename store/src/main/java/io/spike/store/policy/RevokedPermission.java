@@ -1,9 +1,9 @@
 package io.spike.store.policy;
 
 /**
- * A right that a policy gave once.
+ * A permission that a policy once granted.
  *
- * @param policy the version that gave it
- * @param ended sequence of the entry that ended that version, or closed the tenant to operators and to their policies
+ * @param policy the version that granted it
+ * @param ended sequence of the entry that ended that version, or closed the tenant to operators and their policies
  */
 public record RevokedPermission(ActivePolicy policy, long ended) {}

@@ -1,4 +1,4 @@
-/** Policies as histories of events, and what those in force decide. Decisions are pure functions over records. */
+/** Event-sourced policies and their evaluation. Decisions are pure functions over records. */
 @NullMarked
 package io.spike.store.policy;
 

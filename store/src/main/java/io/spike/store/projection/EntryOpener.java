@@ -17,7 +17,7 @@ import io.spike.store.proto.Descriptor;
 import io.spike.store.proto.Value;
 import java.io.IOException;
 
-/** Opens the encrypted parts of entries with the keys of a ring. Thread-safe. */
+/** Decrypts the payloads of entries with a key ring. Thread-safe. */
 public final class EntryOpener {
 
   private final KeyRing keys;
@@ -26,12 +26,12 @@ public final class EntryOpener {
     this.keys = keys;
   }
 
-  /** Opens part 1 of an entry. */
+  /** Decrypts an entry's descriptor. */
   public Descriptor descriptor(Header header, byte[] stored) throws UnopenableException {
     return parsed(header, openSalted(header, Part.DESCRIPTOR, stored).content());
   }
 
-  /** The same, of one of many entries. */
+  /** Decrypts a descriptor with a cipher that is reused across entries. */
   Descriptor descriptor(Header header, byte[] stored, PayloadCipher cipher) throws UnopenableException {
     return parsed(header, cipher.decrypt(payloadKey(header, stored), context(header, Part.DESCRIPTOR),
         commitment(header, Part.DESCRIPTOR), stored));
@@ -41,34 +41,34 @@ public final class EntryOpener {
     try {
       return Descriptor.parseFrom(content);
     } catch (InvalidProtocolBufferException _) {
-      throw new UnopenableException("descriptor of entry " + header.sequence() + " is not a descriptor");
+      throw new UnopenableException("entry " + header.sequence() + " has a malformed descriptor");
     }
   }
 
-  /** Opens part 1 of an entry with its salt, so that it can be proven. */
+  /** Decrypts an entry's descriptor with its salt, for use in a proof. */
   public OpenedDescriptor openedDescriptor(Header header, byte[] stored) throws UnopenableException {
     Payload.Opened opened = openSalted(header, Part.DESCRIPTOR, stored);
     return OpenedDescriptor.of(opened, parsed(header, opened.content()));
   }
 
-  /** Opens what a policy says, as it was committed to, with its salt, so that it can be proven; refuses any other value. */
+  /** Decrypts a policy text in committed form with its salt, for use in a proof; rejects any other value. */
   public Payload.Opened policyText(Header header, byte[] stored) throws UnopenableException {
     if (header.kind() != EntryKind.POLICY_WRITTEN) {
-      throw new UnopenableException("entry " + header.sequence() + " is no policy's");
+      throw new UnopenableException("entry " + header.sequence() + " is not a policy entry");
     }
     return openSalted(header, Part.VALUE, stored);
   }
 
-  /** What a tenant or policy is called. The log tells them apart by blinded names alone, so the descriptor must agree. */
+  /** The name of a tenant or policy. The log identifies them only by blinded name, so the descriptor must match it. */
   String name(Header header, byte[] storedDescriptor) throws UnopenableException {
     String name = descriptor(header, storedDescriptor).getPath();
     if (!of(header).stream(header.kind().subject(), name).equals(header.stream())) {
-      throw new UnopenableException("its descriptor names another than the entry is about");
+      throw new UnopenableException("the name in the descriptor does not match the entry's stream");
     }
     return name;
   }
 
-  /** Opens part 2 of an entry: JSON text, null or an object. The caller wipes it, and there is no other copy. */
+  /** Decrypts an entry's value: JSON text (null or an object). The caller wipes it; there is no other copy. */
   public byte[] value(Header header, byte[] stored) throws UnopenableException {
     byte[] content = openSalted(header, Part.VALUE, stored).content();
     try {
@@ -77,13 +77,13 @@ public final class EntryOpener {
       in.enableAliasing(true);
       return Value.parseFrom(in).getContent().toByteArray();
     } catch (IOException _) {
-      throw new UnopenableException("value of entry " + header.sequence() + " is not a value");
+      throw new UnopenableException("entry " + header.sequence() + " has a malformed value");
     } finally {
       Crypto.wipe(content);
     }
   }
 
-  /** A part of an entry, encrypted anew under the current key of its tenant; its new stored form. */
+  /** Re-encrypts a payload with its tenant's current key and returns the new stored form. */
   public byte[] reencrypted(Header header, Part part, byte[] stored) throws UnopenableException {
     TenantKeys tenant = of(header);
     var subject = header.kind().subject();
@@ -108,7 +108,7 @@ public final class EntryOpener {
 
   private TenantKeys of(Header header) throws UnopenableException {
     return keys.of(header.tenant())
-        .orElseThrow(() -> new UnopenableException("keys of tenant " + header.tenant() + " are not open"));
+        .orElseThrow(() -> new UnopenableException("the keys of tenant " + header.tenant() + " are not loaded"));
   }
 
   private Payload.Context context(Header header, Part part) {
@@ -118,6 +118,6 @@ public final class EntryOpener {
 
   private static byte[] commitment(Header header, Part part) throws UnopenableException {
     return header.part(part).map(PartInfo::commitment)
-        .orElseThrow(() -> new UnopenableException("entry " + header.sequence() + " has no part " + part));
+        .orElseThrow(() -> new UnopenableException("entry " + header.sequence() + " has no payload " + part));
   }
 }

@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The keys that holders of tenants gave back, as long as the node has keys at all. They outlive whatever is derived from the log, which
- * can be built anew; these cannot. Thread-safe; closing wipes them, and more may come.
+ * The tenant-held keys that key holders have supplied, kept while the node is unsealed. They outlive the projections
+ * because they cannot be rebuilt from the log. Thread-safe; closing wipes them, and more can be added afterwards.
  */
 public final class HoldersKeys implements AutoCloseable {
 
   private final Map<Integer, Held> byTenant = new ConcurrentHashMap<>();
-  /** Of entries on their way into the log. */
+  /** Keys staged for entries that are not applied yet. */
   private final Map<Integer, HoldersKey> expected = new ConcurrentHashMap<>();
 
-  /** @param since sequence of the entry that moved the tenant's keys under it */
+  /** @param since sequence of the entry that wrapped the tenant's keys with it */
   private record Held(long since, HoldersKey key) {}
 
-  /** Takes ownership of the key of a tenant, in the place of an older one. */
+  /** Takes ownership of a tenant's key, replacing an older one. */
   public void put(int tenant, long since, HoldersKey key) {
     Held old = byTenant.put(tenant, new Held(since, key));
     if (old != null) {
@@ -27,20 +27,20 @@ public final class HoldersKeys implements AutoCloseable {
     }
   }
 
-  /** The key that a tenant's keys lie under since that entry; still owned by this object. */
+  /** The key that has wrapped a tenant's keys since that entry; still owned by this object. */
   public Optional<HoldersKey> find(int tenant, long since) {
     return Optional.ofNullable(byTenant.get(tenant)).filter(held -> held.since == since).map(Held::key);
   }
 
   /**
-   * Takes ownership of a key before the entry that moves a tenant's keys under it, so that this node has it as soon as anybody can miss it.
+   * Takes ownership of a key ahead of the entry that wraps the tenant's keys with it, so that this node never lacks it.
    */
   public synchronized void expect(int tenant, HoldersKey key) {
     expectNoMore(tenant);
     expected.put(tenant, key);
   }
 
-  /** Wipes what {@link #expect} took; what arrived stays. */
+  /** Wipes the key staged by {@link #expect}; a key that is already in use is kept. */
   public synchronized void expectNoMore(int tenant) {
     HoldersKey old = expected.remove(tenant);
     if (old != null) {
@@ -48,12 +48,15 @@ public final class HoldersKeys implements AutoCloseable {
     }
   }
 
-  /** A copy of the key that is expected for a tenant, for the caller to close. */
+  /** A copy of the staged key for a tenant; the caller closes it. */
   public synchronized Optional<SecretBytes> expected(int tenant) {
     return Optional.ofNullable(expected.get(tenant)).map(key -> key.key().duplicate());
   }
 
-  /** Notes the entry that moved a tenant's keys under the key of this check. */
+  /**
+   * Handles the entry that switches a tenant to a tenant-held key: adopts the staged key if it matches {@code
+   * keyCheck}.
+   */
   synchronized void moved(int tenant, long since, byte[] clusterId, byte[] keyCheck) {
     forget(tenant);
     expected(tenant).ifPresent(key -> {

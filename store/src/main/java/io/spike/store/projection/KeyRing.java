@@ -39,35 +39,37 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The root keys and the opened keys of all tenants. One thread changes it, any thread reads. Closing wipes every key. */
+/**
+ * The root keys and the decrypted keys of all tenants. One thread writes; any thread may read. Closing wipes every key.
+ */
 public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoCloseable {
 
-  /** No read takes so long. */
+  /** Longer than any read. */
   private static final Duration GRACE = Duration.ofMinutes(1);
 
   private final LogStore log;
   private volatile RootKeys roots;
   private volatile @Nullable WrappedKey logKey;
   private volatile @Nullable WrappedKey sealTimeKey;
-  /** Made of the two below, anew with each epoch. */
+  /** Built from the next two maps, and rebuilt for each epoch. */
   private final Map<Integer, TenantKeys> keys = new ConcurrentHashMap<>();
   private final Map<Integer, SecretBytes> nameKeys = new ConcurrentHashMap<>();
   private final Map<Integer, NavigableMap<Integer, TenantKeys.EpochKeys>> epochKeys = new ConcurrentHashMap<>();
   private final Set<TenantEpoch> retired = ConcurrentHashMap.newKeySet();
   private final Map<Integer, CipherKeys> ciphers = new ConcurrentHashMap<>();
 
-  /** Tenants that are sealed or erased, or whose holders' key is not here: whatever comes for them stays wrapped. */
+  /** Tenants that are sealed or erased, or whose tenant-held key is missing. Their new keys stay wrapped. */
   private final Set<Integer> closed = ConcurrentHashMap.newKeySet();
 
-  /** Tenants whose keys take that of their holders, by the sequence of the entry that had it so. */
+  /** Tenants with a tenant-held key, mapped to the sequence of the entry that introduced it. */
   private final Map<Integer, Long> held = new ConcurrentHashMap<>();
   private final HoldersKeys holders;
 
   private record TenantEpoch(int tenant, int epoch) {}
 
-  /** Takes ownership of {@code roots}; holds no other keys yet. {@code holders} stays with the caller. */
-  public KeyRing(LogStore log, RootKeys roots, HoldersKeys holders, SkippedEntries leftOut) {
-    super(leftOut);
+  /** Takes ownership of {@code roots} but not of {@code holders}; holds no other keys yet. */
+  public KeyRing(LogStore log, RootKeys roots, HoldersKeys holders, SkippedEntries skipped) {
+    super(skipped);
     this.log = log;
     this.roots = roots;
     this.holders = holders;
@@ -93,24 +95,24 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
     return unwrapped(logKey, "log key");
   }
 
-  /** The private key for what nodes without keys encrypted, PKCS#8, for the caller to close. */
+  /** The private key for what sealed nodes encrypted, PKCS#8; the caller closes it. */
   public SecretBytes sealTimeKey() throws UnopenableException {
     return unwrapped(sealTimeKey, "seal-time key");
   }
 
   private SecretBytes unwrapped(@Nullable WrappedKey wrapped, String name) throws UnopenableException {
     if (wrapped == null) {
-      throw new UnopenableException("no entry brought a " + name);
+      throw new UnopenableException("the log contains no " + name);
     }
     return roots.unwrap(wrapped);
   }
 
-  /** The tenant's opened keys; empty for a tenant that is not known yet. */
+  /** The tenant's decrypted keys; empty for a tenant that is not known yet. */
   public Optional<TenantKeys> of(int tenant) {
     return Optional.ofNullable(keys.get(tenant));
   }
 
-  /** The tenant's opened cipher keys; empty for a tenant that is not known yet. */
+  /** The tenant's decrypted cipher keys; empty for a tenant that is not known yet. */
   public Optional<CipherKeys> cipherOf(int tenant) {
     return Optional.ofNullable(ciphers.get(tenant));
   }
@@ -139,7 +141,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
       case TenantEvent.TenantCreated e -> {
         if (next.stored(Part.KEYS).isEmpty() && of(e.number()).isEmpty() && !isClosed(e.number())) {
           throw new IllegalStateException(
-              "the keys of tenant " + e.number() + " were wrapped anew while the store was opened");
+              "the keys of tenant " + e.number() + " were rewrapped while the store was being unsealed");
         }
         addMovable(next);
       }
@@ -158,7 +160,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
         }
       }
       case TenantEvent.TenantKeysMoved e -> {
-        // Those that are open are the same, so that its users notice nothing.
+        // The decrypted keys do not change, so the tenant's users are not affected.
         if (e.threshold() == 0) {
           held.remove(e.tenant());
           holders.forget(e.tenant());
@@ -178,12 +180,12 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
     }
   }
 
-  /** Whether a tenant's keys are kept wrapped, so that nothing of it opens. */
+  /** Whether a tenant's keys stay wrapped, so that none of its data can be decrypted. */
   boolean isClosed(int tenant) {
     return closed.contains(tenant);
   }
 
-  /** Wipes a tenant's keys, also under those who use them: what fails is judged again. */
+  /** Wipes a tenant's keys even while they are in use; requests that fail are authorized again. */
   private synchronized void close(int tenant) {
     closed.add(tenant);
     holders.forget(tenant);
@@ -194,17 +196,17 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
     Optional.ofNullable(ciphers.remove(tenant)).ifPresent(CipherKeys::close);
   }
 
-  /** Whether a tenant's keys take one of its holders that this node does not have. */
+  /** Whether a tenant needs a tenant-held key that this node does not have. */
   private boolean lacksHoldersKey(int tenant) {
     return held.containsKey(tenant) && holdersKey(tenant).isEmpty();
   }
 
-  /** The key of a tenant's holders; still owned by this object. Empty where it has none, or it is not here. */
+  /** The tenant-held key; still owned by this object. Empty if the tenant has none or this node lacks it. */
   public Optional<HoldersKey> holdersKey(int tenant) {
     return Optional.ofNullable(held.get(tenant)).flatMap(since -> holders.find(tenant, since));
   }
 
-  /** Opens the keys of a tenant that the log does not seal, unless that of its holders is missing. */
+  /** Unwraps the keys of a tenant that is unsealed in the log, unless its tenant-held key is missing. */
   void reopen(int tenant) {
     if (lacksHoldersKey(tenant) || !closed.remove(tenant)) {
       return;
@@ -224,12 +226,12 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
     });
   }
 
-  /** Adds the keys of an entry, unless they were wrapped anew since: then they are in the keys of a later one. */
+  /** Adds an entry's keys, unless they have since been rewrapped into a later entry. */
   private void addMovable(StoredEntry entry) {
     entry.stored(Part.KEYS).ifPresent(keys -> add(entry.entry(), keys));
   }
 
-  /** Opens the keys that an entry brought for tenants, part 3 as stored, but for those that do not open. */
+  /** Unwraps the tenant keys in an entry's stored keys payload, skipping those that fail. */
   public void add(Entry entry, byte[] storedKeys) {
     try {
       for (WrappedKey key : keys(entry.header(), storedKeys)) {
@@ -242,7 +244,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
     }
   }
 
-  /** Whether a key counts that an entry brought: what comes for one tenant changes nothing for another. */
+  /** Whether an entry may introduce this key: an entry for one tenant must not affect another. */
   public static boolean mayBring(Event event, WrappedKey key) {
     return switch (event) {
       case TenantEvent.TenantCreated e -> key.tenant() == e.number() && TenantDecider.FIRST_KEYS.contains(key.type());
@@ -281,19 +283,20 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   /**
-   * Wraps a key so that it opens as the others of its tenant do.
+   * Wraps a key in the same way as its tenant's other keys.
    *
-   * @throws SealedException when that takes the key of the tenant's holders, and it is not here
+   * @throws SealedException if that needs a tenant-held key that this node lacks
    */
   @Override
   public WrappedKey wrap(WrappedKey.Type type, int tenant, int keyEpoch, SecretBytes key) {
     return held.containsKey(tenant)
-        ? holdersKey(tenant).orElseThrow(() -> new SealedException("the key of the holders of tenant " + tenant
-            + " is not here")).wrap(root(), type, tenant, keyEpoch, key)
+        ? holdersKey(tenant)
+            .orElseThrow(() -> new SealedException("this node does not have the tenant-held key of tenant " + tenant))
+            .wrap(root(), type, tenant, keyEpoch, key)
         : root().wrap(type, tenant, keyEpoch, key);
   }
 
-  /** A tenant's key, for the caller to close. */
+  /** Unwraps a tenant's key; the caller closes it. */
   public SecretBytes open(WrappedKey key) throws UnopenableException {
     return symmetric(key);
   }
@@ -304,7 +307,8 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
       return opened;
     }
     try (opened) {
-      return holdersKey(key.tenant()).orElseThrow(() -> new UnopenableException("the key of its holders is not here"))
+      return holdersKey(key.tenant())
+          .orElseThrow(() -> new UnopenableException("this node does not have the tenant-held key"))
           .unwrap(key, opened);
     }
   }
@@ -320,7 +324,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
 
   private static List<WrappedKey> keys(Header header, byte[] storedKeys) throws UnopenableException {
     PartInfo info = header.part(Part.KEYS)
-        .orElseThrow(() -> new UnopenableException("entry " + header.sequence() + " has no part " + Part.KEYS));
+        .orElseThrow(() -> new UnopenableException("entry " + header.sequence() + " has no payload " + Part.KEYS));
     return WrappedKey.decode(Payload.openClear(Part.KEYS, info.commitment(), storedKeys));
   }
 
@@ -328,7 +332,10 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
     return ciphers.computeIfAbsent(key.tenant(), _ -> new CipherKeys());
   }
 
-  /** One that is known already is the same key, wrapped anew; that it opens is known before the old one is missed. */
+  /**
+   * A key that is already known was only rewrapped. It is still unwrapped here, to verify it before the old copy is
+   * needed.
+   */
   private void addTenantKey(WrappedKey key) throws UnopenableException {
     try (SecretBytes opened = symmetric(key)) {
       var ofTenant = epochKeys.computeIfAbsent(key.tenant(),
@@ -341,8 +348,8 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   /**
-   * Forgets a tenant key under which nothing lies any more; in a while, for reads under way may have fetched what lay under
-   * it a moment ago.
+   * Forgets a tenant key that no longer encrypts anything. Delayed, since reads in progress may have just fetched its
+   * ciphertext.
    */
   private void retire(int tenant, int epoch) {
     NavigableMap<Integer, TenantKeys.EpochKeys> ofTenant = epochKeys.get(tenant);
@@ -357,7 +364,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
     }
   }
 
-  /** The oldest tenant key, by its epoch, that is neither current nor retired; empty when there is none. */
+  /** The epoch of the oldest tenant key that is neither current nor retired; empty if there is none. */
   public OptionalInt retirable(int tenant) {
     TenantKeys known = keys.get(tenant);
     return known == null
@@ -377,8 +384,8 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   /**
-   * Rows of wrapped keys come in any order once some were wrapped anew. One at a time: the thread that forgets a retired key
-   * must not put an older picture over that of the thread that applies.
+   * After a rewrap, rows of wrapped keys arrive in any order. Synchronized so that the thread that forgets a retired
+   * key cannot overwrite the apply thread's newer key set.
    */
   private synchronized void publish(int tenant) {
     SecretBytes name = nameKeys.get(tenant);

@@ -7,23 +7,23 @@ import io.spike.store.log.StoredEntry;
 import java.util.List;
 
 /**
- * A projection that every request needs: in memory, gone with the keys, and as new as the view that readers see. So it must be
- * quick: it holds up apply. Entries that do not open are left out of it, and told.
+ * A projection that every request needs: in memory, discarded on seal, and as current as the readers' view. It blocks
+ * apply, so it must be fast. Entries that cannot be decrypted are skipped and reported.
  */
 abstract class KeyedProjection implements Projection {
 
-  private final SkippedEntries leftOut;
-  /** Of the thread that changes this. */
+  private final SkippedEntries skipped;
+  /** Used only by the writing thread. */
   private long position;
 
-  KeyedProjection(SkippedEntries leftOut) {
-    this.leftOut = leftOut;
+  KeyedProjection(SkippedEntries skipped) {
+    this.skipped = skipped;
   }
 
-  /** Learns all that the heads of {@code now} lead to, or more. */
+  /** Loads the state from the heads as of {@code now} or later. */
   abstract void learn(LogState now);
 
-  /** Learns what one more entry says. */
+  /** Processes the next entry. */
   abstract void learn(StoredEntry next) throws UnopenableException;
 
   @Override
@@ -50,6 +50,6 @@ abstract class KeyedProjection implements Projection {
   }
 
   final void leaveOut(Header header, UnopenableException why) {
-    leftOut.add(header, String.valueOf(why.getMessage()));
+    skipped.add(header, String.valueOf(why.getMessage()));
   }
 }

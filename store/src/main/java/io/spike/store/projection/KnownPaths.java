@@ -22,10 +22,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The paths of all secrets. One thread changes it, any thread reads. */
+/** The paths of all secrets. One thread writes; any thread may read. */
 public final class KnownPaths extends KeyedProjection {
 
-  /** Characters; far above what callers can write. */
+  /** In characters; far above what callers can write. */
   private static final int MAX_PATH = 4096;
 
   private final LogStore log;
@@ -33,11 +33,11 @@ public final class KnownPaths extends KeyedProjection {
   private final EntryOpener opener;
   private final TenantNames tenants;
   private final PathIndex paths = new PathIndex();
-  /** Of the entries that are being taken in; the thread's that does so. */
+  /** For the entries being processed; used only by that thread. */
   private PayloadCipher cipher = new PayloadCipher();
 
-  KnownPaths(LogStore log, KeyRing keys, EntryOpener opener, TenantNames tenants, SkippedEntries leftOut) {
-    super(leftOut);
+  KnownPaths(LogStore log, KeyRing keys, EntryOpener opener, TenantNames tenants, SkippedEntries skipped) {
+    super(skipped);
     this.log = log;
     this.keys = keys;
     this.opener = opener;
@@ -58,7 +58,10 @@ public final class KnownPaths extends KeyedProjection {
     return paths.find(prefix, upTo);
   }
 
-  /** Whether {@code condition} holds for any SPIKE path that begins with {@code prefix}; asked in order, until it does. */
+  /**
+   * Whether {@code condition} holds for any SPIKE path that begins with {@code prefix}. Tests paths in order and stops
+   * at the first match.
+   */
   public boolean anyMatch(String prefix, Predicate<String> condition) {
     return paths.anyMatch(prefix, condition);
   }
@@ -100,7 +103,7 @@ public final class KnownPaths extends KeyedProjection {
     }
   }
 
-  /** Learns the paths of a tenant again, which may have been opened or closed, up to that entry. */
+  /** Reloads a tenant's paths up to that entry, after it may have been sealed or unsealed. */
   void reopen(int tenant, long upTo) {
     forget(tenant);
     if (keys.of(tenant).isPresent()) {
@@ -118,31 +121,34 @@ public final class KnownPaths extends KeyedProjection {
     String tenant = tenants.name(header.tenant())
         .orElseThrow(() -> new UnopenableException("tenant " + header.tenant() + " has no name"));
     if (path.length() > MAX_PATH) {
-      throw new UnopenableException("its path has " + path.length() + " characters");
+      throw new UnopenableException("its path has an invalid length of " + path.length() + " characters");
     }
     return new SecretPath(new TenantPath(tenant, path).full(), header.sequence());
   }
 
-  /** On all cores, in the order in which the names lie on disk. */
+  /** Uses all cores and reads the names in disk order. */
   @Override
   void learn(LogState now) {
     onAllCores(() -> paths.set(read(known(now), now.sequence())));
   }
 
   private static void onAllCores(Runnable work) {
-    // On threads of the common pool Ratis appends what a follower is sent, so they must stay free.
+    // Ratis appends a follower's entries on the common pool, so its threads must stay free.
     try (ForkJoinPool cores = new ForkJoinPool()) {
       cores.submit(work).join();
     }
   }
 
-  /** The tenants whose secrets open; of the others nothing does, which was told. */
+  /** The tenants whose secrets can be decrypted; the others have already been reported. */
   private List<Integer> known(LogState start) {
     return start.tenants().keySet().stream()
         .filter(tenant -> keys.of(tenant).isPresent() && tenants.name(tenant).isPresent()).toList();
   }
 
-  /** The paths of all secrets of {@code known} whose first entry is not behind {@code upTo}; the log may go on meanwhile. */
+  /**
+   * The paths of all secrets of {@code known} whose first entry is at or before {@code upTo}; the log may grow
+   * meanwhile.
+   */
   private PathRun[] read(List<Integer> known, long upTo) {
     long[] named = named(known, upTo);
     PathRun[] runs = new PathRun[(named.length + PathRun.MAX - 1) / PathRun.MAX];
@@ -165,7 +171,7 @@ public final class KnownPaths extends KeyedProjection {
       System.arraycopy(part, 0, all, length, part.length);
       length += part.length;
     }
-    // Quick, since it finds the sorted parts.
+    // Fast, since it detects sorted runs.
     Arrays.parallelSort(all);
     return all;
   }
@@ -200,7 +206,10 @@ public final class KnownPaths extends KeyedProjection {
     return PathRun.of(found, count[0]);
   }
 
-  /** Has each core do some of {@code count} pieces: whichever is done takes the next, so that none waits for the slowest. */
+  /**
+   * Distributes {@code count} work items over all cores. Each takes the next item when it is done, so none waits for
+   * the slowest.
+   */
   private static void share(int count, Supplier<IntConsumer> core) {
     AtomicInteger next = new AtomicInteger();
     IntStream.range(0, Runtime.getRuntime().availableProcessors()).parallel().forEach(_ -> {

@@ -27,11 +27,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * What the metadata of secrets adds to a tenant's usage: its bytes, and one secret for each path that has metadata but no value. The
- * replicated counters cannot hold this, because apply cannot decrypt which secret a note is about.
+ * What the metadata of secrets adds to a tenant's usage: its bytes, and one secret for each path that has metadata but
+ * no value. The replicated counters cannot hold this, because apply cannot decrypt which secret a metadata record
+ * belongs to.
  *
- * <p>A tenant is counted when it is first asked for. After that, the apply thread only marks what has changed and readers count it again,
- * so that neither unsealing nor writes wait for it. Thread-safe.
+ * <p>A tenant is counted on first use. After that, the apply thread only marks what has changed and readers count it
+ * again, so that neither unsealing nor writes wait for it. Thread-safe.
  */
 public final class MetadataUse extends KeyedProjection {
 
@@ -43,8 +44,8 @@ public final class MetadataUse extends KeyedProjection {
   private final EntryOpener opener;
   private final Map<Integer, Ledger> ledgers = new ConcurrentHashMap<>();
 
-  MetadataUse(LogStore log, KeyRing keys, EntryOpener opener, SkippedEntries leftOut) {
-    super(leftOut);
+  MetadataUse(LogStore log, KeyRing keys, EntryOpener opener, SkippedEntries skipped) {
+    super(skipped);
     this.log = log;
     this.keys = keys;
     this.opener = opener;
@@ -59,9 +60,9 @@ public final class MetadataUse extends KeyedProjection {
    * The padded size that metadata counts with; 0 for the marker that deleted metadata leaves. What an undelete adds is not counted, so
    * that a full tenant can still recover a version.
    */
-  public static long bytes(MetadataFields terms) {
-    MetadataFields counted = terms.withExpiries(Map.of());
-    return counted.equals(MetadataFields.removed(terms.removed()))
+  public static long bytes(MetadataFields metadata) {
+    MetadataFields counted = metadata.withExpiries(Map.of());
+    return counted.equals(MetadataFields.removed(metadata.removed()))
         ? 0
         : Payload.sizeOf(counted.encode().length + FRAMING);
   }
@@ -128,12 +129,12 @@ public final class MetadataUse extends KeyedProjection {
   private final class Ledger {
 
     private final int tenant;
-    /** Streams of notes that must be counted again. */
+    /** Streams of metadata records that must be counted again. */
     private final Set<Blinded> stale = ConcurrentHashMap.newKeySet();
-    /** From the stream of a secret to that of its note. */
+    /** Maps a secret's stream to that of its metadata record. */
     private final Map<Blinded, Blinded> notes = new ConcurrentHashMap<>();
     private final NavigableMap<String, Use> byPath = new TreeMap<>();
-    /** The prefixes that were asked for. */
+    /** Sums for the prefixes requested so far. */
     private final Map<String, Use> sums = new HashMap<>();
     private boolean loaded;
 
@@ -209,7 +210,7 @@ public final class MetadataUse extends KeyedProjection {
     }
 
     private byte[] payload(long sequence, Part part) throws UnopenableException {
-      return log.payload(sequence, part).orElseThrow(() -> new UnopenableException("it was removed"));
+      return log.payload(sequence, part).orElseThrow(() -> new UnopenableException("the payload was removed"));
     }
 
     private void set(String path, Use use) {

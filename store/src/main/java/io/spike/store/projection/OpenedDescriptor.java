@@ -4,17 +4,17 @@ import io.spike.store.proto.Descriptor;
 import io.spike.store.crypto.Payload;
 
 /**
- * Part 1 of an entry, opened: who, what, why, and what proves it against the commitment in the header. Texts are empty
- * where the entry has none.
+ * An entry's decrypted descriptor (who, what, why), with the data to verify it against the header's commitment. Absent
+ * strings are empty.
  *
  * @param salt 32 bytes, not copied
- * @param content the protobuf message as it was committed to, not copied
- * @param actor SPIFFE ID of who wished it
- * @param path inside the tenant, or a tenant's name
- * @param policy that decided
+ * @param content the committed protobuf message, not copied
+ * @param actor SPIFFE ID of the requester
+ * @param path relative to the tenant, or a tenant's name
+ * @param policy the policy that decided
  * @param reason given by the caller
  * @param clientAddress as the node saw it
- * @param operation where the kind does not say it
+ * @param operation set if the kind does not imply it
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  */
 public record OpenedDescriptor(byte[] salt, byte[] content, String actor, String path, String policy, String reason,

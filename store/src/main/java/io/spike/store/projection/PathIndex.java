@@ -12,11 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The paths of all secrets, sorted: the newest in a map, the others in arrays, which take less memory and give a collector
- * nothing to follow. In a map of a million, finding the place of one more would cost as much as all else that its entry does.
+ * The sorted paths of all secrets. The newest are in a map and the rest in arrays, which use less memory and need no
+ * tracing by the garbage collector. Inserting into a map of a million paths would cost as much as the rest of applying
+ * the entry.
  *
- * <p>One thread adds, any thread reads. Arrays of about the same length are merged by a thread of their own, so that there are
- * few.
+ * <p>One thread adds; any thread may read. A background thread merges arrays of similar length, to keep their number
+ * small.
  */
 final class PathIndex {
 
@@ -30,14 +31,14 @@ final class PathIndex {
    */
   private record View(List<SortedPaths> sorted, ConcurrentSkipListMap<String, SecretPath> recent) {}
 
-  /** Replaced with this object's lock held, and that never for long: who adds applies the log. */
+  /** Replaced under this object's lock, which is held only briefly because the adding thread applies the log. */
   private volatile View view = new View(List.of(), new ConcurrentSkipListMap<>());
   /** Guarded by this. */
   private boolean merging;
-  /** The adding thread's alone. */
+  /** Used only by the adding thread. */
   private int added;
 
-  /** Takes the place of all that is here; none is in {@code runs} twice. */
+  /** Replaces the contents; {@code runs} must have no duplicates. */
   void set(PathRun[] runs) {
     List<SortedPaths> sorted = runs.length == 0 ? List.of() : List.of(SortedPaths.of(runs));
     synchronized (this) {
@@ -49,7 +50,7 @@ final class PathIndex {
     set(new PathRun[0]);
   }
 
-  /** More, none of which is here yet; by whoever adds. */
+  /** Adds paths that are not present yet. Adding thread only. */
   synchronized void add(PathRun[] runs) {
     if (runs.length > 0) {
       List<SortedPaths> all = new ArrayList<>(view.sorted);
@@ -58,13 +59,13 @@ final class PathIndex {
     }
   }
 
-  /** Forgets all that begin with {@code prefix}; by whoever adds. */
+  /** Removes all paths that begin with {@code prefix}. Adding thread only. */
   synchronized void remove(String prefix) {
     view.recent.tailMap(prefix, true).keySet().removeIf(path -> path.startsWith(prefix));
     view = new View(view.sorted.stream().map(paths -> paths.without(prefix)).toList(), view.recent);
   }
 
-  /** One more, which is not here yet. */
+  /** Adds a path that is not present yet. */
   void add(SecretPath path) {
     ConcurrentSkipListMap<String, SecretPath> recent = view.recent;
     recent.put(path.full(), path);
@@ -76,7 +77,10 @@ final class PathIndex {
     }
   }
 
-  /** Has {@code sorted} in the place of {@code recent}, which holds the same, and a new map; unless all was set anew meanwhile. */
+  /**
+   * Replaces {@code recent} with its equivalent {@code sorted} and a new map, unless the contents were replaced
+   * meanwhile.
+   */
   private synchronized void settle(ConcurrentSkipListMap<String, SecretPath> recent, SortedPaths sorted) {
     if (view.recent != recent) {
       return;
@@ -89,8 +93,8 @@ final class PathIndex {
         Thread.ofPlatform().daemon().name("path-index").start(this::merge);
         merging = true;
       } catch (OutOfMemoryError e) {
-        // The system grants no thread: all is found without one, and the next time may do.
-        LOG.warn("names are not merged yet: {}", e.getMessage());
+        // No thread is available. Lookups work without merging, and the next attempt may succeed.
+        LOG.warn("cannot merge the path index yet: {}", e.getMessage());
       }
     }
   }
@@ -107,7 +111,9 @@ final class PathIndex {
     return two;
   }
 
-  /** The last two neighbours of which the first is not twice as long as the second; none when all are. */
+  /**
+   * The last two adjacent arrays of which the first is less than twice as long as the second; empty if there are none.
+   */
   private List<SortedPaths> neighbours() {
     List<SortedPaths> sorted = view.sorted;
     for (int i = sorted.size() - 2; i >= 0; i--) {
@@ -118,7 +124,7 @@ final class PathIndex {
     return List.of();
   }
 
-  /** Does nothing when all was set anew meanwhile. */
+  /** Does nothing if the contents were replaced meanwhile. */
   private synchronized void replace(List<SortedPaths> two, SortedPaths merged) {
     List<SortedPaths> sorted = new ArrayList<>(view.sorted);
     int at = sorted.indexOf(two.getFirst());
@@ -160,9 +166,9 @@ final class PathIndex {
   }
 
   /**
-   * Asks about each path that begins with {@code prefix}, in their order, until {@code condition} says yes.
+   * Tests the paths that begin with {@code prefix} in order, until {@code condition} holds.
    *
-   * @param from none before this one
+   * @param from lower bound, inclusive
    */
   private boolean search(String prefix, String from, Predicate<SecretPath> condition) {
     View now = view;
@@ -178,7 +184,7 @@ final class PathIndex {
     return false;
   }
 
-  /** A place among sorted paths: the next of them, and all after it. */
+  /** A position in sorted paths: the next path and all after it. */
   private record Cursor(SecretPath next, Iterator<SecretPath> rest) {}
 
   private static void advance(Iterator<SecretPath> paths, PriorityQueue<Cursor> cursors) {

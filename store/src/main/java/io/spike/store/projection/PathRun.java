@@ -6,12 +6,12 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /**
- * Some paths of secrets, sorted, in three arrays: a collector has nothing to follow and little to copy, however many there are.
+ * A sorted run of secret paths in three arrays, so that the garbage collector has nothing to trace and little to copy.
  * Immutable.
  */
 final class PathRun {
 
-  /** At most so many are in one. */
+  /** Maximum paths per run. */
   public static final int MAX = 1 << 12;
 
   private final byte[] text;
@@ -64,7 +64,7 @@ final class PathRun {
     return firsts[index];
   }
 
-  /** Overwrites a path that nothing leads to any more. */
+  /** Overwrites a path that is no longer referenced. */
   void wipe(int index) {
     Arrays.fill(text, begin(index), ends[index], (byte) 0);
   }
@@ -85,7 +85,10 @@ final class PathRun {
         : Integer.compare(rank(text[begin + same]), rank(other.text[otherBegin + same]));
   }
 
-  /** Strings compare by UTF-16, where what takes four bytes here comes before U+E000 to U+FFFF, which begin with EE and EF. */
+  /**
+   * Strings compare in UTF-16 order, in which four-byte UTF-8 sequences sort before U+E000 to U+FFFF (lead bytes EE and
+   * EF).
+   */
   private static int rank(byte utf8) {
     int unsigned = Byte.toUnsignedInt(utf8);
     return unsigned == 0xEE || unsigned == 0xEF ? unsigned + 0x10 : unsigned;

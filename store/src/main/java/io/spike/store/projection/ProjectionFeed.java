@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells one projection of the log's entries, on a thread of its own from {@link #start()} to {@link #close()}. */
+/** Feeds log entries to one projection, on a dedicated thread that runs from {@link #start()} to {@link #close()}. */
 final class ProjectionFeed implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ProjectionFeed.class);
-  /** Entries at once: enough for one write to disk to pay, few enough to be in memory. */
+  /** Entries per batch: enough to amortize a disk write, few enough to fit in memory. */
   private static final int MAX = 1000;
   private static final Duration SEALED_PAUSE = Duration.ofSeconds(1);
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(100), Duration.ofSeconds(30));
-  /** Longer nobody waits at the end for a projection that does not heed an interrupt. */
+  /** How long closing waits for a projection that ignores the interrupt. */
   private static final Duration LONGEST_END = Duration.ofSeconds(10);
 
   private final LogStore log;
@@ -35,18 +35,18 @@ final class ProjectionFeed implements AutoCloseable {
   private final Thread thread;
   /** Ends a pause. */
   private final Semaphore wake = new Semaphore(0);
-  /** How often it was to begin anew. */
+  /** Number of rebuilds requested. */
   private final AtomicLong wanted = new AtomicLong();
   private volatile boolean closed;
   private volatile Progress progress;
 
-  /** How often it did; the thread's alone, as what follows. */
+  /** Number of rebuilds done. This and the following fields are used only by the feed thread. */
   private long rebuilds;
   private long retries;
-  /** The entry at which the projection stands; null at the beginning, and while the log does not have it yet. */
+  /** The entry at the projection's position; null at the start, and while the log does not have it yet. */
   private @Nullable Entry last;
 
-  /** @param whole from this position on the projection lacks nothing that was there when it began */
+  /** @param whole the position at which the projection has everything that existed when it started */
   private record Progress(State state, long position, long whole, String fault) {}
 
   ProjectionFeed(LogStore log, Projection projection) {
@@ -72,13 +72,13 @@ final class ProjectionFeed implements AutoCloseable {
         Math.max(0, log.state().sequence() - now.position), now.fault);
   }
 
-  /** Has the projection begin anew, soon. */
+  /** Requests an asynchronous rebuild. */
   void rebuild() {
     wanted.incrementAndGet();
     wake.release();
   }
 
-  /** Has it look at the log, which was exchanged for another one or a newer state of the same. */
+  /** Makes the feed recheck the log, which was replaced by another log or by a newer state of the same one. */
   void replaced() {
     wake.release();
   }
@@ -90,11 +90,11 @@ final class ProjectionFeed implements AutoCloseable {
         step();
       }
     } catch (InterruptedException _) {
-      LOG.debug("projection {} ends", name());
+      LOG.debug("projection {} stopped", name());
     }
   }
 
-  /** Some entries, or a pause. */
+  /** Delivers one batch, or pauses. */
   private void step() throws InterruptedException {
     try {
       long position = projection.position();
@@ -102,7 +102,7 @@ final class ProjectionFeed implements AutoCloseable {
       List<StoredEntry> next = position < newest
           ? log.withParts(position + 1, Math.min(newest, position + MAX))
           : List.of();
-      // After they were read: the log may be replaced at any time.
+      // Checked after reading, since the log may be replaced at any time.
       if (wanted.get() != rebuilds || !isOfThisLog()) {
         restart();
       } else if (next.isEmpty()) {
@@ -118,13 +118,13 @@ final class ProjectionFeed implements AutoCloseable {
       progress = new Progress(State.SEALED, progress.position, progress.whole, "");
       pause(SEALED_PAUSE);
     } catch (RuntimeException | Error e) {
-      // An error too: the thread would end, and nobody would know.
+      // Errors too: the thread would otherwise die unnoticed.
       failed(e);
       pause(BACKOFF.delay(retries++));
     }
   }
 
-  /** Whether the log has, where the projection stands, the entry that it was told of. */
+  /** Whether the log's entry at the projection's position is the one that the projection received. */
   private boolean isOfThisLog() {
     Entry known = last;
     return known == null || log.stored(known.header().sequence())
@@ -144,7 +144,7 @@ final class ProjectionFeed implements AutoCloseable {
   private void went(long position) {
     Progress before = progress;
     if (before.state == State.FAILED) {
-      LOG.info("projection {} goes on, at entry {}", name(), position);
+      LOG.info("projection {} resumed at entry {}", name(), position);
     }
     retries = 0;
     progress = new Progress(position < before.whole ? State.BUILDING : State.FOLLOWING, position, before.whole, "");
@@ -153,7 +153,7 @@ final class ProjectionFeed implements AutoCloseable {
   private void failed(Throwable e) {
     Progress before = progress;
     if (before.state != State.FAILED && !closed) {
-      LOG.error("projection {} failed behind entry {}, and tries again; nothing else waits for it", name(),
+      LOG.error("projection {} failed after entry {} and will retry; other work is not blocked", name(),
           before.position, e);
     }
     progress = new Progress(State.FAILED, before.position, before.whole, String.valueOf(e));
@@ -161,7 +161,7 @@ final class ProjectionFeed implements AutoCloseable {
 
   private void pause(Duration longest) throws InterruptedException {
     if (!closed && wake.tryAcquire(longest.toMillis(), TimeUnit.MILLISECONDS)) {
-      LOG.debug("projection {} is woken", name());
+      LOG.debug("projection {} woke up", name());
     }
   }
 
@@ -172,7 +172,7 @@ final class ProjectionFeed implements AutoCloseable {
     thread.interrupt();
     try {
       if (!thread.join(LONGEST_END)) {
-        LOG.warn("projection {} does not end, and is left alone", name());
+        LOG.warn("projection {} did not stop; no longer waiting for it", name());
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -1,25 +1,25 @@
 package io.spike.store.projection;
 
 /**
- * How far a projection is that others can live without.
+ * The progress of an asynchronous projection.
  *
- * @param name of the projection
+ * @param name the projection's name
  * @param state what it is doing
  * @param position sequence of the newest entry that it holds
- * @param behind how many entries of the view it lacks
- * @param fault why it failed, one sentence; empty while it does not
+ * @param behind number of entries that it lags behind the view
+ * @param fault why it failed, in one sentence; otherwise empty
  */
 public record ProjectionProgress(String name, State state, long position, long behind, String fault) {
 
   /** What a projection is doing. */
   public enum State {
-    /** It takes in what was there when it began, or began anew: what it tells is not yet whole. */
+    /** Processing the entries that existed when it started or restarted; results are incomplete. */
     BUILDING,
     /** It follows the log. */
     FOLLOWING,
-    /** It needs keys, and waits until the store is unsealed. */
+    /** Waiting for the store to be unsealed, because it needs keys. */
     SEALED,
-    /** It failed, and tries again. */
+    /** Failed and retrying. */
     FAILED
   }
 }

@@ -5,39 +5,39 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The projections that others can live without. Each is fed from the event log behind apply, on a thread of its own: it may be
- * slow, fail, and begin anew while the store serves, and holds up neither apply nor another one. Thread-safe.
+ * Runs the asynchronous projections. Each is fed from the event log after apply, on its own thread. It may be slow,
+ * fail or be rebuilt while the store serves requests, and blocks neither apply nor other projections. Thread-safe.
  */
 public final class Projections implements LogStore.Follower, AutoCloseable {
 
   private final LogStore log;
   private final List<ProjectionFeed> feeds = new CopyOnWriteArrayList<>();
 
-  /** None yet, of {@code log}. */
+  /** Starts with no projections. */
   public Projections(LogStore log) {
     this.log = log;
   }
 
   /**
-   * Has a projection follow the log from its position on; it stays its owner's, who closes it after this.
+   * Feeds a projection from its current position on. The caller keeps ownership and closes it after this object.
    *
-   * @throws IllegalArgumentException when there is one of its name
+   * @throws IllegalArgumentException if the name is already registered
    */
   public synchronized void add(Projection projection) {
     if (feeds.stream().anyMatch(feed -> feed.name().equals(projection.name()))) {
-      throw new IllegalArgumentException("there is a projection " + projection.name() + " already");
+      throw new IllegalArgumentException("projection " + projection.name() + " is already registered");
     }
     ProjectionFeed feed = new ProjectionFeed(log, projection);
     feeds.add(feed);
     feed.start();
   }
 
-  /** How far each is. */
+  /** The progress of each projection. */
   public List<ProjectionProgress> progress() {
     return feeds.stream().map(ProjectionFeed::progress).toList();
   }
 
-  /** Has the projection of that name begin anew, if there is one. */
+  /** Rebuilds the named projection, if it exists. */
   public void rebuild(String name) {
     feeds.stream().filter(feed -> feed.name().equals(name)).forEach(ProjectionFeed::rebuild);
   }
@@ -47,7 +47,7 @@ public final class Projections implements LogStore.Follower, AutoCloseable {
     feeds.forEach(ProjectionFeed::replaced);
   }
 
-  /** No projection is told of anything any more. */
+  /** Stops feeding all projections. */
   @Override
   public void close() {
     feeds.forEach(ProjectionFeed::close);

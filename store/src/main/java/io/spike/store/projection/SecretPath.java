@@ -1,7 +1,7 @@
 package io.spike.store.projection;
 
 /**
- * Where a secret is.
+ * A secret's path.
  *
  * @param full its SPIKE path
  * @param first sequence of its first entry

@@ -11,11 +11,11 @@ import java.util.stream.IntStream;
 final class SortedPaths {
 
   private static final int RUN = Integer.numberOfTrailingZeros(PathRun.MAX);
-  /** Fewer are merged by one core. */
+  /** Smaller inputs are merged on one core. */
   private static final int ALONE = 1 << 14;
 
   private final PathRun[] runs;
-  /** Places in their order: number of the run, and, in the last {@link #RUN} bits, number in it. */
+  /** Positions in sorted order: the run's number, and the index within it in the low {@link #RUN} bits. */
   private final int[] order;
 
   private SortedPaths(PathRun[] runs, int[] order) {
@@ -28,7 +28,7 @@ final class SortedPaths {
     return new SortedPaths(runs, new Merge(runs, 0, runs.length).invoke());
   }
 
-  /** Both as one, merged by the calling thread alone. */
+  /** Merges both on the calling thread. */
   SortedPaths with(SortedPaths other) {
     PathRun[] all = Arrays.copyOf(runs, runs.length + other.runs.length);
     System.arraycopy(other.runs, 0, all, runs.length, other.runs.length);
@@ -121,7 +121,7 @@ final class SortedPaths {
     }
   }
 
-  /** One core merges from the begin, another from the end, until they meet. */
+  /** One core merges from the start and another from the end, until they meet. */
   private static int[] merged(PathRun[] runs, int[] a, int[] b) {
     int[] all = new int[a.length + b.length];
     if (all.length < ALONE) {

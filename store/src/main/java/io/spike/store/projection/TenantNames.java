@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What tenants are called; the system tenant's name is "". One thread changes it, any thread reads. */
+/** Tenant names; the system tenant's name is "". One thread writes; any thread may read. */
 public final class TenantNames extends KeyedProjection {
 
   private static final int SYSTEM = 0;
@@ -22,8 +22,8 @@ public final class TenantNames extends KeyedProjection {
   private final Map<String, Integer> numbers = new ConcurrentHashMap<>(Map.of("", SYSTEM));
   private final Map<Integer, String> names = new ConcurrentHashMap<>(Map.of(SYSTEM, ""));
 
-  TenantNames(LogStore log, EntryOpener opener, SkippedEntries leftOut) {
-    super(leftOut);
+  TenantNames(LogStore log, EntryOpener opener, SkippedEntries skipped) {
+    super(skipped);
     this.log = log;
     this.opener = opener;
   }

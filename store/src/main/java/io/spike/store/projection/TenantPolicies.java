@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The policies in force of all tenants, and what they decide. One thread changes it, any thread reads. */
+/** Holds and evaluates the active policies of all tenants. One thread writes; any thread may read. */
 public final class TenantPolicies extends KeyedProjection {
 
   private final LogStore log;
@@ -27,8 +27,8 @@ public final class TenantPolicies extends KeyedProjection {
   private final TenantNames names;
   private final ActivePolicies sets = new ActivePolicies();
 
-  TenantPolicies(LogStore log, KeyRing keys, EntryOpener opener, TenantNames names, SkippedEntries leftOut) {
-    super(leftOut);
+  TenantPolicies(LogStore log, KeyRing keys, EntryOpener opener, TenantNames names, SkippedEntries skipped) {
+    super(skipped);
     this.log = log;
     this.keys = keys;
     this.opener = opener;
@@ -40,7 +40,7 @@ public final class TenantPolicies extends KeyedProjection {
     return "policies";
   }
 
-  /** The policies in force of one tenant. */
+  /** One tenant's active policies. */
   public PolicySet of(int tenant) {
     return sets.of(tenant, names.name(tenant).orElse(""));
   }
@@ -70,9 +70,9 @@ public final class TenantPolicies extends KeyedProjection {
   }
 
   /**
-   * The policy that the entry at {@code sequence} wrote, in force or not; empty when it does not open.
+   * The policy that the entry at {@code sequence} wrote, active or not; empty if it cannot be decrypted.
    *
-   * @param created when it came into force, the first time since it was deleted last
+   * @param created when it was created, or recreated after its last deletion
    */
   public Optional<ActivePolicy> read(long sequence, long created) {
     Header header = log.requireEntry(sequence).header();
@@ -115,7 +115,7 @@ public final class TenantPolicies extends KeyedProjection {
     }
   }
 
-  /** Learns again what is in force in a tenant, which may have been opened or closed. */
+  /** Reloads a tenant's active policies, after it may have been sealed or unsealed. */
   void reopen(int tenant) {
     forget(tenant);
     learn(tenant);
@@ -125,7 +125,10 @@ public final class TenantPolicies extends KeyedProjection {
     sets.set(tenant, PolicySet.of(names.name(tenant).orElse(""), List.of()));
   }
 
-  /** Has the policy of this entry, which is the newest of its stream, in force; none of its name when it does not open. */
+  /**
+   * Activates the policy of this entry, the newest in its stream. If it cannot be decrypted, no policy of that name
+   * stays active.
+   */
   private void add(Header header, byte[] descriptor, byte[] value) throws UnopenableException {
     PolicySet before = of(header.tenant());
     try {
@@ -138,7 +141,7 @@ public final class TenantPolicies extends KeyedProjection {
     }
   }
 
-  /** Has the policy of this entry in force no longer, whatever its descriptor says: rights must not outlive it. */
+  /** Deactivates this entry's policy regardless of its descriptor: permissions must not outlive a deletion. */
   private void remove(Header header, byte[] descriptor) {
     PolicySet before = of(header.tenant());
     String name;

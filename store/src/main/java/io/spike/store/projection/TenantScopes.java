@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which folders of tenants are counted by themselves, and their numbers. One thread changes it, any thread reads; who asks about a tenant
- * whose are not known here gets a {@link SealedException}, since limits would not hold for what is written without them.
+ * Maps tenant folders to scope numbers. One thread writes; any thread may read. Throws {@link SealedException} for a
+ * tenant whose scopes are not loaded, since writes made without them would bypass the limits.
  */
 public final class TenantScopes extends KeyedProjection {
 
@@ -34,9 +34,9 @@ public final class TenantScopes extends KeyedProjection {
   private final Set<Place> uncounted = ConcurrentHashMap.newKeySet();
 
   /**
-   * Those of one tenant. Immutable.
+   * One tenant's scopes. Immutable.
    *
-   * @param largest number ever given, whether its folder is known or not
+   * @param largest the largest number ever assigned, even if its folder is unknown
    * @param numbers by folder
    */
   private record Known(int largest, SortedMap<String, Integer> numbers) {
@@ -47,8 +47,8 @@ public final class TenantScopes extends KeyedProjection {
   /** A scope. */
   public record Place(int tenant, int scope) {}
 
-  TenantScopes(LogStore log, KeyRing keys, EntryOpener opener, SkippedEntries leftOut) {
-    super(leftOut);
+  TenantScopes(LogStore log, KeyRing keys, EntryOpener opener, SkippedEntries skipped) {
+    super(skipped);
     this.log = log;
     this.keys = keys;
     this.opener = opener;
@@ -59,7 +59,7 @@ public final class TenantScopes extends KeyedProjection {
     return "scopes";
   }
 
-  /** The number of the scope at {@code folder}, a path inside the tenant; the next one where there is none. */
+  /** The number of the scope at {@code folder}, a path inside the tenant; the next free number if there is none. */
   public int number(int tenant, String folder) {
     Known known = known(tenant);
     return known.numbers.getOrDefault(folder, known.largest + 1);
@@ -81,7 +81,7 @@ public final class TenantScopes extends KeyedProjection {
     return found;
   }
 
-  /** All of a tenant, by folder. */
+  /** All of a tenant's scopes, by folder. */
   public SortedMap<String, Integer> of(int tenant) {
     return known(tenant).numbers;
   }
@@ -92,7 +92,7 @@ public final class TenantScopes extends KeyedProjection {
         .filter(each -> each.getValue() == place.scope).map(Map.Entry::getKey).findFirst();
   }
 
-  /** Those whose use is without what was there before they began. */
+  /** Scopes whose usage does not yet include the secrets that predate them. */
   public Set<Place> uncounted() {
     return Set.copyOf(uncounted);
   }
@@ -100,7 +100,7 @@ public final class TenantScopes extends KeyedProjection {
   private Known known(int tenant) {
     Known known = tenants.get(tenant);
     if (known == null) {
-      throw new SealedException("the parts of tenant " + tenant + " are not known here");
+      throw new SealedException("the scopes of tenant " + tenant + " are not loaded on this node");
     }
     return known;
   }
@@ -110,14 +110,14 @@ public final class TenantScopes extends KeyedProjection {
     now.tenants().keySet().forEach(this::reopen);
   }
 
-  /** Learns the scopes of a tenant again, which may have been opened or closed. */
+  /** Reloads a tenant's scopes, after it may have been sealed or unsealed. */
   void reopen(int tenant) {
     forget(tenant);
     if (keys.isClosed(tenant)) {
       return;
     }
     SortedMap<String, Integer> numbers = new TreeMap<>();
-    // They have no gap.
+    // Scope numbers have no gaps.
     int scope = 1;
     for (Optional<ScopeHead> head = log.scope(tenant, scope); head.isPresent(); head = log.scope(tenant, scope)) {
       long named = head.get().named();
@@ -161,7 +161,7 @@ public final class TenantScopes extends KeyedProjection {
 
   private void add(int tenant, int scope, Header header, byte[] descriptor) throws UnopenableException {
     Known known = known(tenant);
-    // What a head told may be told by its entry again.
+    // A scope loaded from its head may arrive again through its entry.
     int largest = Math.max(known.largest, scope);
     tenants.put(tenant, new Known(largest, known.numbers));
     SortedMap<String, Integer> numbers = new TreeMap<>(known.numbers);

@@ -12,15 +12,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * What an unsealed node has in memory beyond a sealed one: the projections that every request needs. They are as new as the view
- * that readers see, and closing wipes and forgets all of them.
+ * The in-memory state of an unsealed node: the projections that every request needs. They are as current as the
+ * readers' view, and closing wipes all of them.
  *
- * <p>One thread changes it, any thread reads.
+ * <p>One thread writes; any thread may read.
  */
 public final class Unsealed implements AutoCloseable {
 
   private final LogStore log;
-  private final SkippedEntries leftOut = new SkippedEntries();
+  private final SkippedEntries skipped = new SkippedEntries();
   private final KeyRing keys;
   private final EntryOpener opener;
   private final TenantNames tenants;
@@ -28,21 +28,21 @@ public final class Unsealed implements AutoCloseable {
   private final TenantScopes scopes;
   private final KnownPaths secrets;
   private final MetadataUse metadata;
-  /** Each after those that it asks. */
+  /** In dependency order. */
   private final List<Projection> all;
-  /** Tenants whose keys may be here before all is that they open. */
+  /** Tenants whose keys may be available before their data is fully loaded. */
   private final Set<Integer> opening = ConcurrentHashMap.newKeySet();
 
-  /** Takes ownership of {@code roots}; knows nothing else yet. {@code holders} stays with the caller. */
+  /** Takes ownership of {@code roots} but not of {@code holders}; starts empty. */
   public Unsealed(LogStore log, RootKeys roots, HoldersKeys holders) {
     this.log = log;
-    keys = new KeyRing(log, roots, holders, leftOut);
+    keys = new KeyRing(log, roots, holders, skipped);
     opener = new EntryOpener(keys);
-    tenants = new TenantNames(log, opener, leftOut);
-    policies = new TenantPolicies(log, keys, opener, tenants, leftOut);
-    scopes = new TenantScopes(log, keys, opener, leftOut);
-    secrets = new KnownPaths(log, keys, opener, tenants, leftOut);
-    metadata = new MetadataUse(log, keys, opener, leftOut);
+    tenants = new TenantNames(log, opener, skipped);
+    policies = new TenantPolicies(log, keys, opener, tenants, skipped);
+    scopes = new TenantScopes(log, keys, opener, skipped);
+    secrets = new KnownPaths(log, keys, opener, tenants, skipped);
+    metadata = new MetadataUse(log, keys, opener, skipped);
     all = List.of(keys, scopes, tenants, policies, secrets, metadata);
   }
 
@@ -51,7 +51,7 @@ public final class Unsealed implements AutoCloseable {
     return keys;
   }
 
-  /** Opens parts of entries with these keys. */
+  /** Decrypts payloads with these keys. */
   public EntryOpener opener() {
     return opener;
   }
@@ -61,12 +61,12 @@ public final class Unsealed implements AutoCloseable {
     return tenants;
   }
 
-  /** Policies in force. */
+  /** Active policies. */
   public TenantPolicies policies() {
     return policies;
   }
 
-  /** Parts of tenants that are counted by themselves. */
+  /** Scopes of tenants. */
   public TenantScopes scopes() {
     return scopes;
   }
@@ -81,9 +81,9 @@ public final class Unsealed implements AutoCloseable {
     return metadata;
   }
 
-  /** The entries that these do without. */
-  public SkippedEntries leftOut() {
-    return leftOut;
+  /** The entries that these projections skip. */
+  public SkippedEntries skipped() {
+    return skipped;
   }
 
   /** Sequence of the newest entry that all of them hold. */
@@ -91,17 +91,17 @@ public final class Unsealed implements AutoCloseable {
     return keys.position();
   }
 
-  /** Has all of them hold what {@code now} does; the log may go on meanwhile. */
+  /** Rebuilds all projections as of {@code now}; the log may grow meanwhile. */
   public void rebuild(LogState now) {
     all.forEach(each -> each.rebuild(now));
   }
 
-  /** Tells all of them of the entries that follow {@link #position()}. */
+  /** Passes the entries after {@link #position()} to all projections. */
   public void take(List<? extends StoredEntry> entries) {
     all.forEach(each -> each.take(entries));
   }
 
-  /** Opens a tenant that the log does not seal, now that its keys can be opened; with the log standing still. */
+  /** Loads a tenant that is unsealed in the log, now that its keys can be unwrapped. Call with apply paused. */
   public void reopen(int tenant) {
     if (isClosed(tenant)) {
       opening.add(tenant);
@@ -113,16 +113,20 @@ public final class Unsealed implements AutoCloseable {
     }
   }
 
-  /** Whether nothing of a tenant opens here, or not all of it is known yet, whatever the log says. */
+  /**
+   * Whether this node cannot decrypt a tenant's data or has not fully loaded it, regardless of the tenant's state in
+   * the log.
+   */
   public boolean isClosed(int tenant) {
-    // In the order in which they change where it is opened.
+    // Read in the order in which unsealing a tenant changes them.
     return keys.isClosed(tenant) || opening.contains(tenant);
   }
 
   /**
-   * What {@code read} finds of a tenant. One that the log seals has nothing here.
+   * Runs {@code read} for a tenant. A tenant that is sealed in the log appears empty.
    *
-   * @throws SealedException where the log does not seal it and it is closed here all the same: nobody can tell then what it has
+   * @throws SealedException if the tenant is unsealed in the log but unavailable on this node, so that its contents are
+   *     unknown
    */
   public <T> T ofTenant(int tenant, Supplier<T> read) {
     requireKnown(tenant);
@@ -135,7 +139,7 @@ public final class Unsealed implements AutoCloseable {
     if (isClosed(tenant)) {
       Tenant record = log.state().tenants().get(tenant);
       if (record != null && !record.isWithoutKeys()) {
-        throw new SealedException("the keys of tenant " + tenant + " are not here yet");
+        throw new SealedException("this node does not have the keys of tenant " + tenant + " yet");
       }
     }
   }

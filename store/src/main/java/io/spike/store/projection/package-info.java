@@ -1,4 +1,7 @@
-/** What a node derives from the log: keys, names and policies in memory while it is unsealed, and whatever else may lag. */
+/**
+ * State that a node derives from the log: keys, names and policies in memory while unsealed, and asynchronous
+ * projections that may lag.
+ */
 @NullMarked
 package io.spike.store.projection;
 

@@ -1,10 +1,10 @@
 package io.spike.store.proposal;
 
 /**
- * Who wishes, for the descriptor.
+ * The requester, as recorded in the descriptor.
  *
- * @param spiffeId of the caller
- * @param policy the policy or built-in role that allowed or denied it
+ * @param spiffeId the caller's SPIFFE ID
+ * @param policy the policy or built-in role that allowed or denied the request
  * @param address the peer's address as the node saw it, may be empty
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  */

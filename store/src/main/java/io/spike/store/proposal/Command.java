@@ -7,71 +7,73 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What is proposed, as decide sees it: without names and values, which are encrypted.
+ * A proposed change as deciders see it: without names and values, which are encrypted.
  *
- * <p>Where whoever proposes knows all the facts, the command is the {@link io.spike.store.entry.Event} itself, and decide says yes or
- * no. Otherwise it is a record of its own, of which decide makes the event. Each subject has a sealed type of its own in its package.
+ * <p>If the proposer knows all the facts, the command is the {@link io.spike.store.entry.Event} itself, and the decider
+ * only accepts or rejects it. Otherwise it is a separate record from which the decider builds the event. Each subject
+ * has its own sealed type in its package.
  */
 public interface Command {
 
-  /** The kind of entry that this gives when it is accepted. */
+  /** The kind of entry that this produces if accepted. */
   EntryKind kind();
 
-  /** The feature level that the log must have reached before this means the same to every node. */
+  /** The feature level from which all nodes interpret this command alike. */
   default int since() {
     return kind().since();
   }
 
-  /** Sets the body of the form that travels. */
+  /** Sets the body of the wire format. */
   void write(io.spike.store.proto.Command.Builder out);
 
-  /** Turns this into an event or refuses it, by the log alone. */
+  /** Turns this into an event or rejects it, using only the log. */
   Decision decide(LogView log);
 
-  /** The one stream that such commands go to; empty where there are many. */
+  /** The single stream that such commands go to; empty if there are many. */
   default Optional<Blinded> onlyStream() {
     return Optional.empty();
   }
 
   /**
-   * Whether this can be taken at all once the log has reached {@link io.spike.store.cluster.FeatureLevel#OWN_KEYS}.
+   * Whether this command is still well-formed once the log has reached {@link
+   * io.spike.store.cluster.FeatureLevel#OWN_KEYS}.
    *
-   * @param isLast whether no other command of the proposal follows
+   * @param isLast whether it is the proposal's last command
    */
   default boolean losesNothing(boolean isLast) {
     return true;
   }
 
-  /** Payloads that take the place of those that the event names, in its order; as they are stored. */
+  /** The stored payloads that replace those named by the event, in the same order. */
   default List<byte[]> renewed() {
     return List.of();
   }
 
   /**
-   * This command with what only whoever encrypts it can know.
+   * This command, completed with data that is known only at encryption time.
    *
-   * @param path of the wish
+   * @param path the mutation's path
    */
   default Command completed(String path, LogAtEncryption log) {
     return this;
   }
 
-  /** What a repeated request must have in common with the first, besides path and content. */
+  /** The fields that a retry must share with the original request, besides path and content. */
   default RequestFingerprint asked() {
     return RequestFingerprint.of(kind(), List.of());
   }
 
   /**
-   * What was asked for, as the fingerprint of a request takes it. Who repeats a request may find another log, so nothing that
-   * {@link #completed} adds is part of it.
+   * The request fields covered by its fingerprint. A retry may see a different log state, so nothing that {@link
+   * #completed} adds is included.
    *
-   * @param kind of command
-   * @param numbers of versions, mostly
-   * @param expectedVersion that the caller saw; empty for none
+   * @param kind the command's kind
+   * @param numbers usually version numbers
+   * @param expectedVersion the version that the caller saw; empty for none
    */
   record RequestFingerprint(EntryKind kind, List<Long> numbers, OptionalLong expectedVersion) {
 
-    /** Whatever version there is. */
+    /** Without an expected version. */
     public static RequestFingerprint of(EntryKind kind, List<Long> numbers) {
       return new RequestFingerprint(kind, numbers, OptionalLong.empty());
     }

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A control entry to be: what a node proposes for itself or for an operator, one command with who proposed it and why. It does not
- * expire. One thread.
+ * Builds a control proposal: one command that a node proposes for itself or for an operator, with who proposed it and
+ * why. It does not expire. Not thread-safe.
  */
 public final class ControlEncrypter {
 
@@ -30,10 +30,10 @@ public final class ControlEncrypter {
   private byte @Nullable [] value;
 
   /**
-   * About the command's only stream.
+   * Targets the command's only stream.
    *
-   * @param root for the root epoch
-   * @param keys of the tenant that it goes to, the system tenant mostly
+   * @param root supplies the root epoch
+   * @param keys keys of the target tenant, usually the system tenant
    * @param caller with the reason as policy
    */
   public ControlEncrypter(RootKey root, TenantKeys keys, Caller caller, Command command) {
@@ -48,37 +48,37 @@ public final class ControlEncrypter {
     return Blinded.of(Crypto.random(Blinded.BYTES));
   }
 
-  /** About what has this name, empty for the system tenant itself. */
+  /** Targets the object with this name; empty for the system tenant itself. */
   public ControlEncrypter about(String name) {
     descriptor.setPath(name);
     return about(Encrypter.stream(keys, command.kind().subject(), name));
   }
 
-  /** About this stream. */
+  /** Targets this stream. */
   public ControlEncrypter about(Blinded named) {
     stream = named;
     return this;
   }
 
-  /** With what the record shall say besides, empty for nothing. */
+  /** Sets additional text for the audit record; empty for none. */
   public ControlEncrypter reason(String reason) {
     descriptor.setReason(reason);
     return this;
   }
 
-  /** Under an id by which who asked knows it again. */
+  /** Sets the request ID by which a retry is recognized. */
   public ControlEncrypter request(String id) {
     request = keys.request(id);
     return this;
   }
 
-  /** With these keys; none for none. */
+  /** Attaches these keys; an empty list adds no payload. */
   public ControlEncrypter keys(List<WrappedKey> wrapped) {
     brought = wrapped;
     return this;
   }
 
-  /** With this value, not copied. */
+  /** Attaches this value, not copied. */
   public ControlEncrypter value(byte[] content) {
     value = content;
     return this;
@@ -99,7 +99,7 @@ public final class ControlEncrypter {
         List.of(new EncryptedCommand(command, stream, keys.epoch(), List.of(), List.copyOf(parts)))).encode();
   }
 
-  /** The proposal of a command that says all itself: without key, name or description, so that a sealed node can make it. */
+  /** The proposal for a self-contained command. It has no key, name or descriptor, so a sealed node can build it. */
   public static byte[] keyless(int rootEpoch, Blinded stream, Command command) {
     return new Proposal(0, Blinded.NONE, randomRequest(), 0, 0, 0, rootEpoch,
         List.of(new EncryptedCommand(command, stream, 0, List.of(), List.of()))).encode();

@@ -2,18 +2,18 @@ package io.spike.store.proposal;
 
 import io.spike.store.entry.Event;
 
-/** What decide says of one command. */
+/** A decider's result for one command. */
 public sealed interface Decision {
 
   /**
-   * Yes, with these facts.
+   * Accepted, with these facts.
    *
    * @param version the version written, 0 for none
-   * @param generation of the stream, 0 where it has none
+   * @param generation the stream's generation, 0 if it has none
    */
   record Accepted(Event event, long version, long generation) implements Decision {}
 
-  /** An expected no. */
+  /** An expected rejection. */
   record Refused(Refusal refusal) implements Decision {}
 
   /** Accepts a command that writes version {@code version} of a stream. */
@@ -31,12 +31,11 @@ public sealed interface Decision {
     return new Accepted(event, 0, 0);
   }
 
-  /** Accepts where {@code holds}; else it is nothing that a node would wish for. */
+  /** Accepts if {@code holds}; otherwise rejects it as a command that no correct node would propose. */
   static Decision accept(Event event, boolean holds) {
     return holds ? accept(event) : refuse(new Refusal.Malformed());
   }
 
-  /** Refuses. */
   static Decision refuse(Refusal refusal) {
     return new Refused(refusal);
   }

@@ -18,28 +18,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Turns wishes of callers into encrypted proposals. Everything random or secret about a proposal happens here and in
- * {@link ControlEncrypter}, before the log.
+ * Turns callers' mutations into encrypted proposals. Everything random or secret about a proposal happens here and in
+ * {@link ControlEncrypter}, before it reaches the log.
  */
 public final class Encrypter {
 
   private Encrypter() {}
 
   /**
-   * Which rights and time a proposal is bound to.
+   * The permissions and the deadline that a proposal is bound to.
    *
    * @param validUntil nanoseconds since 1970
-   * @param tenantAuthorization sequence of the tenant's rights it was judged by
-   * @param systemAuthorization the same of the system tenant
+   * @param tenantAuthorization sequence of the tenant's permissions that it was authorized against
+   * @param systemAuthorization the same for the system tenant
    */
   public record Bounds(long validUntil, long tenantAuthorization, long systemAuthorization) {}
 
   /**
-   * Encrypts wishes of one caller in one tenant, all or none.
+   * Encrypts one caller's mutations in one tenant into an atomic proposal.
    *
-   * @param root for the root epoch
-   * @param wrapping wraps keys that come with a wish
-   * @param keys of the tenant that the wishes go to
+   * @param root supplies the root epoch
+   * @param wrapping wraps the keys that a mutation introduces
+   * @param keys keys of the target tenant
    * @param requestId as the client sent it
    */
   public static byte[] encrypt(RootKey root, KeyWrapping wrapping, TenantKeys keys, LogAtEncryption log, Caller caller,
@@ -79,7 +79,7 @@ public final class Encrypter {
     return new EncryptedCommand(command, stream, keys.epoch(), scopes, List.copyOf(parts));
   }
 
-  /** The bytes a fingerprint is made of: the same wish gives the same bytes, through whatever face it came. */
+  /** The fingerprint's input. The same mutation yields the same bytes, whichever API it came through. */
   private static byte[] canonical(Mutation mutation, Command command) {
     byte[] path = mutation.path().getBytes(UTF_8);
     byte[] content = mutation.content();

@@ -17,7 +17,7 @@ import io.spike.store.proto.Descriptor;
 import io.spike.store.proto.Value;
 import java.util.List;
 
-/** What all encrypted parts of a command are bound to. */
+/** The context that all encrypted payloads of a command are bound to. */
 record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, Blinded request, int ordinal,
     PayloadCipher cipher) {
 
@@ -27,7 +27,7 @@ record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, B
   private static final int NOTE = 4;
   private static final int TENANT = 5;
 
-  /** Who, and by what right; whoever encrypts it adds the rest. */
+  /** A descriptor with the caller and its policy; the encrypter adds the rest. */
   static Descriptor.Builder descriptor(Caller caller) {
     return Descriptor.newBuilder().setActor(caller.spiffeId()).setPolicy(caller.policy())
         .setClientAddress(caller.address()).setPresenter(caller.presenter());
@@ -55,7 +55,7 @@ record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, B
       case NOTE -> NOTE;
       case TENANT -> TENANT;
       case CLUSTER, SCOPE, USE, LOG, NODE ->
-        throw new IllegalArgumentException("entries about subject " + subject + " have no value");
+        throw new IllegalArgumentException("entries with subject " + subject + " have no value");
     };
   }
 

@@ -2,7 +2,7 @@ package io.spike.store.proposal;
 
 import java.util.List;
 
-/** What the log says when a command is encrypted, and whoever asked for it does not know. */
+/** Log state that is needed to encrypt a command but unknown to the requester. */
 public interface LogAtEncryption {
 
   /** A log with nothing in it. */
@@ -33,21 +33,21 @@ public interface LogAtEncryption {
     }
   };
 
-  /** Its feature level: what it can hold. */
+  /** The log's feature level. */
   int featureLevel();
 
   /** The number that a new tenant takes. */
   int nextTenant();
 
   /**
-   * The entries that wrote versions of a secret whose values are there, ascending.
+   * The entries that wrote those versions of a secret that still have values, ascending.
    *
-   * @param path of the secret in the tenant that the command goes to
-   * @param versions by number; unknown ones and 0 are skipped
+   * @param path the secret's path in the command's tenant
+   * @param versions version numbers; unknown ones and 0 are skipped
    */
   List<Long> valuesOf(String path, List<Long> versions);
 
-  /** The number of the scope at a folder in the tenant that the command goes to, or the next one where there is none yet. */
+  /** The number of the scope at a folder in the command's tenant, or the next free number if there is none yet. */
   int scope(String folder);
 
   /** The numbers of the scopes that a secret in that tenant is in, outermost first. */

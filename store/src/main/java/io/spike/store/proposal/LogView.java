@@ -10,16 +10,18 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The log as a command finds it when it is decided, entries of the same proposal included, and what came with the command. */
+/**
+ * What a decider sees: the log, including earlier entries of the same proposal, and the data attached to the command.
+ */
 public interface LogView {
 
   /** Number of the tenant that the command goes to. */
   int tenant();
 
-  /** The root epoch that whoever proposed it knew. */
+  /** The root epoch known to the proposer. */
   int rootEpoch();
 
-  /** Blinded name of what it is about. */
+  /** Blinded name of the command's stream. */
   Blinded stream();
 
   /** The wrapped keys that came with it. */
@@ -28,7 +30,7 @@ public interface LogView {
   /** The stored head of its stream; null where nothing was ever written. */
   byte @Nullable [] head();
 
-  /** The same of another stream of the system tenant. */
+  /** The stored head of another stream in the system tenant; null if nothing was ever written. */
   byte @Nullable [] head(Subject subject, Blinded stream);
 
   /** Sequence of the newest entry. */
@@ -46,7 +48,7 @@ public interface LogView {
   /** A stored payload; empty where it was removed, or never was. */
   Optional<byte[]> payload(PayloadKey payload);
 
-  /** The keys that an entry brought; empty where they are not there any more. */
+  /** The keys that an entry added; empty if they were removed. */
   Optional<List<WrappedKey>> keys(long entry);
 
   /** The Merkle tree over all entries. */

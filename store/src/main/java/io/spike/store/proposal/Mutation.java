@@ -4,70 +4,72 @@ import io.spike.store.crypto.KeyWrapping;
 import io.spike.store.crypto.WrappedKey;
 import java.util.List;
 
-/** What a caller asks to be written, in the clear: a command, and what is still to be encrypted with it. Paths are inside the tenant. */
+/**
+ * A caller's write request in plaintext: a command and the data to encrypt with it. Paths are relative to the tenant.
+ */
 public interface Mutation {
 
   /** The path, or the name of a tenant or policy, that the descriptor will hold and the stream is blinded from. */
   String path();
 
-  /** What decide will see, once it is {@link Command#completed}. */
+  /** The command that the decider sees, once it is {@link Command#completed}. */
   Command command();
 
-  /** The value of kinds that have one, and whatever else a repeated request must say the same; not copied. */
+  /** The value, for kinds that have one, and anything else that a retry must repeat exactly; not copied. */
   default byte[] content() {
     return new byte[0];
   }
 
-  /** What was asked for, a word such as {@code read}, where the kind does not say it; empty otherwise. */
+  /** The requested operation, such as {@code read}, if the kind does not imply it; otherwise empty. */
   default String operation() {
     return "";
   }
 
-  /** Why, for the descriptor; empty where there is nothing to say. */
+  /** The reason for the descriptor; empty for none. */
   default String reason() {
     return "";
   }
 
   /**
-   * The keys of kinds that have some.
+   * The wrapped keys, for kinds that have some.
    *
-   * @param command this wish's, completed
+   * @param command this mutation's completed command
    */
   default List<WrappedKey> keys(KeyWrapping wrapping, Command command) {
     return List.of();
   }
 
-  /** A wish that is no more than a command about this path. */
+  /** A mutation that consists only of a command on this path. */
   static Mutation of(String path, Command command) {
     return of(path, command, Plain.NOTHING);
   }
 
   /**
-   * The same with a value.
+   * A mutation with a value.
    *
-   * @param value of a secret: JSON text, null or an object, UTF-8, at most 1 MiB; of a policy: an encoded {@code PolicyText}; not
-   *     copied
+   * @param value for a secret, JSON text (null or an object), UTF-8, at most 1 MiB; for a policy, an encoded {@code
+   *     PolicyText}; not copied
    */
   static Mutation of(String path, Command command, byte[] value) {
     return new Plain(path, command, value);
   }
 
-  /** The same for a reason. */
+  /** A mutation with a reason. */
   static Mutation because(String reason, String path, Command command) {
     return because(reason, path, command, Plain.NOTHING);
   }
 
-  /** The same with a value, as {@link #of(String, Command, byte[])}. */
+  /** A mutation with a reason and a value, as in {@link #of(String, Command, byte[])}. */
   static Mutation because(String reason, String path, Command command, byte[] value) {
     return new Reasoned(path, command, value, reason);
   }
 
   /** See {@link #because}. */
-  @SuppressWarnings("ArrayRecordComponent") // only wishes without a value are compared
+  @SuppressWarnings("ArrayRecordComponent") // only mutations without a value are compared
   record Reasoned(String path, Command command, byte[] content, String reason) implements Mutation {}
 
   /** See {@link #of(String, Command, byte[])}. */
-  @SuppressWarnings("ArrayRecordComponent") // only wishes without a value are compared
+  @SuppressWarnings("ArrayRecordComponent") // only mutations without a value are compared
   record Plain(String path, Command command, byte[] content) implements Mutation {
 
     private static final byte[] NOTHING = {};

@@ -4,31 +4,31 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What became of a proposal. Never holds a secret. */
+/** The result of a proposal. Never holds a secret. */
 public sealed interface Outcome {
 
   /**
-   * The log's time when this was decided, nanoseconds since 1970: of the last entry accepted, or what the first entry of the
-   * refused proposal would have had, which is the time that a new valid-until must be set by.
+   * Log time of the decision, in nanoseconds since 1970: that of the last accepted entry, or the time that the rejected
+   * proposal's first entry would have had. A retry must base its valid-until on it.
    */
   long logTime();
 
   /**
-   * Its entries are in the log.
+   * The proposal's entries are in the log.
    *
-   * @param clusterEpoch of the first entry
-   * @param sequence of the first entry; the others follow without gaps
+   * @param clusterEpoch cluster epoch of the first entry
+   * @param sequence sequence of the first entry; the others are consecutive
    * @param versions the version each command wrote, 0 for none
-   * @param repeated whether an earlier proposal with this request id did it
+   * @param repeated whether an earlier proposal with this request ID wrote them
    */
   record Accepted(long clusterEpoch, long sequence, long logTime, List<Long> versions, boolean repeated)
       implements
         Outcome {}
 
-  /** An expected no; {@code sequence} is that of the last entry the decision saw. */
+  /** An expected rejection; {@code sequence} is the last entry that the decision saw. */
   record Refused(Refusal refusal, long sequence, long logTime) implements Outcome {}
 
-  /** The bytes that travel between nodes. */
+  /** The wire format between nodes. */
   default byte[] encode() {
     return switch (this) {
       case Accepted a -> {

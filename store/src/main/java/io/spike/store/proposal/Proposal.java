@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * 1..n encrypted commands of one tenant, all or none. Times are nanoseconds since 1970-01-01T00:00:00Z.
+ * One or more encrypted commands of one tenant, applied atomically. Times are nanoseconds since 1970-01-01T00:00:00Z.
  *
- * @param tenant number
+ * @param tenant tenant number
  * @param actor blinded SPIFFE ID
- * @param request blinded request id
+ * @param request blinded request ID
  * @param validUntil 0 for control entries
- * @param tenantAuthorization sequence of the tenant's rights the wish was judged by
- * @param systemAuthorization the same of the system tenant
- * @param rootEpoch root epoch the proposer knew
+ * @param tenantAuthorization sequence of the tenant's permissions that the mutations were authorized against
+ * @param systemAuthorization the same for the system tenant
+ * @param rootEpoch root epoch known to the proposer
  * @param commands at least one
  */
 public record Proposal(int tenant, Blinded actor, Blinded request, long validUntil, long tenantAuthorization,
@@ -28,17 +28,17 @@ public record Proposal(int tenant, Blinded actor, Blinded request, long validUnt
   public static final int FORMAT = 1;
 
   /**
-   * One command with its encrypted parts.
+   * One command with its encrypted payloads.
    *
-   * @param stream blinded name of what it is about
-   * @param keyEpoch epoch of the tenant key that encrypted the parts
-   * @param scopes numbers of the scopes the path lies in
+   * @param stream blinded name of the target stream
+   * @param keyEpoch epoch of the tenant key that encrypted the payloads
+   * @param scopes numbers of the scopes that contain the path
    * @param parts in ascending order of their codes
    */
   public record EncryptedCommand(Command command, Blinded stream, int keyEpoch, List<Integer> scopes,
       List<EncryptedPart> parts) {
 
-    /** The part, if this command has it. */
+    /** The payload, if this command has it. */
     public Optional<EncryptedPart> part(Part part) {
       for (EncryptedPart each : parts) {
         if (each.info().part() == part) {
@@ -50,10 +50,10 @@ public record Proposal(int tenant, Blinded actor, Blinded request, long validUnt
   }
 
   /**
-   * One part as it travels.
+   * One payload in a proposal.
    *
-   * @param info what the header will say
-   * @param stored the payload as it is kept, not copied
+   * @param info its description for the header
+   * @param stored the stored payload, not copied
    */
   public record EncryptedPart(PartInfo info, byte[] stored) {}
 

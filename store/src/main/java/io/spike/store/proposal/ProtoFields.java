@@ -4,22 +4,22 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.util.List;
 
-/** What commands have in common in the form that travels. Reading throws {@link IllegalArgumentException} for what is none. */
+/** Helpers for the wire format of commands. Readers throw {@link IllegalArgumentException} for malformed input. */
 public final class ProtoFields {
 
   private ProtoFields() {}
 
-  /** These bytes, not copied. */
+  /** Wraps the bytes without copying. */
   public static ByteString wrap(byte[] bytes) {
     return UnsafeByteOperations.unsafeWrap(bytes);
   }
 
-  /** The same of each. */
+  /** Wraps each array without copying. */
   public static List<ByteString> wrap(List<byte[]> all) {
     return all.stream().map(ProtoFields::wrap).toList();
   }
 
-  /** The bytes, of which there must be so many. */
+  /** The bytes, which must have exactly this length. */
   public static byte[] exactly(ByteString bytes, int length) {
     require(bytes.size() == length);
     return bytes.toByteArray();
@@ -28,7 +28,7 @@ public final class ProtoFields {
   /** Throws unless it holds. */
   public static void require(boolean holds) {
     if (!holds) {
-      throw new IllegalArgumentException("not a proposal");
+      throw new IllegalArgumentException("malformed proposal");
     }
   }
 }

@@ -2,43 +2,46 @@ package io.spike.store.proposal;
 
 import java.util.List;
 
-/** An expected no of decide, one sealed type for each subject. Nothing but the Raft position changes. Codes are on the wire between nodes. */
+/**
+ * An expected rejection by a decider, with one sealed type per subject. Only the Raft position changes. Codes are part
+ * of the wire format between nodes.
+ */
 public sealed interface Refusal {
 
-  /** Of any proposal, whatever it is about. */
+  /** Refusals that apply to any proposal. */
   sealed interface OfProposal extends Refusal {}
 
-  /** Of what is about the cluster. */
+  /** Refusals of cluster commands. */
   sealed interface OfCluster extends Refusal {}
 
-  /** Of what is about a tenant's record. */
+  /** Refusals that concern a tenant's record. */
   sealed interface OfTenant extends Refusal {}
 
-  /** Of what is about a secret. */
+  /** Refusals of secret commands. */
   sealed interface OfSecret extends Refusal {}
 
-  /** Of what is about a policy. */
+  /** Refusals of policy commands. */
   sealed interface OfPolicy extends Refusal {}
 
-  /** Of what answers were given and denied. */
+  /** Refusals of audit commands. */
   sealed interface OfAudit extends Refusal {}
 
-  /** Of what is about the log itself. */
+  /** Refusals of commands about the log itself. */
   sealed interface OfLog extends Refusal {}
 
-  /** Of what is about one node. */
+  /** Refusals of node commands. */
   sealed interface OfNode extends Refusal {}
 
-  /** The bytes are not a proposal of a form that this feature level knows. */
+  /** The bytes are not a valid proposal at this feature level. */
   record Malformed() implements OfProposal {}
 
-  /** Valid-until lies before the log's time: the proposal came too late. */
+  /** Valid-until is before log time: the proposal arrived too late. */
   record Expired() implements OfProposal {}
 
-  /** Valid-until lies more than ten minutes after the log's time. */
+  /** Valid-until is more than ten minutes after log time. */
   record TooEarly() implements OfProposal {}
 
-  /** Rights changed since the wish was judged: judge again. */
+  /** Permissions changed since the mutation was authorized: authorize it again. */
   record StaleAuthorization() implements OfProposal {}
 
   /** Encrypted under a key epoch that is no longer current: encrypt it again. */
@@ -48,67 +51,70 @@ public sealed interface Refusal {
   record RequestReused() implements OfProposal {}
 
   /**
-   * The secret's live version, or the policy's in force, 0 for none, is not the expected one; or, of an import, the newest
-   * number of the secret is not below that of the version, or was written here.
+   * The secret's live version or the policy's active version (0 for none) is not the expected one. For an import: the
+   * secret's newest version is not below the imported one, or was written in this cluster.
    */
   record VersionConflict(long actual) implements OfSecret, OfPolicy {}
 
   /** There is no such secret. */
   record SecretUnknown() implements OfSecret {}
 
-  /** None of the named versions was there to bring back. */
+  /** None of the named versions could be undeleted. */
   record NothingRestored() implements OfSecret {}
 
-  /** No such policy is in force. */
+  /** No such policy is active. */
   record PolicyUnknown() implements OfPolicy {}
 
   /** The tenant does not exist. */
   record TenantUnknown() implements OfTenant {}
 
-  /** The tenant number is taken or was never next: take a larger one. */
+  /** The tenant number is taken or was never next: retry with a larger one. */
   record TenantNumberTaken() implements OfTenant {}
 
   /** The tenant name is taken: it exists already. */
   record TenantNameTaken() implements OfTenant {}
 
-  /** The tenant is suspended: nothing of it is taken. */
+  /** The tenant is suspended and accepts no writes. */
   record TenantSuspended() implements OfTenant {}
 
-  /** The tenant is sealed: nothing of it is taken. */
+  /** The tenant is sealed and accepts no writes. */
   record TenantSealed() implements OfTenant {}
 
-  /** The tenant was erased: nothing of it, or about it, is taken any more. */
+  /** The tenant was erased; no writes in it or about it are accepted. */
   record TenantErased() implements OfTenant {}
 
   /**
-   * The tenant, or a part of it, would use more than it may.
+   * The tenant or one of its scopes would exceed a limit.
    *
-   * @param scope number of that part; 0 for the whole tenant
-   * @param limit code of the {@link io.spike.store.tenant.TenantSetting} that it is
-   * @param most what that allows
-   * @param use as it is; the size of the value where that is limited
+   * @param scope scope number; 0 for the whole tenant
+   * @param limit code of the {@link io.spike.store.tenant.TenantSetting}
+   * @param max the limit's value
+   * @param use current usage, or the value's size for the value size limit
    */
-  record LimitReached(int scope, int limit, long most, long use) implements OfTenant {}
+  record LimitReached(int scope, int limit, long max, long use) implements OfTenant {}
 
-  /** The cluster has its identity already. */
+  /** The cluster is already initialized. */
   record AlreadyInitialized() implements OfCluster {}
 
-  /** The log knows that much already, or is not yet so far. */
+  /** The log already has this, or is not ready for it yet. */
   record NothingNew() implements OfNode, OfCluster, OfAudit {}
 
-  /** An operator sealed the cluster: nothing but control entries is taken. */
+  /** An operator sealed the cluster: only control entries are accepted. */
   record ClusterSealed() implements OfProposal {}
 
-  /** The cluster has no identity yet, or its Keepers do not yet hold their shards. */
+  /** The cluster is not initialized, or its Keepers do not hold their shards yet. */
   record NotReady() implements OfProposal {}
 
-  /** The checkpoint is not one of this log: its origin, size, root or signature is not right. */
+  /** The checkpoint does not match this log: its origin, size, root or signature is wrong. */
   record CheckpointWrong() implements OfLog {}
 
-  /** A state root was recorded less than a second ago, or nothing came since but the log's own entries. */
+  /** A state root was recorded less than a second ago, or only the log's own entries were added since. */
   record StateRootNotDue() implements OfLog {}
 
-  /** The checkpoint is right, but too early, not larger than the newest, or covers nothing new but the log's own entries. */
+  /**
+   * The checkpoint is valid, but too early, not larger than the newest, or covers nothing new except the log's own
+   * entries.
+   */
   record CheckpointNotDue() implements OfLog {}
 
   /** The code on the wire between nodes. */
@@ -141,11 +147,11 @@ public sealed interface Refusal {
     };
   }
 
-  /** What the code does not say; goes between nodes behind it, never empty. */
+  /** The numbers that follow the code on the wire; never empty. */
   default List<Long> details() {
     return switch (this) {
       case VersionConflict(long actual) -> List.of(actual);
-      case LimitReached(int scope, int limit, long most, long use) -> List.of((long) scope, (long) limit, most, use);
+      case LimitReached(int scope, int limit, long max, long use) -> List.of((long) scope, (long) limit, max, use);
       default -> List.of(0L);
     };
   }

@@ -1,4 +1,4 @@
-/** Wishes on their way into the log: commands, proposals, how they are encrypted, and what becomes of them. */
+/** The write path into the log: mutations, commands, proposals, their encryption and their outcomes. */
 @NullMarked
 package io.spike.store.proposal;
 

@@ -14,7 +14,10 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 import org.rocksdb.Status;
 
-/** Which table file keeps a store from opening. RocksDB blames the manifest for whatever it meets on the way. Stateless. */
+/**
+ * Finds the table file that prevents a store from opening. RocksDB blames the manifest for any error during opening.
+ * Stateless.
+ */
 final class DamagedTables {
 
   private static final Pattern NAMED = Pattern.compile("\\S+\\.sst");
@@ -22,7 +25,9 @@ final class DamagedTables {
 
   private DamagedTables() {}
 
-  /** A clause that names the table behind {@code failure}; empty when it is something else. Reads all tables. */
+  /**
+   * A clause that names the table that caused {@code failure}; empty if the cause is something else. Reads all tables.
+   */
   static Optional<String> find(Path directory, RocksDBException failure) {
     Status status = failure.getStatus();
     if (status == null || status.getCode() != Status.Code.Corruption) {
@@ -49,7 +54,7 @@ final class DamagedTables {
     try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "*.sst")) {
       found.forEach(tables::add);
     } catch (IOException _) {
-      // Then what RocksDB says has to do.
+      // Fall back to RocksDB's own message.
       tables.clear();
     }
     tables.sort(null);

@@ -45,20 +45,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The RocksDB handle of the replicated column families: no write-ahead log (the Raft log is it), atomic flush.
+ * The RocksDB handle of the replicated column families. Uses atomic flush and no write-ahead log, since the Raft log
+ * serves as one.
  *
- * <p>Reads are thread-safe; {@link #write} and {@link #copyTo} come from one thread. Nothing may be called after
- * {@link #close()}: the caller guards that.
+ * <p>Reads are thread-safe; call {@link #write} and {@link #copyTo} from one thread. The caller must ensure that
+ * nothing is called after {@link #close()}.
  */
 public final class Database implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
   private static final long MEMTABLE_BYTES = MemoryBudget.PROCESS.nativeShare(96L << 20);
-  /** Memtables are charged to it: with less, filters and indexes would be read anew for each lookup. */
+  /** Memtables are charged to the cache; with less, filters and indexes would be reread for each lookup. */
   private static final long CACHE_BYTES = 2 * MEMTABLE_BYTES;
-  /** Eight shards: processors seldom want the same. */
+  /** Eight shards keep contention low. */
   private static final int CACHE_SHARD_BITS = 3;
-  /** The part of the cache that blocks of data do not drive filters and indexes out of. */
+  /** The fraction of the cache in which data blocks cannot evict filters and indexes. */
   private static final double CACHE_FOR_FILTERS = 0.5;
   private static final Pattern MANIFEST = Pattern.compile("MANIFEST-\\d+");
 
@@ -68,7 +69,7 @@ public final class Database implements AutoCloseable {
   private final Map<Family, ColumnFamilyHandle> handles = new EnumMap<>(Family.class);
   private final List<AutoCloseable> resources;
   private final WriteOptions withoutWal = new WriteOptions().setDisableWAL(true);
-  /** Nothing here ever deletes a range, which RocksDB would look for in each file. */
+  /** Range deletes are never used, so RocksDB need not check each file for them. */
   private final ReadOptions withoutRanges = new ReadOptions().setIgnoreRangeDeletions(true);
   private final Consumer<DamagedException> damage;
 
@@ -84,24 +85,24 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** As {@link #open(Path, Consumer)}, for a caller that does not go on after a failure. */
+  /** As {@link #open(Path, Consumer)}, for a caller that stops after a failure. */
   public static Database open(Path directory) throws IOException {
     return open(directory, _ -> {});
   }
 
-  /** As {@link #open(Path, Consumer, DiskWatch)}, watched by nobody. */
+  /** As {@link #open(Path, Consumer, DiskWatch)}, without a watch. */
   public static Database open(Path directory, Consumer<DamagedException> damage) throws IOException {
     return open(directory, damage, DiskWatch.NONE);
   }
 
   /**
-   * Opens or creates the database.
+   * Opens or creates the database. Exception messages are one sentence that names the directory.
    *
-   * @param damage told, on whatever thread finds it, of files that do not hold what was written, before the call that found
-   *     it fails; not of what is found here
+   * @param damage notified of corruption on the thread that detects it, before that call fails; not for corruption
+   *     found while opening
    * @param watch sees every change of its files
-   * @throws DamagedException with one sentence that names the directory, when its files do not hold what was written
-   * @throws IOException with one sentence that names the directory, for any other reason
+   * @throws DamagedException if its files are corrupt
+   * @throws IOException for any other failure
    */
   public static Database open(Path directory, Consumer<DamagedException> damage, DiskWatch watch) throws IOException {
     NativeLibrary.load();
@@ -122,14 +123,17 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Without a manifest RocksDB would begin anew, and delete all tables; or blame it where CURRENT names a wrong one. */
+  /**
+   * Without CURRENT, RocksDB would start an empty database and delete all tables; if CURRENT names a missing manifest,
+   * it would blame the manifest.
+   */
   private static void refuseHeadless(Path directory) throws IOException {
     Path current = directory.resolve("CURRENT");
     String refused = "store " + directory + " cannot be opened: " + current;
     if (Files.exists(current)) {
       String manifest = Files.readString(current, ISO_8859_1).strip();
       if (MANIFEST.matcher(manifest).matches() && !Files.exists(directory.resolve(manifest))) {
-        throw new DamagedException(refused + " names " + manifest + ", which is missing", null);
+        throw new DamagedException(refused + " refers to " + manifest + ", which is missing", null);
       }
       return;
     }
@@ -141,11 +145,10 @@ public final class Database implements AutoCloseable {
   }
 
   /**
-   * Reads every block of a closed database, such as a copy, against its checksums; writes nothing there.
+   * Verifies the checksum of every block of a closed database, such as a copy, without writing to it.
    *
-   * @param scratch where RocksDB may write its own log meanwhile
-   * @throws DamagedException with one sentence that names the directory, when a file is missing or does not hold what was
-   *     written
+   * @param scratch a directory for RocksDB's own log
+   * @throws DamagedException if a file is missing or corrupt; the message is one sentence that names the directory
    */
   public static void verify(Path directory, Path scratch) throws IOException {
     NativeLibrary.load();
@@ -160,7 +163,7 @@ public final class Database implements AutoCloseable {
         handles.forEach(ColumnFamilyHandle::close);
       }
     } catch (RocksDBException e) {
-      throw failure("is not whole", directory, e);
+      throw failure("failed verification", directory, e);
     } finally {
       closeAll(resources);
     }
@@ -170,7 +173,7 @@ public final class Database implements AutoCloseable {
   private record Setup(DBOptions options, List<ColumnFamilyDescriptor> families) {
 
     static Setup of(List<AutoCloseable> resources) {
-      // RocksDB would make 64 shards: too small to keep the filter of a large file beside their share of the memtables.
+      // RocksDB's default of 64 shards makes each too small for a large file's filter plus its share of the memtables.
       Cache cache = own(resources, new LRUCache(CACHE_BYTES, CACHE_SHARD_BITS, false, CACHE_FOR_FILTERS));
       DBOptions options = own(resources, new DBOptions()).setCreateIfMissing(true).setCreateMissingColumnFamilies(true)
           .setAtomicFlush(true)
@@ -179,7 +182,7 @@ public final class Database implements AutoCloseable {
           .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setMaxOpenFiles(512);
       BlockBasedTableConfig table = table(resources, cache, 10);
       ColumnFamilyOptions family = family(resources, table);
-      // Most lookups of apply are for what is not there: a new secret. Each asks a dozen files, so a filter must hardly ever be wrong.
+      // Most lookups during apply are misses (new secrets). Each checks a dozen files, so false positives must be rare.
       ColumnFamilyOptions heads = seldomMerged(resources, table(resources, cache, 16), 24)
           .setMemtablePrefixBloomSizeRatio(0.02).setMemtableWholeKeyFiltering(true);
       // Hardly any request id is looked up.
@@ -202,7 +205,7 @@ public final class Database implements AutoCloseable {
           .setPinL0FilterAndIndexBlocksInCache(true);
     }
 
-    /** For random keys: each compaction of those merges all that there are. */
+    /** For random keys, where each compaction rewrites all files. */
     private static ColumnFamilyOptions seldomMerged(List<AutoCloseable> resources, BlockBasedTableConfig table,
         int flushes) {
       return family(resources, table).setLevel0FileNumCompactionTrigger(flushes)
@@ -226,14 +229,14 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** The values of keys in their order, null where there is none; quicker than one by one, most of all in key order. */
+  /** The values of these keys in order, null where absent. Faster than single lookups, especially with sorted keys. */
   public List<byte @Nullable []> getAll(Family family, List<byte[]> keys) {
     try {
       List<byte @Nullable []> values = new ArrayList<>(keys.size());
       values.addAll(db.multiGetAsList(withoutRanges, Collections.nCopies(keys.size(), handle(family)), keys));
       for (int i = 0; i < values.size(); i++) {
         if (values.get(i) == null) {
-          // RocksDB says null of what it could not read, too. Only a look at the one key tells; filters make that cheap.
+          // RocksDB also returns null for a read error. Only a single lookup tells them apart; filters make it cheap.
           values.set(i, db.get(handle(family), withoutRanges, keys.get(i)));
         }
       }
@@ -243,7 +246,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Looks up keys that ascend, over what is in it now. */
+  /** A cursor for looking up ascending keys in the current contents. */
   public Walk walk(Family family) {
     return new Walk(read -> db.newIterator(handle(family), read),
         e -> new UncheckedIOException(told(failure("cannot be read", directory, e))));
@@ -261,7 +264,7 @@ public final class Database implements AutoCloseable {
   /** What a scan calls for each row; return false to stop. */
   @FunctionalInterface
   public interface Row {
-    /** Takes one row in key order; the arrays are the callee's. */
+    /** Receives one row, in key order; the callee owns the arrays. */
     boolean take(byte[] key, byte[] value);
   }
 
@@ -272,7 +275,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** What is in it now, to be read at leisure. */
+  /** Takes a snapshot. */
   public Frozen freeze() {
     return new Frozen(this, db);
   }
@@ -303,7 +306,7 @@ public final class Database implements AutoCloseable {
     return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
   }
 
-  /** Writes all changes, or none; quicker where those of a family come together and in the order of their keys. */
+  /** Writes all changes atomically; faster if they are grouped by family and sorted by key. */
   public void write(List<Change> changes) throws IOException {
     watch.at(DiskStep.BEFORE_BATCH);
     try (WriteBatch batch = new WriteBatch()) {
@@ -331,12 +334,12 @@ public final class Database implements AutoCloseable {
       throw told(failure("cannot be copied to " + copy, directory, e));
     }
     watch.at(DiskStep.COPY_WRITTEN);
-    // The table files are links to what RocksDB has synced; the rest are copies.
+    // Table files are hard links to files that RocksDB has synced; the rest are copies.
     FileTrees.forceAll(copy, file -> !file.toString().endsWith(".sst"));
     watch.at(DiskStep.COPY_FORCED);
   }
 
-  /** Rewrites a column family down to the bottom level, so that nothing that was deleted or overwritten is in its files. */
+  /** Compacts a column family to the bottom level, so that its files hold no deleted or overwritten data. */
   public void compact(Family family) throws IOException {
     watch.at(DiskStep.BEFORE_COMPACTION);
     try (CompactRangeOptions options = new CompactRangeOptions()
@@ -349,7 +352,7 @@ public final class Database implements AutoCloseable {
     watch.at(DiskStep.AFTER_COMPACTION);
   }
 
-  /** Writes to disk what is in memory, all column families at once, while writes go on. */
+  /** Flushes all column families atomically, while writes continue. */
   public void flush() throws IOException {
     watch.at(DiskStep.BEFORE_FLUSH);
     try (FlushOptions flush = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
@@ -360,12 +363,12 @@ public final class Database implements AutoCloseable {
     watch.at(DiskStep.AFTER_FLUSH);
   }
 
-  /** What its tables take on disk. */
+  /** The size of its tables on disk. */
   public long bytes() {
     return sum("rocksdb.total-sst-files-size");
   }
 
-  /** Whether RocksDB slows writes down or has stopped them, since it merges files less quickly than they come. */
+  /** Whether RocksDB is throttling or stalling writes because compaction is not keeping up. */
   public boolean slowsWrites() {
     return sum("rocksdb.is-write-stopped") + sum("rocksdb.actual-delayed-write-rate") > 0;
   }
@@ -374,7 +377,7 @@ public final class Database implements AutoCloseable {
     try {
       return db.getAggregatedLongProperty(property);
     } catch (RocksDBException e) {
-      throw new IllegalStateException("RocksDB does not know its property " + property, e);
+      throw new IllegalStateException("unknown RocksDB property " + property, e);
     }
   }
 
@@ -386,7 +389,7 @@ public final class Database implements AutoCloseable {
     return handle;
   }
 
-  /** Flushes and closes; every handle with it. */
+  /** Flushes and closes the database and all its handles. */
   @Override
   public void close() {
     try {
@@ -429,20 +432,20 @@ public final class Database implements AutoCloseable {
     return failure("store " + directory + " " + what, e);
   }
 
-  /** What failed and why, in one sentence; damage apart from other trouble. */
+  /** A one-sentence exception for a failure, which distinguishes corruption from other errors. */
   static IOException failure(String what, RocksDBException e) {
-    String sentence = what + ": " + clause(e);
-    return isDamage(e) ? new DamagedException(sentence, e) : new IOException(sentence, e);
+    String message = what + ": " + clause(e);
+    return isDamage(e) ? new DamagedException(message, e) : new IOException(message, e);
   }
 
-  /** A file that the manifest names and that is not there is damage, too; RocksDB calls it an I/O error. */
+  /** A missing file that the manifest names is corruption too, although RocksDB reports an I/O error. */
   private static boolean isDamage(RocksDBException e) {
     Status status = e.getStatus();
     return status != null && (status.getCode() == Status.Code.Corruption
         || status.getCode() == Status.Code.IOError && String.valueOf(e.getMessage()).contains("No such file"));
   }
 
-  /** What RocksDB says, as one clause. */
+  /** RocksDB's message as one clause. */
   static String clause(RocksDBException e) {
     return String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " ").replaceAll("\\.+$", "");
   }

@@ -1,27 +1,27 @@
 package io.spike.store.rocks;
 
-/** A moment around a change of the store's files. */
+/** A point just before or after a change to the store's files. */
 public enum DiskStep {
-  /** A batch is about to be written, into memory alone. */
+  /** A batch is about to be written, to memory only. */
   BEFORE_BATCH,
-  /** A batch was written; no reader's view holds it yet. */
+  /** A batch was written but is not in any reader's view yet. */
   AFTER_BATCH,
-  /** What is in memory is about to be written to files. */
+  /** A flush is about to start. */
   BEFORE_FLUSH,
-  /** It was. */
+  /** The flush has finished. */
   AFTER_FLUSH,
   /** A copy was written and may not be on disk yet. */
   COPY_WRITTEN,
-  /** It is on disk. */
+  /** The copy is on disk. */
   COPY_FORCED,
   /** A column family is about to be rewritten. */
   BEFORE_COMPACTION,
-  /** It was. */
+  /** The flush has finished. */
   AFTER_COMPACTION,
-  /** The successor of the store's directory is complete and on disk. */
+  /** The replacement for the store's directory is complete and on disk. */
   SUCCESSOR_READY,
-  /** The directory was moved aside, its successor is not in its place yet. */
+  /** The directory was moved aside; its replacement is not in place yet. */
   MOVED_ASIDE,
-  /** The successor is in its place and not open yet. */
+  /** The replacement is in place but not open yet. */
   EXCHANGED
 }

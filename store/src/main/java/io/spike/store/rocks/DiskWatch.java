@@ -3,15 +3,15 @@ package io.spike.store.rocks;
 import java.io.IOException;
 
 /**
- * Is told of every moment around a change of the store's files, on the thread that makes it. Servers have none; tests end
- * or fail the store there.
+ * A fault-injection hook, called around each change to the store's files on the thread that makes it. Servers have
+ * none; tests use it to crash or fail the store.
  */
 @FunctionalInterface
 public interface DiskWatch {
 
-  /** Sees nothing. */
+  /** Does nothing. */
   DiskWatch NONE = _ -> {};
 
-  /** The store is at {@code step}; an {@link IOException} is what the disk says. */
+  /** Called at {@code step}; throw {@link IOException} to simulate a disk error. */
   void at(DiskStep step) throws IOException;
 }

@@ -1,16 +1,16 @@
 package io.spike.store.rocks;
 
-/** The replicated column families. Names and codes are part of the stored form. */
+/** The replicated column families. Names and codes are part of the storage format. */
 public enum Family {
-  /** Where this node stands; outside the state root. */
+  /** This node's log state; outside the state root. */
   META("meta", 0),
-  /** Sequence to entry; outside the state root, which takes the leaf hash instead. */
+  /** Sequence to entry; outside the state root, which hashes the leaf instead. */
   ENTRIES("entries", 0),
   /** Stream to its current state. */
   HEADS("heads", 1),
-  /** Sequence of an entry to its part 3. */
+  /** Sequence of an entry to its keys payload. */
   KEYS("keys", 2),
-  /** The window of request ids. */
+  /** The deduplication window of request IDs. */
   REQUESTS("requests", 3),
   /** Sequence and part to ciphertext. */
   PAYLOADS("payloads", 4),
@@ -30,7 +30,10 @@ public enum Family {
     return label;
   }
 
-  /** The number of the family in the order in which nodes compare rows, from 1; 0 for {@link #META}, which differs. */
+  /**
+   * The family's position in the order in which nodes compare rows, from 1; 0 for {@link #META}, which differs between
+   * nodes.
+   */
   public int number() {
     return switch (this) {
       case META -> 0;

@@ -6,10 +6,10 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.Snapshot;
 
 /**
- * A database as it was at one moment, whatever is written meanwhile. Checksums are verified, and the cache is left to others.
+ * A snapshot of a database. Reads verify checksums and do not fill the cache.
  *
- * <p>Nothing that was deleted or overwritten since can leave the files while this is open. Reads are thread-safe; it must be
- * closed before its database is.
+ * <p>While it is open, data that was deleted or overwritten since stays in the files. Reads are thread-safe; close it
+ * before its database.
  */
 public final class Frozen implements AutoCloseable {
 
@@ -25,12 +25,12 @@ public final class Frozen implements AutoCloseable {
     this.read = new ReadOptions().setSnapshot(snapshot).setFillCache(false).setVerifyChecksums(true);
   }
 
-  /** The value of a key then, null when there was none; throws {@link java.io.UncheckedIOException} as the database does. */
+  /** The value of a key in the snapshot, or null; throws {@link java.io.UncheckedIOException} as the database does. */
   public byte @Nullable [] get(Family family, byte[] key) {
     return database.get(family, key, read);
   }
 
-  /** Walks the rows of then from {@code from} on; throws {@link java.io.UncheckedIOException} as the database does. */
+  /** Scans the snapshot from {@code from} on; throws {@link java.io.UncheckedIOException} as the database does. */
   public void scan(Family family, byte[] from, Database.Row row) {
     database.scan(family, new byte[0], from, row, read);
   }

@@ -10,22 +10,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * RocksDB's native library, which its jar holds: 15 MB that every process unpacks. RocksDB deletes them at an orderly end alone, so
- * that each killed node would leave them in the temporary directory.
+ * Loads RocksDB's native library, 15 MB that every process unpacks from the jar. RocksDB deletes the file only on a
+ * clean exit, so each killed node would leave a copy in the temporary directory.
  */
 final class NativeLibrary {
 
   private static final Logger LOG = LoggerFactory.getLogger(NativeLibrary.class);
-  /** RocksDB's own name for a directory to unpack to, where the temporary one does not do. */
+  /** RocksDB's own variable for the directory to unpack to, if the temporary directory is unsuitable. */
   private static final String PLACE = "ROCKSDB_SHAREDLIB_DIR";
   private static boolean loaded;
 
   private NativeLibrary() {}
 
   /**
-   * Loads it, once for a process, and leaves no file.
+   * Loads the library once per process and leaves no file.
    *
-   * @throws IOException with one sentence that names the directory, when it cannot be unpacked there or not be run from there
+   * @throws IOException if it cannot be unpacked to or loaded from the directory; the message is one sentence that
+   *     names it
    */
   static synchronized void load() throws IOException {
     if (!loaded) {
@@ -34,7 +35,7 @@ final class NativeLibrary {
     }
   }
 
-  /** Unpacks it below {@code place}, whatever was loaded before. */
+  /** Unpacks the library below {@code place}, even if it is already loaded. */
   static void load(Path place) throws IOException {
     try {
       Path unpacked = Files.createTempDirectory(place, "spike-rocksdb-");
@@ -46,18 +47,18 @@ final class NativeLibrary {
       RocksDB.loadLibrary();
     } catch (IOException | LinkageError e) {
       throw new IOException(
-          "RocksDB's library cannot be loaded from " + place + " (" + PLACE + " names another directory): "
+          "cannot load the RocksDB native library from " + place + " (set " + PLACE + " to use another directory): "
               + e.getMessage(),
           e);
     }
   }
 
-  /** Some network file systems keep what is in use. */
+  /** Some network file systems cannot delete files that are in use. */
   private static void forget(Path unpacked) {
     try {
       FileTrees.delete(unpacked);
     } catch (IOException e) {
-      LOG.warn("{} is left behind: {}", unpacked, e.getMessage());
+      LOG.warn("cannot delete {}: {}", unpacked, e.getMessage());
     }
   }
 }

@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small database for what can be derived anew: rows in the order of their keys. After a crash it holds what it held at some earlier
- * write, whole. Where its files are damaged it says so, and is as new once it was {@linkplain #clear emptied}. Thread-safe; whatever fails
- * on the disk throws {@link UncheckedIOException}.
+ * A small sorted key-value store for rebuildable data. After a crash it holds a consistent state as of some earlier
+ * write. It reports corruption, and is usable again once it is {@linkplain #clear cleared}. Thread-safe; disk failures
+ * throw {@link UncheckedIOException}.
  */
 public final class SortedRows implements AutoCloseable {
 
@@ -53,28 +53,28 @@ public final class SortedRows implements AutoCloseable {
   private final WriteOptions withoutWal = new WriteOptions().setDisableWAL(true);
   private final CompactRangeOptions compaction = new CompactRangeOptions().setExclusiveManualCompaction(false)
       .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
-  /** Shared by whoever uses the files, and held alone by who exchanges them. */
+  /** Shared for using the files, exclusive for replacing them. */
   private final ReadWriteLock files = new ReentrantReadWriteLock();
-  /** Null where it could not be begun anew; guarded by files. */
+  /** Null if it could not be recreated; guarded by files. */
   private @Nullable RocksDB db;
   private volatile boolean damaged;
-  /** For good; guarded by files. */
+  /** Closed permanently; guarded by files. */
   private boolean closed;
 
   /**
    * One write. Arrays are not copied.
    *
-   * @param value null for a row that is to go
+   * @param value null to delete the row
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Row(byte[] key, byte @Nullable [] value) {
 
-    /** No row any more. */
+    /** A deletion. */
     public static Row gone(byte[] key) {
       return new Row(key, null);
     }
 
-    /** Sizes alone. */
+    /** Shows only the sizes. */
     @Override
     public String toString() {
       return "Row[" + key.length + ", " + (value == null ? "gone" : value.length) + "]";
@@ -84,11 +84,11 @@ public final class SortedRows implements AutoCloseable {
   /** What a scan calls for each row. */
   @FunctionalInterface
   public interface Reader {
-    /** Takes one row; false ends the scan. The arrays are the callee's. */
+    /** Receives one row; false ends the scan. The callee owns the arrays. */
     boolean take(byte[] key, byte[] value);
   }
 
-  /** Something to do with the files. */
+  /** An operation on the database. */
   private interface Use<T extends @Nullable Object> {
     T with(RocksDB rows) throws RocksDBException;
   }
@@ -104,8 +104,8 @@ public final class SortedRows implements AutoCloseable {
   }
 
   /**
-   * Opens or creates the database; one that is damaged begins anew, without rows. Throws {@link IOException} with one sentence that names the
-   * directory.
+   * Opens or creates the database; a corrupt one is recreated empty. An {@link IOException} has a one-sentence message
+   * that names the directory.
    */
   public static SortedRows open(Path directory) throws IOException {
     NativeLibrary.load();
@@ -116,7 +116,7 @@ public final class SortedRows implements AutoCloseable {
     try {
       return openFiles();
     } catch (DamagedException e) {
-      LOG.warn("{}; it begins anew", e.getMessage());
+      LOG.warn("{}; recreating the index", e.getMessage());
       FileTrees.delete(directory);
       return openFiles();
     }
@@ -154,7 +154,7 @@ public final class SortedRows implements AutoCloseable {
         : new DamagedException("index " + directory + " has no files", null);
   }
 
-  /** Whether something could not be read, and never will be: only {@link #clear} helps. */
+  /** Whether some data is permanently unreadable; only {@link #clear} recovers from that. */
   public boolean isDamaged() {
     return damaged;
   }
@@ -173,7 +173,7 @@ public final class SortedRows implements AutoCloseable {
       List<byte @Nullable []> values = new ArrayList<>(rows.multiGetAsList(keys));
       for (int i = 0; i < values.size(); i++) {
         if (values.get(i) == null) {
-          // RocksDB says null of what it could not read, too. Only a look at the one key tells; filters make that cheap.
+          // RocksDB also returns null for a read error. Only a single lookup tells them apart; filters make it cheap.
           values.set(i, rows.get(keys.get(i)));
         }
       }
@@ -184,7 +184,7 @@ public final class SortedRows implements AutoCloseable {
   /** Walks rows whose key starts with {@code prefix}, from {@code from} (not before the prefix) on, over one consistent view. */
   public void scan(byte[] prefix, byte[] from, Reader reader) {
     use("cannot be read", db -> {
-      // Without the bound an iterator walks over all tombstones behind the prefix to find the next live row.
+      // Without the bound, an iterator would step over all tombstones after the prefix to find the next live row.
       byte[] end = successor(prefix);
       try (Slice bound = end == null ? null : new Slice(end);
           ReadOptions read = bound == null ? new ReadOptions() : new ReadOptions().setIterateUpperBound(bound);
@@ -200,7 +200,7 @@ public final class SortedRows implements AutoCloseable {
     });
   }
 
-  /** The smallest key behind all that start with {@code prefix}; null if there is none. */
+  /** The smallest key after all that start with {@code prefix}; null if there is none. */
   private static byte @Nullable [] successor(byte[] prefix) {
     for (int i = prefix.length - 1; i >= 0; i--) {
       if (prefix[i] != (byte) 0xff) {
@@ -256,7 +256,7 @@ public final class SortedRows implements AutoCloseable {
     }
   }
 
-  /** Bytes of its files, about. */
+  /** Approximate size of its files in bytes. */
   public long bytes() {
     return use("cannot be read", rows -> rows.getLongProperty("rocksdb.total-sst-files-size"));
   }
@@ -304,7 +304,7 @@ public final class SortedRows implements AutoCloseable {
     cache.close();
   }
 
-  /** Flushes, waits for who uses it just now, and closes; what cannot be flushed is derived again. */
+  /** Flushes, waits for current users, and closes. Data that cannot be flushed is rebuilt later. */
   @Override
   public void close() {
     try {

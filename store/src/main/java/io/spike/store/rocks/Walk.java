@@ -8,16 +8,16 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Looks up keys that ascend, over one consistent view; quicker than one by one where they lie close together, since it walks over
- * what lies between them. The cache is left to others.
+ * Looks up ascending keys in one consistent view. Faster than single lookups when the keys are close together, since it
+ * steps over the rows between them. Does not fill the cache.
  *
- * <p>One thread's; it must be closed before its database is.
+ * <p>Not thread-safe; close it before its database.
  */
 public final class Walk implements AutoCloseable {
 
-  /** So many rows are walked over before the next key is looked up. */
+  /** Rows to step over before seeking instead. */
   private static final int MAX_STEPS = 4;
-  /** Read at once from each file. */
+  /** Readahead per file. */
   private static final long AHEAD = 256 << 10;
 
   private final ReadOptions read = new ReadOptions().setFillCache(false).setReadaheadSize(AHEAD);
@@ -33,7 +33,7 @@ public final class Walk implements AutoCloseable {
     this.failure = failure;
   }
 
-  /** The value of a key that comes after all that were asked for, null when there is none. */
+  /** The value of a key, which must sort after all earlier ones; null if there is none. */
   public byte @Nullable [] get(byte[] key) {
     for (int steps = 0; !placed || length >= 0 && compare(key) < 0; steps++) {
       if (!placed || steps == MAX_STEPS) {
@@ -61,7 +61,7 @@ public final class Walk implements AutoCloseable {
     }
     length = -1;
     try {
-      // The end; a fault would be forgotten at the next look-up.
+      // At the end, check for an error now: the next seek would clear it.
       rows.status();
     } catch (RocksDBException e) {
       throw failure.apply(e);

@@ -1,4 +1,4 @@
-/** The only package that knows RocksDB. */
+/** The only package that uses RocksDB. */
 @NullMarked
 package io.spike.store.rocks;
 

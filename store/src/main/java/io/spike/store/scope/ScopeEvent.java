@@ -23,12 +23,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What happens to a scope, as it is proposed too. Nodes without keys cannot tell which secrets are in it, so whoever proposes a change
- * of a secret says its scopes, and whoever begins one has what was there before counted by a second entry.
+ * Scope events, each also its own command. Apply has no keys and cannot tell which secrets are in a scope. The proposer
+ * of a secret change therefore names its scopes, and the secrets that predate a new scope are counted in a second
+ * entry.
  */
 public sealed interface ScopeEvent extends Event, Command {
 
-  /** What a scope can be limited in. */
+  /** The limits that a scope can have. */
   Set<TenantSetting> LIMITS = Set.of(TenantSetting.MAX_SECRETS, TenantSetting.MAX_VERSIONS, TenantSetting.MAX_BYTES,
       TenantSetting.MAX_VALUE_BYTES);
 
@@ -36,13 +37,13 @@ public sealed interface ScopeEvent extends Event, Command {
   int scope();
 
   /**
-   * Limits of the scope are others from here on. The first such entry begins it.
+   * The scope's limits changed. The first such entry creates the scope.
    *
-   * @param changes those that changed
+   * @param changes the limits that changed
    */
   record ScopeLimited(int scope, TenantSettings changes) implements ScopeEvent {
 
-    /** Stands in a wish for the scope at the wish's path, which may have no number yet. */
+    /** In a mutation, refers to the scope at the mutation's path, which may have no number yet. */
     public static final int AT_PATH = 0;
 
     @Override
@@ -55,13 +56,16 @@ public sealed interface ScopeEvent extends Event, Command {
       return scope == AT_PATH ? new ScopeLimited(log.scope(path), changes) : this;
     }
 
-    /** What follows it in a proposal does not know of it, and would not be counted. */
+    /** Later commands in the same proposal would not know the scope and would not be counted. */
     @Override
     public boolean losesNothing(boolean isLast) {
       return isLast;
     }
 
-    /** Who proposes knows all scopes: whatever begins one changes rights, and has older proposals refused. So numbers have no gap. */
+    /**
+     * A proposer knows all scopes, since creating one counts as a permission change and invalidates older proposals.
+     * Numbers therefore have no gaps.
+     */
     @Override
     public Decision decide(LogView log) {
       return Decision.accept(this, log.tenant() != 0 && LIMITS.containsAll(changes.values().keySet())
@@ -85,7 +89,7 @@ public sealed interface ScopeEvent extends Event, Command {
     }
   }
 
-  /** The scope used this much at its first entry. */
+  /** The scope's usage as of its first entry. */
   record ScopeCounted(int scope, Use use) implements ScopeEvent {
 
     @Override
@@ -136,7 +140,7 @@ public sealed interface ScopeEvent extends Event, Command {
     Blinded use = Use.stream(header.tenant(), scope());
     if (head == null) {
       fold.put(Subject.USE, use, Use.NONE.encode());
-      // What is under way says nothing of this scope: it has to be judged and encrypted again.
+      // Proposals in flight do not name this scope, so they must be authorized and encrypted again.
       fold.changeRights(header.tenant());
     }
     ScopeHead old = head == null ? new ScopeHead(sequence, 0, 0, TenantSettings.NONE) : ScopeHead.decode(head);
@@ -151,12 +155,12 @@ public sealed interface ScopeEvent extends Event, Command {
     }
   }
 
-  /** Reads what {@link #facts} gave, of a kind about a scope. */
+  /** Decodes the {@link #facts} of a scope entry kind. */
   static ScopeEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case SCOPE_LIMITED -> new ScopeLimited(in.getInt(), TenantSettings.read(in));
       case SCOPE_COUNTED -> new ScopeCounted(in.getInt(), new Use(in.getLong(), in.getLong(), in.getLong(), 0));
-      default -> throw new IllegalArgumentException("kind " + kind + " is not about a scope");
+      default -> throw new IllegalArgumentException("kind " + kind + " is not a scope event");
     };
   }
 
@@ -173,7 +177,7 @@ public sealed interface ScopeEvent extends Event, Command {
         require(body.getScope() > 0 && body.getSecrets() >= 0 && body.getVersions() >= 0 && body.getBytes() >= 0);
         yield new ScopeCounted(body.getScope(), new Use(body.getSecrets(), body.getVersions(), body.getBytes(), 0));
       }
-      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not about a scope");
+      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not a scope command");
     };
   }
 }

@@ -6,18 +6,18 @@ import io.spike.store.tenant.TenantSettings;
 import java.nio.ByteBuffer;
 
 /**
- * The head of a scope's stream. What it uses is a head of its own, {@link io.spike.store.entry.Use}. Immutable.
+ * The head of a scope's stream. Its usage is a separate head, {@link io.spike.store.entry.Use}. Immutable.
  *
- * @param named sequence of its first entry, which has its path: entries behind that one say which scopes they are in
+ * @param named sequence of its first entry, which holds its path; later entries name the scopes that they are in
  * @param last sequence of its newest entry
- * @param counted sequence of the entry that said what it used before; 0: its use is without that
- * @param limits that are set
+ * @param counted sequence of the entry that recorded its prior usage; 0 if that is not counted yet
+ * @param limits the limits that are set
  */
 public record ScopeHead(long named, long last, long counted, TenantSettings limits) {
 
   private static final int FORMAT = 1;
 
-  /** Where the scope of this number, from 1, has its stream: the number is not blinded, and says nothing. */
+  /** The stream name of the scope with this number, from 1. The number reveals nothing, so it is not blinded. */
   public static Blinded stream(int scope) {
     return new Blinded(0, Integer.toUnsignedLong(scope));
   }

@@ -1,4 +1,4 @@
-/** Scopes: folders of tenants whose secrets are counted by themselves, so that they can have limits of their own. */
+/** Scopes: tenant folders with their own usage counters and limits. */
 @NullMarked
 package io.spike.store.scope;
 

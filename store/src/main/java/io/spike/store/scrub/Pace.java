@@ -2,7 +2,7 @@ package io.spike.store.scrub;
 
 import java.util.concurrent.TimeUnit;
 
-/** Keeps a reader to a rate, bursts of a chunk apart. One thread. */
+/** Rate-limits a reader, allowing bursts of one chunk. Not thread-safe. */
 public final class Pace {
 
   private final long bytesPerSecond;
@@ -11,17 +11,17 @@ public final class Pace {
   private long read;
 
   /**
-   * Begins now.
+   * Starts now.
    *
-   * @param bytesPerSecond at most so many on average
-   * @param limitSeconds {@link #read} says no from then on
+   * @param bytesPerSecond maximum average rate
+   * @param limitSeconds {@link #read} returns false after this time
    */
   public Pace(long bytesPerSecond, long limitSeconds) {
     this.bytesPerSecond = bytesPerSecond;
     this.limitNanos = TimeUnit.SECONDS.toNanos(limitSeconds);
   }
 
-  /** Notes that so many bytes were read, and waits until more may be; false when the time is up. */
+  /** Records that {@code bytes} were read and waits until more are allowed; false if the time is up. */
   public boolean read(long bytes) throws InterruptedException {
     read += bytes;
     long due = (long) ((double) read / bytesPerSecond * TimeUnit.SECONDS.toNanos(1));

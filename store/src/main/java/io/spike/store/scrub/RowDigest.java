@@ -4,10 +4,10 @@ import io.spike.store.entry.ScrubRange;
 import java.util.Optional;
 
 /**
- * What the rows of a range hash to.
+ * The digest of a range of rows.
  *
  * @param hash SHA-256 over each row as u8 number of its family ‖ u32 length ‖ key ‖ u32 length ‖ value; not copied
- * @param next where the rows that follow begin; empty when there are none
- * @param fault the first entry that is not what the Merkle tree says, in one clause
+ * @param next the start of the following rows; empty if there are none
+ * @param fault one clause naming the first entry that does not match the Merkle tree
  */
 public record RowDigest(byte[] hash, Optional<ScrubRange> next, Optional<String> fault) {}

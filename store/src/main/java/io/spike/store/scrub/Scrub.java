@@ -11,10 +11,10 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Hashes one range of rows. One thread, one use. */
+/** Hashes one range of rows. Not thread-safe; use once. */
 public final class Scrub {
 
-  /** Bytes that are read between two looks at the pace, with the store held open. */
+  /** Bytes read between two rate checks, while the store is held open. */
   private static final int CHUNK = 256 * 1024;
 
   private final FrozenRows rows;
@@ -37,11 +37,11 @@ public final class Scrub {
   }
 
   /**
-   * Reads and hashes, as slowly as {@code pace} wants it.
+   * Reads and hashes the range at the rate of {@code pace}.
    *
-   * @return empty when the pace's time was up before the end of the range
-   * @throws IllegalStateException when the rows were taken away
-   * @throws java.io.UncheckedIOException when the store cannot be read, which is a finding as well
+   * @return empty if the time ran out before the end of the range
+   * @throws IllegalStateException if the snapshot was closed
+   * @throws java.io.UncheckedIOException if the store cannot be read, which is also a finding
    */
   public static Optional<RowDigest> hash(FrozenRows rows, ScrubRange range, Pace pace) throws InterruptedException {
     return new Scrub(rows, range, pace).run();
@@ -86,7 +86,7 @@ public final class Scrub {
   private void checkLeaf(long sequence, byte[] stored) {
     byte[] leaf = rows.leaf(sequence);
     if (leaf == null || !Arrays.equals(leaf, TreeHash.leaf(stored))) {
-      fault = "entry " + sequence + " is not what its leaf in the Merkle tree says";
+      fault = "entry " + sequence + " does not match its leaf hash in the Merkle tree";
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Reads stored rows slowly and hashes them, so that nodes can compare what is on their disks. */
+/** Scrubbing: hashes stored rows at a limited rate, so that nodes can compare what is on their disks. */
 @NullMarked
 package io.spike.store.scrub;
 

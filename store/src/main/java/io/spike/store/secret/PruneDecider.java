@@ -13,19 +13,22 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Whether values may go because no reader was given them for the history time. Pure. */
+/** Decides whether values may be pruned because they have been unreadable for the history period. Pure. */
 public final class PruneDecider {
 
-  /** How long a value stays after its version was hidden, or went out of its secret: log time, nanoseconds, 30 days. */
+  /**
+   * The history period: how long a value is kept after its version was soft-deleted or dropped. 30 days of log time, in
+   * nanoseconds.
+   */
   public static final long HISTORY = 30L * 24 * 60 * 60 * 1_000_000_000;
 
   private PruneDecider() {}
 
   /**
-   * Takes all of them or none.
+   * Accepts all or none.
    *
-   * @param secret null while nothing was ever written
-   * @param now log time of the entry to come
+   * @param secret null if nothing was ever written
+   * @param now log time of the entry to be appended
    */
   public static Decision prune(@Nullable Secret secret, SecretCommand.PruneVersions command, SecretEntries log,
       long now) {

@@ -12,20 +12,20 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of a secret's stream: what its events add up to. Immutable. Times are nanoseconds since 1970-01-01T00:00:00Z.
+ * The head of a secret's stream: its current state. Immutable. Times are nanoseconds since 1970-01-01T00:00:00Z.
  *
- * <p>Numbers follow SPIKE's rules (its state layer), but a version number is never used twice.
+ * <p>Version numbers follow the rules of SPIKE's state layer, except that a number is never reused.
  *
- * @param generation counts the lives of this path, from 1
- * @param current the live version that readers get, 0 for none
- * @param oldest SPIKE's oldest version: lowest live number as of the last delete or pruning, 0 for none
- * @param highest the largest number ever given
- * @param maxVersions how many versions are kept
- * @param created when the first version was written, by the word of where it was written
+ * @param generation counts the incarnations of this path, from 1
+ * @param current the live version that reads return, 0 for none
+ * @param oldest SPIKE's oldest version: the lowest live number as of the last delete or pruning, 0 for none
+ * @param highest the largest number ever assigned
+ * @param maxVersions number of versions kept
+ * @param created when the first version was written, by the clock of the deployment that wrote it
  * @param updated when the current version last changed, likewise
  * @param named sequence of the entry whose descriptor holds the path
  * @param last sequence of the stream's newest entry
- * @param versions those kept, hidden ones included, ascending
+ * @param versions the versions kept, including soft-deleted ones, ascending
  */
 public record Secret(long generation, long current, long oldest, long highest, int maxVersions, long created,
     long updated, long named, long last, List<Version> versions) {
@@ -38,10 +38,10 @@ public record Secret(long generation, long current, long oldest, long highest, i
    * One version.
    *
    * @param number from 1
-   * @param sequence of the entry that wrote it
-   * @param created log time of that entry, or what the entry says where it brought the version from another deployment
-   * @param deleted when it was hidden, 0 while it is not
-   * @param destroyed when its value was removed for good, 0 while it is there
+   * @param sequence the entry that wrote it
+   * @param created log time of that entry, or the original time for an imported version
+   * @param deleted when it was soft-deleted, 0 if it is not
+   * @param destroyed when its value was permanently removed, 0 if it still exists
    */
   public record Version(long number, long sequence, long created, long deleted, long destroyed) {
 
@@ -50,7 +50,7 @@ public record Secret(long generation, long current, long oldest, long highest, i
       return deleted == 0 && destroyed == 0;
     }
 
-    /** Whether its value is there, for readers or hidden. */
+    /** Whether its value still exists, live or soft-deleted. */
     public boolean hasValue() {
       return destroyed == 0;
     }
@@ -69,12 +69,12 @@ public record Secret(long generation, long current, long oldest, long highest, i
     }
   }
 
-  /** Whether readers get any version. */
+  /** Whether any version is readable. */
   public boolean isLive() {
     return current != 0;
   }
 
-  /** Whether any version can be brought back. */
+  /** Whether any version can be undeleted. */
   public boolean isRestorable() {
     return versions.stream().anyMatch(Version::hidden);
   }
@@ -84,7 +84,7 @@ public record Secret(long generation, long current, long oldest, long highest, i
     return Math.toIntExact(versions.stream().filter(Version::hasValue).count());
   }
 
-  /** Those of its versions that have one of these numbers; one walk, however many are meant. */
+  /** The versions with these numbers, found in a single pass. */
   public List<Version> versions(Collection<Long> numbers) {
     if (numbers.isEmpty()) {
       return List.of();
@@ -93,25 +93,25 @@ public record Secret(long generation, long current, long oldest, long highest, i
     return versions.stream().filter(version -> those.contains(version.number)).toList();
   }
 
-  /** Those of them that have their value. */
+  /** The versions with these numbers that still have their value. */
   List<Version> withValues(Collection<Long> numbers) {
     return versions(numbers).stream().filter(Version::hasValue).toList();
   }
 
-  /** The version of this number, hidden ones included. Looks at one after the other. */
+  /** The version with this number, even if soft-deleted. Linear search. */
   public Optional<Version> version(long number) {
     return versions.stream().filter(v -> v.number == number).findFirst();
   }
 
-  /** The live version that a reader means: 0 is the current one. */
+  /** The live version with this number; 0 means current. */
   public Optional<Version> live(long number) {
     return version(number == 0 ? current : number).filter(Version::live);
   }
 
   /**
-   * The state after one more entry of this stream; takes every event ever accepted.
+   * The state after the next entry of this stream; must handle every event that was ever accepted.
    *
-   * @param secret the state so far, null before the first
+   * @param secret the state so far, null before the first entry
    */
   public static Secret evolve(@Nullable Secret secret, Header header, SecretEvent event) {
     return switch (event) {
@@ -134,7 +134,7 @@ public record Secret(long generation, long current, long oldest, long highest, i
     return secret;
   }
 
-  /** A version that is new here, and the times that it and a secret which begins with it have. */
+  /** A newly written or imported version, with its creation time and that of the secret if this version creates it. */
   private record Arrival(Header header, long created, long secretCreated, int maxVersions, List<Long> dropped) {
 
     Secret at(@Nullable Secret secret) {

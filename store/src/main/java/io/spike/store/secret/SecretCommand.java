@@ -11,17 +11,17 @@ import io.spike.store.proposal.LogView;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What is proposed about a secret. */
+/** Secret commands. */
 public sealed interface SecretCommand extends Command {
 
   /** The most versions that a secret keeps. */
   int MAX_VERSIONS_KEPT = 10_000;
 
   /**
-   * Write a new version, which is the value of the wish.
+   * Writes the mutation's value as a new version.
    *
-   * @param expectedVersion the live version the writer saw, 0 for none; empty: no check
-   * @param maxVersions how many versions a secret created by this keeps, 1 to {@value #MAX_VERSIONS_KEPT}
+   * @param expectedVersion the live version the writer saw, 0 for none; empty to skip the check
+   * @param maxVersions number of versions kept if this creates the secret, 1 to {@value #MAX_VERSIONS_KEPT}
    */
   record WriteSecret(OptionalLong expectedVersion, int maxVersions) implements SecretCommand {
 
@@ -43,10 +43,10 @@ public sealed interface SecretCommand extends Command {
   }
 
   /**
-   * Write a new version, which is the value of the wish, of a secret that keeps another number of them from here on. To be wished for
-   * once the log has reached {@link io.spike.store.cluster.FeatureLevel#EXPECTATIONS}.
+   * Writes the mutation's value as a new version and changes the number of versions kept. Requires {@link
+   * io.spike.store.cluster.FeatureLevel#EXPECTATIONS}.
    *
-   * @param maxVersions how many, 1 to {@value #MAX_VERSIONS_KEPT}
+   * @param maxVersions 1 to {@value #MAX_VERSIONS_KEPT}
    */
   record WriteKeeping(int maxVersions) implements SecretCommand {
 
@@ -61,7 +61,7 @@ public sealed interface SecretCommand extends Command {
     }
   }
 
-  /** Hide versions, as the caller sent them: empty or 0 is the current one. */
+  /** Soft-deletes versions, as the caller sent them; empty or 0 means the current one. */
   record DeleteVersions(List<Long> versions) implements SecretCommand {
 
     @Override
@@ -80,7 +80,7 @@ public sealed interface SecretCommand extends Command {
     }
   }
 
-  /** Bring hidden versions back, as the caller sent them. */
+  /** Restores soft-deleted versions, as the caller sent them. */
   record UndeleteVersions(List<Long> versions) implements SecretCommand {
 
     @Override
@@ -100,15 +100,15 @@ public sealed interface SecretCommand extends Command {
   }
 
   /**
-   * Remove the values of versions for good.
+   * Permanently removes the values of versions.
    *
-   * @param versions as the caller sent them: empty or 0 is the current one
-   * @param entries those that wrote the ones meant by number, ascending, as far as their value is there: the secret may have
-   *     dropped them. Whoever encrypts the command finds them
+   * @param versions as the caller sent them; empty or 0 means the current one
+   * @param entries the entries that wrote the versions named by number and still hold their values, ascending, since
+   *     the secret may have dropped those versions. Filled in at encryption
    */
   record DestroyVersions(List<Long> versions, List<Long> entries) implements SecretCommand {
 
-    /** As a caller wishes it. */
+    /** As requested by a caller, without entries. */
     public DestroyVersions(List<Long> versions) {
       this(versions, List.of());
     }
@@ -118,7 +118,7 @@ public sealed interface SecretCommand extends Command {
       return entries.isEmpty() ? EntryKind.SECRET_DESTROYED : EntryKind.SECRET_DESTROYED_BY_ENTRY;
     }
 
-    /** Versions may be out of their secret, or will be when this lands: their entries tell where the values are. */
+    /** The versions may have been dropped, now or by the time this is applied; their entries locate the values. */
     @Override
     public Command completed(String path, LogAtEncryption log) {
       return new DestroyVersions(versions, log.valuesOf(path, versions));
@@ -136,10 +136,10 @@ public sealed interface SecretCommand extends Command {
   }
 
   /**
-   * Remove values whose versions no reader was given for the history time.
+   * Removes values that have been unreadable for the history period.
    *
-   * @param entries those that wrote the versions, ascending, never empty
-   * @param drops entries by which those of the versions went out of the secret that it does not have any more
+   * @param entries the entries that wrote the versions, ascending, never empty
+   * @param drops the entries that dropped those versions that the secret no longer has
    */
   record PruneVersions(List<Long> entries, List<Long> drops) implements SecretCommand {
 
@@ -160,16 +160,17 @@ public sealed interface SecretCommand extends Command {
   }
 
   /**
-   * Take a version of another deployment over, which is the value of the wish. Times are that deployment's, nanoseconds since 1970.
+   * Imports the mutation's value as a version from another deployment. Times are that deployment's, in nanoseconds
+   * since 1970.
    *
-   * @param version its number there, above the newest here, {@link #MAX_VERSION} at most
-   * @param created when it was written there, above 0
-   * @param secretCreated when the secret was created there, above 0
-   * @param maxVersions how many versions a secret created by this keeps, 1 to {@value #MAX_VERSIONS_KEPT}
+   * @param version its original number, above the newest here and at most {@link #MAX_VERSION}
+   * @param created when it was originally written, above 0
+   * @param secretCreated when the secret was originally created, above 0
+   * @param maxVersions number of versions kept if this creates the secret, 1 to {@value #MAX_VERSIONS_KEPT}
    */
   record ImportSecret(long version, long created, long secretCreated, int maxVersions) implements SecretCommand {
 
-    /** Leaves room for all that are written after it, and is the largest that every reader of JSON takes as it is. */
+    /** Leaves room for later versions, and is the largest integer that every JSON parser reads exactly. */
     public static final long MAX_VERSION = (1L << 53) - 1;
 
     @Override
@@ -177,7 +178,7 @@ public sealed interface SecretCommand extends Command {
       return EntryKind.SECRET_IMPORTED;
     }
 
-    /** What comes after the highest number that there is has none. */
+    /** After the highest possible number, later writes could not be numbered. */
     @Override
     public boolean losesNothing(boolean isLast) {
       return version <= MAX_VERSION;
@@ -196,11 +197,11 @@ public sealed interface SecretCommand extends Command {
   }
 
   /**
-   * Does something about a secret only while the version is current that the caller saw. To be wished for once the log has reached
-   * {@link FeatureLevel#EXPECTATIONS}: versions of before would not look.
+   * Runs a command only if the version that the caller saw is still current. Requires {@link
+   * FeatureLevel#EXPECTATIONS}, since older releases would skip the check.
    *
    * @param expectedVersion 0 for none
-   * @param then without an expectation of its own about the current version
+   * @param then a command without its own expected current version
    */
   record IfCurrent(long expectedVersion, SecretCommand then) implements SecretCommand {
 
@@ -237,11 +238,11 @@ public sealed interface SecretCommand extends Command {
   }
 
   /**
-   * Does something about a secret only while no version is there that the caller did not see, live or not. To be wished for once the
-   * log has reached {@link io.spike.store.cluster.FeatureLevel#EXPECTATIONS}.
+   * Runs a command only if there is no version, live or not, that the caller did not see. Requires {@link
+   * io.spike.store.cluster.FeatureLevel#EXPECTATIONS}.
    *
-   * @param expectedHighest the highest number ever given, 0 for none
-   * @param then without an expectation of its own
+   * @param expectedHighest the highest number ever assigned, 0 for none
+   * @param then a command without its own expectation
    */
   record IfNewest(long expectedHighest, SecretCommand then) implements SecretCommand {
 
@@ -306,7 +307,7 @@ public sealed interface SecretCommand extends Command {
         require(body.getVersion() > 0 && body.getCreated() > 0 && body.getSecretCreated() > 0);
         yield new ImportSecret(body.getVersion(), body.getCreated(), body.getSecretCreated(), body.getMaxVersions());
       }
-      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not about a secret");
+      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not a secret command");
     };
   }
 }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns wishes about one secret into events, from its arguments alone. */
+/** Turns secret commands into events. Pure. */
 public final class SecretDecider {
 
   private SecretDecider() {}
@@ -69,7 +69,7 @@ public final class SecretDecider {
             new SecretEvent.SecretWritten(most, dropped(secret, most)));
   }
 
-  /** What one more version pushes out. */
+  /** The versions that one more version would drop. */
   private static List<Long> dropped(Secret secret) {
     return dropped(secret, secret.maxVersions());
   }
@@ -80,10 +80,10 @@ public final class SecretDecider {
   }
 
   /**
-   * Numbers may have gaps and only rise. Nothing is imported on top of a version that was written here: readers would be
-   * thrown back to what another deployment says, under a number that may mean two things.
+   * Numbers must increase but may have gaps. Nothing is imported on top of a version written in this cluster: readers
+   * would revert to another deployment's data, under an ambiguous number.
    *
-   * @param imported whether the entry of a sequence brought its version from another deployment
+   * @param imported whether the entry at a sequence imported its version
    */
   public static Decision importVersion(@Nullable Secret secret, SecretCommand.ImportSecret command,
       LongPredicate imported) {
@@ -98,7 +98,10 @@ public final class SecretDecider {
         command.created(), command.secretCreated(), dropped(secret)));
   }
 
-  /** Unknown versions are skipped, an already hidden one gets a new time: accepted even when nothing is there to hide. */
+  /**
+   * Skips unknown versions and gives an already soft-deleted one a new time. Accepted even if there is nothing to
+   * delete.
+   */
   public static Decision delete(@Nullable Secret secret, SecretCommand.DeleteVersions command) {
     if (secret == null) {
       return Decision.refuse(new Refusal.SecretUnknown());
@@ -107,8 +110,8 @@ public final class SecretDecider {
   }
 
   /**
-   * Hidden versions too, and those that the secret has dropped where the command names their entries; unknown ones and those
-   * destroyed before are skipped, as Vault does.
+   * Also destroys soft-deleted versions, and dropped ones if the command names their entries. Like Vault, skips unknown
+   * and already destroyed ones.
    */
   public static Decision destroy(@Nullable Secret secret, SecretCommand.DestroyVersions command, SecretEntries log) {
     if (secret == null) {
@@ -137,7 +140,7 @@ public final class SecretDecider {
     return named(secret, wished, secret.current(), version -> version.destroyed() == 0);
   }
 
-  /** Numbers of those versions that are wished for, ascending. A list may be as long as a request, and a secret has many too. */
+  /** The numbers of the requested versions, ascending. Both the request's list and the secret's may be long. */
   private static List<Long> named(Secret secret, List<Long> wished, long zero, Predicate<Version> eligible) {
     Set<Long> numbers = new HashSet<>(wished);
     if (numbers.isEmpty() || numbers.remove(0L)) {
@@ -147,10 +150,10 @@ public final class SecretDecider {
   }
 
   /**
-   * Live, destroyed, unknown and negative versions are skipped; refused when nothing is left.
+   * Skips live, destroyed, unknown and negative versions; rejected if none is left.
    *
-   * <p>0 and an empty list mean the highest hidden version while no version is live. SPIKE's own server skips 0 then, so
-   * that its command's default can never restore anything.
+   * <p>If no version is live, 0 and an empty list mean the highest soft-deleted version. SPIKE's own server skips 0 in
+   * that case, so its command's default can never restore anything.
    */
   public static Decision undelete(@Nullable Secret secret, SecretCommand.UndeleteVersions command) {
     if (secret == null) {

@@ -3,12 +3,12 @@ package io.spike.store.secret;
 import io.spike.store.entry.Entry;
 import java.util.Optional;
 
-/** The entries of one secret, as decide looks them up when a command names some. */
+/** Lets a decider look up the entries of one secret that a command names. */
 public interface SecretEntries {
 
-  /** The entry at a sequence; empty when there is none, or it is about something else. */
+  /** The entry at a sequence; empty if there is none or it belongs to another stream. */
   Optional<Entry> entry(long sequence);
 
-  /** Whether the value that an entry brought is there. */
+  /** Whether an entry's value is still stored. */
   boolean holdsValue(long sequence);
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What happens to a secret. */
+/** Secret events. */
 public sealed interface SecretEvent extends Event {
 
   /** A secret has a new version, whose number is in the header. */
@@ -22,25 +22,25 @@ public sealed interface SecretEvent extends Event {
     /** How many versions the secret keeps from here on. */
     int maxVersions();
 
-    /** Numbers of the versions that went out of the secret by this, ascending. */
+    /** Numbers of the versions that this dropped, ascending. */
     List<Long> dropped();
   }
 
-  /** Values of a secret are removed for good. */
+  /** Values of a secret were permanently removed. */
   sealed interface ValuesRemoved extends SecretEvent {
 
-    /** Of the versions that the secret has, those whose value is gone since; ascending. */
+    /** The secret's retained versions whose values this removed, ascending. */
     List<Long> versions();
 
-    /** Entries whose value is removed besides, ascending; those of {@link #versions} may be among them. */
+    /** Further entries whose values are removed, ascending; may include those of {@link #versions}. */
     List<Long> entries();
   }
 
   /**
    * A new version, whose number is in the header.
    *
-   * @param maxVersions how many versions the secret keeps
-   * @param dropped numbers of the versions that went out of the secret by this write, ascending
+   * @param maxVersions number of versions kept
+   * @param dropped numbers of the versions that this write dropped, ascending
    */
   record SecretWritten(int maxVersions, List<Long> dropped) implements VersionArrived {
 
@@ -55,7 +55,7 @@ public sealed interface SecretEvent extends Event {
     }
   }
 
-  /** These versions are hidden since this entry's log time; ascending, empty when none was there to hide. */
+  /** These versions are soft-deleted as of this entry's log time; ascending, empty if there was nothing to delete. */
   record SecretDeleted(List<Long> versions) implements SecretEvent {
 
     @Override
@@ -84,15 +84,15 @@ public sealed interface SecretEvent extends Event {
   }
 
   /**
-   * Somebody had values removed for good.
+   * Values were permanently removed on request.
    *
-   * @param versions empty when the secret has none of those that were meant
-   * @param entries those that wrote the versions meant by number, whether the secret still has them or not; empty where the
-   *     entry does not name any
+   * @param versions empty if the secret has none of the requested versions
+   * @param entries the entries that wrote the versions named by number, even if the secret has dropped them; empty if
+   *     the entry names none
    */
   record SecretDestroyed(List<Long> versions, List<Long> entries) implements ValuesRemoved {
 
-    /** Of versions that the secret has. */
+    /** For versions that the secret still has. */
     public SecretDestroyed(List<Long> versions) {
       this(versions, List.of());
     }
@@ -111,10 +111,10 @@ public sealed interface SecretEvent extends Event {
   }
 
   /**
-   * Values are removed for good, since no reader was given their versions for the history time.
+   * Values were permanently removed after being unreadable for the history period.
    *
-   * @param versions those of them that the secret still has
-   * @param entries those that wrote the versions, all of them; never empty
+   * @param versions those of the versions that the secret still has
+   * @param entries the entries that wrote all of the versions; never empty
    */
   record SecretPruned(List<Long> versions, List<Long> entries) implements ValuesRemoved {
 
@@ -131,13 +131,13 @@ public sealed interface SecretEvent extends Event {
   }
 
   /**
-   * A version of another deployment, whose number there is in the header. Times are that deployment's word, nanoseconds
-   * since 1970-01-01T00:00:00Z; when it came here says the log time.
+   * A version imported from another deployment; its original number is in the header. Times are as that deployment
+   * reported them, in nanoseconds since 1970-01-01T00:00:00Z; the log time is the time of the import.
    *
-   * @param maxVersions how many versions the secret keeps
-   * @param created when the version was written there
-   * @param secretCreated when the secret was created there
-   * @param dropped numbers of the versions that went out of the secret by this import, ascending
+   * @param maxVersions number of versions kept
+   * @param created when the version was originally written
+   * @param secretCreated when the secret was originally created
+   * @param dropped numbers of the versions that this import dropped, ascending
    */
   record SecretImported(int maxVersions, long created, long secretCreated, List<Long> dropped)
       implements
@@ -194,7 +194,7 @@ public sealed interface SecretEvent extends Event {
     }
   }
 
-  /** Reads what {@link #facts} gave, of a kind about a secret. */
+  /** Decodes the {@link #facts} of a secret entry kind. */
   static SecretEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case SECRET_WRITTEN -> new SecretWritten(in.getInt(), Fields.numbers(in));
@@ -204,7 +204,7 @@ public sealed interface SecretEvent extends Event {
       case SECRET_DESTROYED_BY_ENTRY -> new SecretDestroyed(Fields.numbers(in), Fields.numbers(in));
       case SECRET_PRUNED -> new SecretPruned(Fields.numbers(in), Fields.numbers(in));
       case SECRET_IMPORTED -> new SecretImported(in.getInt(), in.getLong(), in.getLong(), Fields.numbers(in));
-      default -> throw new IllegalArgumentException("kind " + kind + " is not about a secret");
+      default -> throw new IllegalArgumentException("kind " + kind + " is not a secret event");
     };
   }
 }

@@ -15,10 +15,10 @@ import java.util.TreeSet;
 import java.util.function.LongFunction;
 
 /**
- * What a secret was as of an earlier sequence: its present head with the later entries of its stream taken back.
+ * A secret as of an earlier sequence, computed by undoing the later entries of its stream from the current head.
  *
- * <p>Walks back from the head, first over the entries after that sequence, then only as far as an answer needs: what no
- * later entry touched is as it is now. Values are not looked at. One thread; times are nanoseconds since 1970.
+ * <p>Walks back over the entries after that sequence, then only as far as a query needs, since whatever no later entry
+ * touched is unchanged. Reads no values. Not thread-safe; times are nanoseconds since 1970.
  */
 public final class SecretPast {
 
@@ -27,9 +27,9 @@ public final class SecretPast {
   private final LongFunction<Entry> log;
   /** The stream's entries up to the sequence, newest first, as far as they were needed. */
   private final List<Entry> walked = new ArrayList<>();
-  /** Versions that a later entry hid, brought back or destroyed. */
+  /** Versions that a later entry soft-deleted, undeleted or destroyed. */
   private final Set<Long> touched = new HashSet<>();
-  /** Of the versions that were kept; the newest ever given is among them always. */
+  /** Numbers of the versions kept at that time; always includes the highest assigned. */
   private final NavigableSet<Long> numbers = new TreeSet<>();
   private long next;
   private boolean oldestMoved;
@@ -44,11 +44,11 @@ public final class SecretPast {
   }
 
   /**
-   * The secret as of {@code sequence}; empty when nothing had been written there.
+   * The secret as of {@code sequence}; empty if nothing had been written yet.
    *
-   * @param head the present state
-   * @param sequence up to which entries count
-   * @param log gives the entry of a sequence, one that exists
+   * @param head the current state
+   * @param sequence the last entry to include
+   * @param log returns the entry at an existing sequence
    */
   public static Optional<SecretPast> of(Secret head, long sequence, LongFunction<Entry> log) {
     if (head.named() > sequence) {
@@ -97,11 +97,11 @@ public final class SecretPast {
     if (entry.event() instanceof SecretEvent event) {
       return event;
     }
-    throw new IllegalStateException("entry " + entry.header().sequence() + " of kind " + entry.header().kind()
-        + " is in the stream of a secret");
+    throw new IllegalStateException("entry " + entry.header().sequence() + " has unexpected kind "
+        + entry.header().kind() + " for a secret's stream");
   }
 
-  /** The version that readers got: 0 is the current one. Empty when there was none, or it was hidden. */
+  /** The version as a read would have returned it (0 means current). Empty if there was none or it was soft-deleted. */
   public Optional<Version> live(long number) {
     long meant = number == 0 ? current() : number;
     return version(meant).filter(Version::live);
@@ -132,7 +132,7 @@ public final class SecretPast {
     for (int i = 0;; i++) {
       Entry entry = entry(i);
       if (!known && entry.event() instanceof SecretEvent.ValuesRemoved && touches(entry, number)) {
-        // Nothing hides or brings back what is destroyed: whether it was hidden says an older entry.
+        // A destroyed version cannot be deleted or undeleted, so an older entry shows whether it was soft-deleted.
         destroyed = entry.header().logTime();
       } else if (!known && touches(entry, number)) {
         known = true;
@@ -151,7 +151,7 @@ public final class SecretPast {
     return entry.event() instanceof SecretEvent.VersionArrived;
   }
 
-  /** When what an entry did was done: of an import, in the deployment that the version came from. */
+  /** The time of an entry's change; for an import, the time in the source deployment. */
   private static long arrived(Entry entry) {
     return entry.event() instanceof SecretEvent.SecretImported e ? e.created() : entry.header().logTime();
   }
@@ -165,7 +165,7 @@ public final class SecretPast {
     };
   }
 
-  /** The highest live version: every event leaves it so. */
+  /** The highest live version; every event maintains this. */
   private long current() {
     for (long number : numbers.descendingSet()) {
       if (version(number).filter(Version::live).isPresent()) {
@@ -175,7 +175,7 @@ public final class SecretPast {
     return 0;
   }
 
-  /** As the newest version said that came. */
+  /** As set by the newest write or import. */
   private int maxVersions() {
     if (!arrivalTakenBack) {
       return head.maxVersions();
@@ -218,9 +218,9 @@ public final class SecretPast {
     return 0;
   }
 
-  /** When the newest entry that made another version the current one came. */
+  /** The time of the newest entry that changed the current version. */
   private long updated() {
-    // What an import set is a time of another clock: it does not tell which entry it is of.
+    // An import's time comes from another clock, so it does not identify the entry that set it.
     if (!importTakenBack && head.updated() <= entry(0).header().logTime()) {
       return head.updated();
     }

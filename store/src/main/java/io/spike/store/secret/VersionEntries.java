@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
 
-/** Finds the entries that wrote versions of a secret, of those too that it has dropped. Stateless. */
+/** Finds the entries that wrote a secret's versions, including dropped ones. Stateless. */
 public final class VersionEntries {
 
   private static final int BETWEEN_YIELDS = 256;
@@ -16,12 +16,12 @@ public final class VersionEntries {
   private VersionEntries() {}
 
   /**
-   * The entries that wrote the versions of these numbers, by number; numbers that were never given are missing.
+   * The entries that wrote these versions, by number; omits numbers that were never assigned.
    *
-   * <p>The head knows those of the versions that the secret has. For others it walks back from the oldest of them, as far as
-   * it must.
+   * <p>The head lists the entries of the versions that the secret still has. For the others, this walks back from the
+   * oldest of those.
    *
-   * @param log gives the entry of a sequence, one that exists
+   * @param log returns the entry at an existing sequence
    */
   public static SortedMap<Long, Long> of(Secret head, Collection<Long> numbers, LongFunction<Entry> log) {
     SortedMap<Long, Long> found = new TreeMap<>();
@@ -32,7 +32,7 @@ public final class VersionEntries {
     return found;
   }
 
-  /** The same of versions that went out of the secret before entry {@code newest}, or by it. */
+  /** The same for versions that were dropped by entry {@code newest} or earlier. */
   public static SortedMap<Long, Long> before(long newest, Collection<Long> numbers, LongFunction<Entry> log) {
     SortedMap<Long, Long> found = new TreeMap<>();
     TreeSet<Long> wanted = new TreeSet<>(numbers);
@@ -40,7 +40,7 @@ public final class VersionEntries {
     int steps = 0;
     for (long at = newest; at != 0 && !wanted.isEmpty();) {
       if (++steps % BETWEEN_YIELDS == 0) {
-        // Nothing takes the processor from a virtual thread, and a secret may have been written a million times.
+        // Virtual threads are not preempted, and a secret may have a million writes.
         Thread.yield();
       }
       Entry entry = log.apply(at);
@@ -49,7 +49,7 @@ public final class VersionEntries {
         if (wanted.contains(number)) {
           found.put(number, at);
         }
-        // Numbers only rise: what is not found by now was never given.
+        // Numbers only increase, so any not found by now were never assigned.
         wanted.tailSet(number).clear();
       }
       at = entry.header().previous();

@@ -1,4 +1,4 @@
-/** Secrets as histories of events: their state, and what may happen to them. Pure functions over records. */
+/** Event-sourced secrets: their state, commands and events. Pure functions over records. */
 @NullMarked
 package io.spike.store.secret;
 

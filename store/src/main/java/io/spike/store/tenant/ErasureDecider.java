@@ -8,10 +8,10 @@ import io.spike.store.proposal.Refusal;
 import java.util.Arrays;
 import java.util.List;
 
-/** Whether a step may be taken by which a tenant that was erased loses keys and payloads. Pure, and needs no key. */
+/** Decides the steps that remove an erased tenant's keys and payloads. Pure; needs no key. */
 public final class ErasureDecider {
 
-  /** How many entries one step may go over, those of other tenants included. */
+  /** Maximum entries that one step may span, including other tenants'. */
   public static final int MAX_ENTRIES = 2000;
 
   private ErasureDecider() {}
@@ -29,7 +29,7 @@ public final class ErasureDecider {
     };
   }
 
-  /** The entry brings the other keys of the row that it removes. */
+  /** The entry carries the other keys of the row that it removes. */
   private static Decision keys(TenantEvent.TenantKeysErased event, LogView log) {
     if (Cluster.of(log).rotation() != null) {
       return Decision.refuse(new Refusal.NotReady());

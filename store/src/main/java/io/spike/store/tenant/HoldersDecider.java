@@ -9,12 +9,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Whether a tenant's keys may go under the key of its holders, or back. Pure, and needs no key: how long a wrapped key is tells what wraps it. */
+/**
+ * Decides whether a tenant may switch to or from a tenant-held key. Pure, and needs no key: a wrapped key's length
+ * shows what wraps it.
+ */
 final class HoldersDecider {
 
   private HoldersDecider() {}
 
-  /** The command brings all keys of the rows that it removes: this tenant's wrapped anew, the others byte for byte. */
+  /** The command carries all keys of the rows that it removes: this tenant's rewrapped, the others unchanged. */
   static Decision decide(Tenant tenant, TenantCommand.MoveKeys command, LogView log) {
     TenantEvent.TenantKeysMoved moved = command.moved();
     boolean held = moved.threshold() != 0;

@@ -4,10 +4,10 @@ import io.spike.store.entry.Entry;
 import java.util.function.LongFunction;
 
 /**
- * What a setting of a tenant was at an earlier sequence.
+ * A tenant setting as of an earlier sequence.
  *
- * @param value 0 where it had never been set
- * @param since sequence of the entry that set it to that, 0 where none had
+ * @param value 0 if it had never been set
+ * @param since sequence of the entry that set it, 0 for none
  */
 public record SettingPast(long value, long since) {
 

@@ -16,60 +16,59 @@ import org.jspecify.annotations.Nullable;
  * @param cipherEpoch current epoch of the cipher key
  * @param named sequence of the entry whose descriptor holds the name; 0 for the system tenant, which has none
  * @param last sequence of the newest entry of its stream
- * @param rotated sequence of the entry that brought the current tenant key, 0 while it is the first
- * @param reencrypted up to this sequence no payload is left under a tenant key before the current one; what lies at or above
- *     {@code rotated} never was
- * @param life what operators made of it
+ * @param rotated sequence of the entry that introduced the current tenant key, 0 for the first key
+ * @param reencrypted no payload up to this sequence uses an older tenant key; those from {@code rotated} on never did
+ * @param life its settings and lifecycle state
  */
 public record Tenant(int number, long created, long authorization, int keyEpoch, int cipherEpoch, long named, long last,
     long rotated, long reencrypted, Life life) {
 
   private static final int FORMAT = 1;
-  /** The same, followed by what rotations of the tenant key bring. */
+  /** The previous format plus the fields for tenant key rotations. */
   private static final int FORMAT_ROTATED = 2;
-  /** The same, followed by its {@link Life}. */
+  /** The previous format plus its {@link Life}. */
   private static final int FORMAT_LIVED = 3;
-  /** The same, followed by its {@link Holders}. */
+  /** The previous format plus its {@link Holders}. */
   private static final int FORMAT_HELD = 4;
 
   /**
-   * What operators made of a tenant.
+   * A tenant's settings and lifecycle state.
    *
    * @param described sequence of the entry with its newest description, 0 for none
-   * @param erased sequence of the entry that ended it for good, 0 while it exists
-   * @param cleared up to this sequence none of its payloads is left, once it is erased
-   * @param certified sequence of the entry that says that all nodes' files are rid of it, 0 for none
-   * @param holders who has the key over its keys
+   * @param erased sequence of the entry that erased it, 0 while it exists
+   * @param cleared after erasure, none of its payloads is left up to this sequence
+   * @param certified sequence of the entry that certifies that no node's files hold its data, 0 for none
+   * @param holders the share set of its tenant-held key
    */
   public record Life(TenantSettings settings, long described, long erased, long cleared, long certified,
       Holders holders) {
 
-    /** Nobody did anything. */
+    /** The initial state. */
     public static final Life UNTOUCHED = new Life(TenantSettings.NONE, 0, 0, 0, 0, Holders.NONE);
   }
 
   /**
-   * Into how many shards the key is dealt that a tenant's keys lie under, besides the root key.
+   * The share set of a tenant-held key, which wraps the tenant's keys in addition to the root key.
    *
-   * @param since sequence of the entry that moved its keys last, 0 for none
-   * @param shares how many shards there are, 0 for no such key
-   * @param threshold how many of them give the key
+   * @param since sequence of the entry that last switched the tenant to or from such a key, 0 for none
+   * @param shares number of shards, 0 if there is no such key
+   * @param threshold number of shards needed to reconstruct the key
    */
   public record Holders(long since, int shares, int threshold) {
 
-    /** Its keys lie under the root key alone, as they always did. */
+    /** The tenant has never had a tenant-held key. */
     public static final Holders NONE = new Holders(0, 0, 0);
   }
 
-  /** A tenant under its first keys. */
+  /** A new tenant with its first keys. */
   public static Tenant created(int number, long created, int keyEpoch, int cipherEpoch, long named, long sequence) {
     return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, sequence, 0, 0, Life.UNTOUCHED);
   }
 
   /**
-   * The state after one more entry of this stream; takes every event ever accepted.
+   * The state after the next entry of this stream; must handle every event that was ever accepted.
    *
-   * @param old the state so far, null before the first
+   * @param old the state so far, null before the first entry
    */
   static Tenant evolve(@Nullable Tenant old, Header header, TenantEvent event) {
     long sequence = header.sequence();
@@ -94,17 +93,17 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
 
   private static Tenant existing(@Nullable Tenant tenant, long sequence) {
     if (tenant == null) {
-      throw new IllegalStateException("entry " + sequence + " is of a tenant that does not exist");
+      throw new IllegalStateException("entry " + sequence + " belongs to a tenant that does not exist");
     }
     return tenant;
   }
 
-  /** Whether payloads may be left under a tenant key before the current one. */
+  /** Whether payloads may still be encrypted with an older tenant key. */
   public boolean isReencrypting() {
     return reencrypted < rotated && state() != State.ERASED;
   }
 
-  /** What its users may do. */
+  /** Its lifecycle state. */
   public State state() {
     if (life.erased != 0) {
       return State.ERASED;
@@ -119,12 +118,11 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
     return state() == State.SEALED || state() == State.ERASED;
   }
 
-  /** Whether its keys open by a key of its holders alone, besides the root key. */
+  /** Whether its keys need a tenant-held key in addition to the root key. */
   public boolean isHeld() {
     return life.holders.shares != 0;
   }
 
-  /** What is set for it. */
   public TenantSettings settings() {
     return life.settings;
   }
@@ -144,7 +142,7 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
     return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, sequence, rotated, upTo, life);
   }
 
-  /** This record with its rights changed by the entry at {@code sequence}. */
+  /** This record with its permissions changed by the entry at {@code sequence}. */
   public Tenant withAuthorization(long sequence) {
     return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, last, rotated, reencrypted, life);
   }
@@ -155,7 +153,10 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
         life);
   }
 
-  /** This record with other settings, which rights may depend on, and perhaps another description, by the entry at {@code sequence}. */
+  /**
+   * This record after the entry at {@code sequence} changed its settings, which may affect permissions, and possibly
+   * its description.
+   */
   private Tenant withChanges(TenantSettings changes, boolean isDescribed, long sequence) {
     return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, sequence, rotated, reencrypted,
         new Life(life.settings.with(changes), isDescribed ? sequence : life.described, life.erased, life.cleared,
@@ -168,28 +169,28 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
         new Life(life.settings, 0, sequence, 0, 0, life.holders));
   }
 
-  /** This record with its keys moved by the entry that {@code holders} names. */
+  /** This record with its keys rewrapped by the entry that {@code holders} names. */
   private Tenant withHolders(Holders holders) {
     return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, holders.since, rotated,
         reencrypted,
         new Life(life.settings, life.described, life.erased, life.cleared, life.certified, holders));
   }
 
-  /** This record as far as its erasure is by the entry at {@code sequence}. */
+  /** This record with its erasure progress as of the entry at {@code sequence}. */
   private Tenant withCleared(long upTo, long certified, long sequence) {
     return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, sequence, rotated, reencrypted,
         new Life(life.settings, 0, life.erased, upTo, certified, life.holders));
   }
 
-  /** The life of a tenant. Codes are part of the stored form and never reused. */
+  /** A tenant's lifecycle state. Codes are part of the storage format and never reused. */
   public enum State {
-    /** Serves. */
+    /** Serves requests. */
     ACTIVE(1),
     /** Refuses reads and writes. */
     SUSPENDED(2),
-    /** Has no keys in memory, and refuses them too. */
+    /** Refuses reads and writes, and has no keys in memory. */
     SEALED(3),
-    /** Is no more, but for its entries and its name. */
+    /** Only its entries and its name remain. */
     ERASED(4);
 
     private final int code;
@@ -199,7 +200,7 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
     }
   }
 
-  /** The stored head, as docs/verify.md lays it out: in the oldest format that can say it. */
+  /** The stored head as specified in docs/verify.md, in the oldest format that can represent it. */
   public byte[] encode() {
     int format = !life.holders.equals(Holders.NONE)
         ? FORMAT_HELD

@@ -13,14 +13,14 @@ import io.spike.store.proposal.LogView;
 import io.spike.store.proto.Renewed;
 import java.util.List;
 
-/** What is proposed about a tenant's record and keys. */
+/** Commands on a tenant's record and keys. */
 public sealed interface TenantCommand extends Command
     permits TenantEvent.TenantCreated, TenantEvent.TenantKeyRetired, TenantEvent.CipherKeyImported,
     TenantEvent.TenantChanged, TenantEvent.TenantErased, TenantEvent.OfErased,
     TenantCommand.RotateTenantKey, TenantCommand.RotateCipherKey, TenantCommand.EncryptAnew,
     TenantCommand.MoveKeys {
 
-  /** Encrypt what tenant {@code tenant} writes under the key that comes with this. */
+  /** Makes the attached key the current key of {@code tenant}. */
   record RotateTenantKey(int tenant) implements TenantCommand {
 
     @Override
@@ -29,7 +29,8 @@ public sealed interface TenantCommand extends Command
     }
 
     /**
-     * What is encrypted under the old key behind the entry that brings a new one is never encrypted anew, and gone with the old key.
+     * Anything encrypted with the old key after the entry that introduces a new one would never be re-encrypted, and
+     * would be lost with the old key.
      */
     @Override
     public boolean losesNothing(boolean isLast) {
@@ -42,7 +43,7 @@ public sealed interface TenantCommand extends Command
     }
   }
 
-  /** Encrypt what the cipher of tenant {@code tenant} is given under the key that comes with this. */
+  /** Makes the attached key the current cipher key of {@code tenant}. */
   record RotateCipherKey(int tenant) implements TenantCommand {
 
     @Override
@@ -57,10 +58,10 @@ public sealed interface TenantCommand extends Command
   }
 
   /**
-   * Take a tenant's keys, wrapped anew, in the place of those that are there.
+   * Replaces a tenant's keys with rewrapped ones.
    *
-   * @param moved as it will stand in the log
-   * @param last the newest entry about the tenant that the proposer saw: keys that came since would be missing
+   * @param moved the resulting event
+   * @param last the tenant's newest entry that the proposer saw; keys added since would be missing
    */
   record MoveKeys(TenantEvent.TenantKeysMoved moved, long last) implements TenantCommand {
 
@@ -95,15 +96,15 @@ public sealed interface TenantCommand extends Command
   }
 
   /**
-   * Take payloads, encrypted anew, in the place of those that are there.
+   * Replaces payloads with re-encrypted ones.
    *
-   * @param epoch that they are encrypted under
-   * @param upTo up to this sequence none is left under an older key then
+   * @param epoch epoch of the key that encrypts them
+   * @param upTo afterwards, no payload up to this sequence uses an older key
    */
   record EncryptAnew(int tenant, int epoch, long upTo, List<Renewed> payloads) implements TenantCommand {
 
     /**
-     * One of them.
+     * One re-encrypted payload.
      *
      * @param stored its new stored form, not copied
      */
@@ -155,7 +156,7 @@ public sealed interface TenantCommand extends Command
           in.getCertifyErasure().getUpTo());
       case CHANGE_TENANT -> new TenantEvent.TenantChanged(in.getChangeTenant().getTenant(),
           TenantSettings.of(in.getChangeTenant().getSettingsList()));
-      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not about a tenant");
+      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not a tenant command");
     };
   }
 

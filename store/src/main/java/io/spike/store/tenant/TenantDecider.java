@@ -12,12 +12,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a tenant may come to be, and may take a key for its cipher; {@link TenantKeyDecider} says it of the rest. Pure, and needs no key: what is wrapped says whose key it
- * is in the clear.
+ * Decides tenant creation and cipher key imports; {@link TenantKeyDecider} decides the rest. Pure, and needs no key: a
+ * wrapped key's owner is not encrypted.
  */
 public final class TenantDecider {
 
-  /** What a new tenant brings, in this order. */
+  /** The keys of a new tenant, in order. */
   public static final List<WrappedKey.Type> FIRST_KEYS = List.of(WrappedKey.Type.TENANT, WrappedKey.Type.CIPHER,
       WrappedKey.Type.NAME);
 
@@ -37,7 +37,7 @@ public final class TenantDecider {
             : Decision.refuse(new Refusal.StaleEpoch()));
       case TenantCommand.MoveKeys c ->
         takeKey(log, c.moved().tenant(), tenant -> HoldersDecider.decide(tenant, c, log));
-      // Whoever administers the cluster is of the system tenant: nobody could end its suspension.
+      // Cluster administrators belong to the system tenant, so nobody could lift its suspension.
       case TenantEvent.TenantChanged c -> known(log, c.tenant(), tenant -> tenant.number() == 0
           ? Decision.refuse(new Refusal.Malformed())
           : Decision.accept(c));
@@ -61,7 +61,7 @@ public final class TenantDecider {
         : Decision.refuse(new Refusal.TenantNameTaken());
   }
 
-  /** Takes a key for a tenant, wrapped by the current root key, as {@code rule} says. */
+  /** Decides by {@code rule} whether to accept a tenant's key, wrapped by the current root key. */
   private static Decision takeKey(LogView log, int number, Function<Tenant, Decision> rule) {
     Refusal notNow = notNow(log);
     return notNow == null ? known(log, number, rule) : Decision.refuse(notNow);
@@ -78,7 +78,7 @@ public final class TenantDecider {
     return Optional.ofNullable(log.head()).map(Tenant::decode).filter(tenant -> tenant.number() == number);
   }
 
-  /** As {@code rule} says of the tenant whose record the command goes to, if it is the one that it names. */
+  /** Applies {@code rule} to the tenant whose record the command targets, if that is the tenant that it names. */
   private static Decision known(LogView log, int number, Function<Tenant, Decision> rule) {
     return record(log, number)
         .map(tenant -> tenant.state() == Tenant.State.ERASED
@@ -88,9 +88,9 @@ public final class TenantDecider {
   }
 
   /**
-   * Creates one whose name is not taken.
+   * Creates a tenant whose name is not taken.
    *
-   * @param keys that it brings
+   * @param keys its initial keys
    */
   private static Decision create(Cluster cluster, TenantEvent.TenantCreated event, List<WrappedKey> keys) {
     int largest = cluster.largestTenant();
@@ -119,8 +119,8 @@ public final class TenantDecider {
   }
 
   /**
-   * Whether keys that come for a tenant take the key of its holders where its others do, and not where it has none. Kinds that could
-   * make it so are of level 3, as such keys are.
+   * Whether new keys are wrapped by a tenant-held key exactly if the tenant's other keys are. The entry kinds that can
+   * make this fail are of level 3, like such keys.
    */
   static boolean isWrappedAsOthers(Tenant tenant, List<WrappedKey> keys) {
     return tenant.life().holders().since() == 0 || keys.stream().allMatch(key -> key.isHeld() == tenant.isHeld());

@@ -7,22 +7,22 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What people say of a tenant, which decides nothing and is encrypted.
+ * A tenant's description. It is encrypted and affects no decision.
  *
  * @param tenantClass such as {@code enterprise}; empty for none
  * @param labels by name
  */
 public record TenantDescription(String tenantClass, Map<String, String> labels) {
 
-  /** Nothing. */
+  /** The empty description. */
   public static final TenantDescription NONE = new TenantDescription("", Map.of());
 
-  /** In the order of the labels' names. */
+  /** Sorts the labels by name. */
   public TenantDescription {
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
   }
 
-  /** The content of the value part: protobuf, the same bytes for the same description. */
+  /** The content of the value payload: deterministic protobuf. */
   public byte[] encode() {
     var out = io.spike.store.proto.TenantDescription.newBuilder().setTenantClass(tenantClass);
     labels.forEach((name, value) -> out.addLabelsBuilder().setName(name).setValue(value));
@@ -37,11 +37,11 @@ public record TenantDescription(String tenantClass, Map<String, String> labels) 
       in.getLabelsList().forEach(label -> labels.put(label.getName(), label.getValue()));
       return new TenantDescription(in.getTenantClass(), labels);
     } catch (InvalidProtocolBufferException e) {
-      throw new UnopenableException("it is not the description of a tenant: " + e.getMessage());
+      throw new UnopenableException("malformed tenant description: " + e.getMessage());
     }
   }
 
-  /** Without what it says. */
+  /** Omits the contents. */
   @Override
   public String toString() {
     return "TenantDescription[" + labels.size() + " labels]";

@@ -17,10 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What happens to a tenant's record and keys. Those that are {@link TenantCommand}s too are proposed as they will stand in the log. */
+/** Events on a tenant's record and keys. Those that are also {@link TenantCommand}s are proposed as they are. */
 public sealed interface TenantEvent extends Event {
 
-  /** Tenant {@code number}, greater than 0, exists, under its first keys. */
+  /** Tenant {@code number}, greater than 0, was created with its first keys. */
   record TenantCreated(int number) implements TenantEvent, TenantCommand {
 
     @Override
@@ -44,7 +44,7 @@ public sealed interface TenantEvent extends Event {
     }
   }
 
-  /** What tenant {@code tenant} writes is encrypted under the key of {@code epoch}, which lies in the entry's keys. */
+  /** The writes of {@code tenant} are now encrypted with the key of {@code epoch}, which is in the entry's keys. */
   record TenantKeyRotated(int tenant, int epoch) implements TenantEvent {
 
     @Override
@@ -59,11 +59,10 @@ public sealed interface TenantEvent extends Event {
   }
 
   /**
-   * Payloads of tenant {@code tenant} lie encrypted anew where they were, under its key of {@code epoch}; commitments are the
-   * same.
+   * Payloads of {@code tenant} were re-encrypted in place with its key of {@code epoch}; commitments are unchanged.
    *
-   * @param upTo up to this sequence none is left under an older key
-   * @param payloads those that were encrypted anew, ascending
+   * @param upTo no payload up to this sequence uses an older key
+   * @param payloads the re-encrypted payloads, ascending
    */
   record PayloadsEncryptedAnew(int tenant, int epoch, long upTo, List<PayloadKey> payloads) implements TenantEvent {
 
@@ -82,8 +81,8 @@ public sealed interface TenantEvent extends Event {
   }
 
   /**
-   * The key of {@code epoch} of tenant {@code tenant}, which entry {@code entry} brought, is removed. What else that entry
-   * brought lies in this entry's keys; it has none where that was all.
+   * The key of {@code epoch} of {@code tenant}, added by {@code entry}, was removed. That entry's other keys, if any,
+   * move into this entry's keys.
    */
   record TenantKeyRetired(int tenant, int epoch, long entry) implements TenantEvent, TenantCommand {
 
@@ -103,7 +102,7 @@ public sealed interface TenantEvent extends Event {
     }
   }
 
-  /** The cipher of tenant {@code tenant} decrypts with one more key, which lies in the entry's keys. */
+  /** The cipher of {@code tenant} can decrypt with one more key, which is in the entry's keys. */
   record CipherKeyImported(int tenant) implements TenantEvent, TenantCommand {
 
     @Override
@@ -123,8 +122,8 @@ public sealed interface TenantEvent extends Event {
   }
 
   /**
-   * The cipher of tenant {@code tenant} encrypts under the key of {@code epoch}, an epoch of its own, which lies in the entry's
-   * keys. It decrypts with all older ones, too.
+   * The cipher of {@code tenant} now encrypts with the key of cipher epoch {@code epoch}, which is in the entry's keys.
+   * Older keys still decrypt.
    */
   record CipherKeyRotated(int tenant, int epoch) implements TenantEvent {
 
@@ -140,14 +139,13 @@ public sealed interface TenantEvent extends Event {
   }
 
   /**
-   * Settings of tenant {@code tenant} are others from here on, and with them perhaps its rights. Where its description changed too, the
-   * entry's value has that.
+   * Settings of {@code tenant} changed, and possibly its permissions. A changed description is in the entry's value.
    *
-   * @param changes those that changed
+   * @param changes the settings that changed
    */
   record TenantChanged(int tenant, TenantSettings changes) implements TenantEvent, TenantCommand {
 
-    /** Stands in a wish for the tenant that the same proposal creates. */
+    /** In a mutation, refers to the tenant that the same proposal creates. */
     public static final int NEW = 0;
 
     @Override
@@ -177,7 +175,7 @@ public sealed interface TenantEvent extends Event {
     }
   }
 
-  /** Tenant {@code tenant} is no more. */
+  /** The tenant was erased. */
   record TenantErased(int tenant) implements TenantEvent, TenantCommand {
 
     @Override
@@ -197,13 +195,13 @@ public sealed interface TenantEvent extends Event {
   }
 
   /**
-   * The keys of tenant {@code tenant} lie wrapped anew in this entry's keys, with all else that was in the rows they were in: under a
-   * key that its holders have in shards, and what that gives under the root key; or under the root key alone again.
+   * The keys of {@code tenant} were rewrapped and moved into this entry's keys, with all other keys of their rows. They
+   * are now wrapped either by a tenant-held key and then the root key, or by only the root key again.
    *
-   * @param threshold how many shards give the key of the holders; 0 where there is none any more
-   * @param keyCheck tells that key from any other; empty for none. Not copied
-   * @param shardCommitments of shards 1..n; none for none
-   * @param entries whose keys they were, sequences, ascending, never empty
+   * @param threshold shards needed to reconstruct the tenant-held key; 0 if there no longer is one
+   * @param keyCheck that key's key-check value; empty for none. Not copied
+   * @param shardCommitments commitments of shards 1..n; empty for none
+   * @param entries sequences of the entries that held the keys, ascending, never empty
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record TenantKeysMoved(int tenant, int threshold, byte[] keyCheck, List<byte[]> shardCommitments, List<Long> entries)
@@ -233,7 +231,7 @@ public sealed interface TenantEvent extends Event {
     }
   }
 
-  /** What becomes of a tenant that was erased. */
+  /** The cleanup steps for an erased tenant. */
   sealed interface OfErased extends TenantEvent, TenantCommand {
 
     /** Its number. */
@@ -241,8 +239,8 @@ public sealed interface TenantEvent extends Event {
   }
 
   /**
-   * The keys of tenant {@code tenant} that entry {@code entry} brought are gone. What else that entry brought lies in this entry's keys; it has
-   * none where that was all.
+   * The keys of {@code tenant} that {@code entry} added were removed. That entry's other keys, if any, move into this
+   * entry's keys.
    */
   record TenantKeysErased(int tenant, long entry) implements OfErased {
 
@@ -281,7 +279,7 @@ public sealed interface TenantEvent extends Event {
     }
   }
 
-  /** What entries up to {@code upTo} removed of tenant {@code tenant} is in no file of any node. */
+  /** No node's files hold the data of {@code tenant} that entries up to {@code upTo} removed. */
   record TenantErasureCertified(int tenant, long upTo) implements OfErased {
 
     @Override
@@ -327,7 +325,7 @@ public sealed interface TenantEvent extends Event {
       case TenantPayloadsErased e -> {
         fold.removePayloads(e.tenant(), before + 1, e.upTo());
         if (e.upTo() == tenant.life().erased()) {
-          // Files are rewritten once, when all is gone: keys went before.
+          // Rewrite files only once, when everything is gone; the keys were removed earlier.
           fold.noteRemoval();
         }
       }
@@ -344,7 +342,7 @@ public sealed interface TenantEvent extends Event {
     }
   }
 
-  /** Reads what {@link #facts} gave, of a kind about a tenant. */
+  /** Decodes the {@link #facts} of a tenant entry kind. */
   static TenantEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case TENANT_CREATED -> new TenantCreated(in.getInt());
@@ -359,14 +357,14 @@ public sealed interface TenantEvent extends Event {
       case TENANT_KEYS_ERASED -> new TenantKeysErased(in.getInt(), in.getLong());
       case TENANT_PAYLOADS_ERASED -> new TenantPayloadsErased(in.getInt(), in.getLong());
       case TENANT_ERASURE_CERTIFIED -> new TenantErasureCertified(in.getInt(), in.getLong());
-      default -> throw new IllegalArgumentException("kind " + kind + " is not about a tenant");
+      default -> throw new IllegalArgumentException("kind " + kind + " is not a tenant event");
     };
   }
 
   private static List<PayloadKey> payloads(ByteBuffer in) {
     int n = in.getInt();
     if (n < 0 || n > in.remaining() / 9) {
-      throw new IllegalArgumentException("facts name " + n + " payloads and hold fewer");
+      throw new IllegalArgumentException("event data is truncated: expected " + n + " payloads");
     }
     List<PayloadKey> payloads = new ArrayList<>(n);
     for (int i = 0; i < n; i++) {

@@ -15,20 +15,20 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Whether a step of a rotation of a tenant's key may be taken. Pure, and needs no key: under which epoch a payload is
- * encrypted stands in the clear before it.
+ * Decides the steps of a tenant key rotation. Pure, and needs no key: each payload has its key epoch as an unencrypted
+ * prefix.
  *
- * <p>Payloads of older epochs lie in entries before the one that brought the current key, since nothing encrypted under another
- * is taken from there on. They are encrypted anew in the order of their entries, and none may be passed over.
+ * <p>Payloads of older epochs are all in entries before the one that introduced the current key, since no other epoch
+ * is accepted after it. They are re-encrypted in entry order, and none may be skipped.
  */
 public final class TenantKeyDecider {
 
-  /** How many entries one step may go over, those of other tenants included. */
+  /** Maximum entries that one step may span, including other tenants'. */
   public static final int MAX_ENTRIES = 2000;
 
   private TenantKeyDecider() {}
 
-  /** Makes another key of a tenant current, once all payloads are under the one before. */
+  /** Makes a new tenant key current, once all payloads use the previous one. */
   static Decision rotate(Tenant tenant, int rootEpoch, List<WrappedKey> keys) {
     int epoch = tenant.keyEpoch() + 1;
     return tenant.isReencrypting()
@@ -37,14 +37,16 @@ public final class TenantKeyDecider {
             rootEpoch);
   }
 
-  /** Makes another cipher key of a tenant current; what older ones encrypted is with its owners, so they all stay. */
+  /** Makes a new cipher key current. Older keys are all kept, since clients hold their ciphertexts. */
   static Decision rotateCipher(Tenant tenant, int rootEpoch, List<WrappedKey> keys) {
     int epoch = tenant.cipherEpoch() + 1;
     return next(new TenantEvent.CipherKeyRotated(tenant.number(), epoch), keys, WrappedKey.Type.CIPHER, tenant, epoch,
         rootEpoch);
   }
 
-  /** Accepts if {@code keys} are the one key that is wished for; under another epoch, another rotation was quicker. */
+  /**
+   * Accepts if {@code keys} is exactly the requested key; a different epoch means that another rotation won the race.
+   */
   private static Decision next(TenantEvent rotated, List<WrappedKey> keys, WrappedKey.Type type, Tenant tenant,
       int epoch,
       int rootEpoch) {
@@ -63,7 +65,7 @@ public final class TenantKeyDecider {
         : Decision.refuse(new Refusal.Malformed());
   }
 
-  /** Takes payloads that are encrypted anew, all there are of the tenant up to some entry. */
+  /** Accepts re-encrypted payloads, which must be all of the tenant's up to some entry. */
   static Decision reencrypt(Tenant tenant, TenantCommand.EncryptAnew command, LogView log) {
     if (!tenant.isReencrypting() || command.epoch() != tenant.keyEpoch()
         || command.upTo() <= tenant.reencrypted()) {
@@ -90,7 +92,7 @@ public final class TenantKeyDecider {
     }
     List<PayloadKey> given = command.payloads().stream().map(TenantCommand.EncryptAnew.Renewed::payload).toList();
     if (!given.equals(expected)) {
-      // A value may have been destroyed since: who proposed this looks again.
+      // A value may have been destroyed since; the proposer will scan again.
       return Decision.refuse(new Refusal.NothingNew());
     }
     for (int i = 0; i < given.size(); i++) {
@@ -104,7 +106,7 @@ public final class TenantKeyDecider {
         .accept(new TenantEvent.PayloadsEncryptedAnew(tenant.number(), command.epoch(), command.upTo(), given));
   }
 
-  /** Removes a tenant key that is not current, once nothing is encrypted under it; the command brings the other keys of its row. */
+  /** Removes an old tenant key once it encrypts nothing; the command carries the other keys of its row. */
   static Decision retire(Tenant tenant, TenantEvent.TenantKeyRetired event, LogView log) {
     // A rotation of the root key counts rows of wrapped keys.
     if (Cluster.of(log).rotation() != null || tenant.isReencrypting()) {
@@ -126,7 +128,7 @@ public final class TenantKeyDecider {
     return key.type() == WrappedKey.Type.TENANT && key.tenant() == tenant && key.keyEpoch() == epoch;
   }
 
-  /** Whether a part is encrypted under the tenant key. */
+  /** Whether a payload is encrypted with the tenant key. */
   public static boolean isEncrypted(Part part) {
     return part == Part.DESCRIPTOR || part == Part.VALUE;
   }

@@ -9,7 +9,10 @@ import io.spike.store.proposal.Mutation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What callers ask for that brings keys for a tenant, which are made when it is encrypted. All go to the system tenant. */
+/**
+ * Mutations that introduce keys for a tenant; the keys are generated at encryption. All are written to the system
+ * tenant.
+ */
 public sealed interface TenantMutation extends Mutation {
 
   /** The epoch of a new tenant's keys. */
@@ -58,11 +61,11 @@ public sealed interface TenantMutation extends Mutation {
   }
 
   /**
-   * Encrypt what a tenant writes under another key.
+   * Rotates a tenant's key.
    *
    * @param tenant its number
    * @param path its name, empty for the system tenant
-   * @param epoch of the other key, one above the current one
+   * @param epoch the new key's epoch, one above the current one
    */
   record RotateTenantKey(int tenant, String path, int epoch) implements TenantMutation {
 
@@ -78,11 +81,11 @@ public sealed interface TenantMutation extends Mutation {
   }
 
   /**
-   * Encrypt what a tenant's cipher is given under another key.
+   * Rotates a tenant's cipher key.
    *
    * @param tenant its number
    * @param path its name, empty for the system tenant
-   * @param epoch of the other key, one above that of the current cipher key
+   * @param epoch the new key's epoch, one above that of the current cipher key
    */
   record RotateCipherKey(int tenant, String path, int epoch) implements TenantMutation {
 
@@ -98,10 +101,10 @@ public sealed interface TenantMutation extends Mutation {
   }
 
   /**
-   * Have the keys of a tenant lie under another key.
+   * Rewraps a tenant's keys with another key.
    *
    * @param path its name
-   * @param keys all that the command names, wrapped already
+   * @param keys all keys that the command names, already wrapped
    */
   record MoveKeys(String path, TenantCommand.MoveKeys command, List<WrappedKey> keys) implements TenantMutation {
 
@@ -110,7 +113,7 @@ public sealed interface TenantMutation extends Mutation {
       return keys;
     }
 
-    /** Another key of holders is another wish. */
+    /** A different tenant-held key makes it a different request. */
     @Override
     public byte[] content() {
       return command.moved().keyCheck();

@@ -5,14 +5,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A secret's place: its tenant and its path inside the tenant, byte for byte as sent, never normalized.
+ * A secret's location: its tenant and its path inside the tenant, byte for byte as sent, never normalized.
  *
  * @param tenant name, empty for the system tenant
  * @param path not empty
  */
 public record TenantPath(String tenant, String path) {
 
-  /** What a tenant may be called. */
+  /** Valid tenant names. */
   public static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
   private static final Pattern IN_TENANT = Pattern.compile("tenants/([a-z0-9][a-z0-9-]{0,62})/(.+)", Pattern.DOTALL);
   private static final Pattern RESERVED = Pattern.compile("/*tenants(/.*)?", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
@@ -26,7 +26,7 @@ public record TenantPath(String tenant, String path) {
   public static TenantPath parse(String full) {
     return find(full).orElseThrow(() -> new IllegalArgumentException(full.isEmpty()
         ? "path is empty"
-        : "path '" + full + "' begins with 'tenants' and is not tenants/<name>/<path>"));
+        : "path '" + full + "' starts with 'tenants' but is not of the form tenants/<name>/<path>"));
   }
 
   /** As {@link #parse}; empty where that throws. */

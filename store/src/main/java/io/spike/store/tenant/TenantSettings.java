@@ -8,30 +8,30 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Settings of a tenant, or changes of some. Immutable. */
+/** A tenant's settings, or changes to some of them. Immutable. */
 public record TenantSettings(Map<TenantSetting, Long> values) {
 
   /** Nothing was ever set. */
   public static final TenantSettings NONE = new TenantSettings(Map.of());
 
-  /** In the order of their codes; refuses what a setting does not take by an {@link IllegalArgumentException}. */
+  /** Sorts by code; throws {@link IllegalArgumentException} for an invalid value. */
   public TenantSettings {
     Map<TenantSetting, Long> sorted = new EnumMap<>(TenantSetting.class);
     sorted.putAll(values);
     sorted.forEach((setting, value) -> {
       if (!setting.takes(value)) {
-        throw new IllegalArgumentException("tenant setting " + setting + " does not take " + value);
+        throw new IllegalArgumentException("tenant setting " + setting + " does not accept the value " + value);
       }
     });
     values = Collections.unmodifiableMap(sorted);
   }
 
-  /** One alone. */
+  /** A single setting. */
   public static TenantSettings of(TenantSetting setting, long value) {
     return new TenantSettings(Map.of(setting, value));
   }
 
-  /** What it is set to; 0 where it was never set. */
+  /** The setting's value; 0 if it was never set. */
   public long get(TenantSetting setting) {
     return values.getOrDefault(setting, 0L);
   }
@@ -41,7 +41,7 @@ public record TenantSettings(Map<TenantSetting, Long> values) {
     return get(setting) == 1;
   }
 
-  /** These, with {@code changes} in their place. */
+  /** A copy with {@code changes} applied. */
   public TenantSettings with(TenantSettings changes) {
     Map<TenantSetting, Long> next = new EnumMap<>(TenantSetting.class);
     next.putAll(values);
@@ -55,7 +55,7 @@ public record TenantSettings(Map<TenantSetting, Long> values) {
     return 2 + (2 + 8) * values.size();
   }
 
-  /** Writes how many there are, then code and value of each. */
+  /** Writes the count, then each code and value. */
   public ByteBuffer put(ByteBuffer out) {
     out.putShort((short) values.size());
     values.forEach((setting, value) -> out.putShort((short) setting.code()).putLong(value));
@@ -71,13 +71,13 @@ public record TenantSettings(Map<TenantSetting, Long> values) {
     return new TenantSettings(values);
   }
 
-  /** As they travel. */
+  /** The wire format. */
   public List<io.spike.store.proto.TenantSetting> encoded() {
     return values.entrySet().stream().map(each -> io.spike.store.proto.TenantSetting.newBuilder()
         .setNumber(each.getKey().code()).setValue(each.getValue()).build()).toList();
   }
 
-  /** Reads what {@link #encoded} gave; refuses by an {@link IllegalArgumentException} what is said twice. */
+  /** Decodes {@link #encoded}; throws {@link IllegalArgumentException} for a duplicate setting. */
   public static TenantSettings of(List<io.spike.store.proto.TenantSetting> in) {
     Map<TenantSetting, Long> values = new EnumMap<>(TenantSetting.class);
     in.forEach(each -> values.put(TenantSetting.of(each.getNumber()), each.getValue()));

@@ -10,14 +10,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tenants by number, in the order of their numbers. Immutable: a change gives another table that shares nearly all with this
- * one, and costs the same however many tenants there are.
+ * A persistent map of tenants, ordered by number. A change returns a new table that shares almost all nodes with this
+ * one, at a cost that does not depend on the number of tenants.
  */
 public final class TenantTable extends AbstractMap<Integer, Tenant> {
 
   private static final int BITS = 5;
   private static final int WIDTH = 1 << BITS;
-  /** Of the uppermost of seven digits, which make 32 bits. */
+  /** Shift of the highest of the seven digits that make up 32 bits. */
   private static final int TOP = 30;
   private static final @Nullable Node[] NOTHING = {};
   private static final TenantTable EMPTY = new TenantTable(new Node(new Node[WIDTH], null), 0);
@@ -25,7 +25,10 @@ public final class TenantTable extends AbstractMap<Integer, Tenant> {
   private final Node root;
   private final int size;
 
-  /** The tenants whose numbers share their upper digits, by the next one; below the last digit one tenant. */
+  /**
+   * A trie node: the tenants whose numbers share their upper digits, indexed by the next digit. A leaf holds one
+   * tenant.
+   */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Node(@Nullable Node[] below, @Nullable Tenant tenant) {}
 
@@ -46,7 +49,7 @@ public final class TenantTable extends AbstractMap<Integer, Tenant> {
     return table;
   }
 
-  /** With this tenant in the place of that of its number. */
+  /** A copy with this tenant, replacing the one with the same number. */
   public TenantTable with(Tenant tenant) {
     return new TenantTable(with(root, TOP, tenant), containsKey(tenant.number()) ? size : size + 1);
   }

@@ -1,4 +1,4 @@
-/** Tenants: their record and how they come to be. */
+/** Tenants: their records, keys, settings and lifecycle. */
 @NullMarked
 package io.spike.store.tenant;
 

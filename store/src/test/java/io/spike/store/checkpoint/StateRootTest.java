@@ -148,7 +148,8 @@ class StateRootTest {
     }
     try (EventStore store = EventStore.open(directory.resolve("live"))) {
       assertThatThrownBy(() -> EventLogReplay.replay(store.log(), end, directory.resolve("wrong")))
-          .isInstanceOf(IllegalStateException.class).hasMessageContaining("records the state root of " + (end - 1));
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContaining("records a state root for sequence " + (end - 1));
     }
   }
 

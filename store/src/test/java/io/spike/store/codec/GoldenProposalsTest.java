@@ -128,11 +128,11 @@ class GoldenProposalsTest {
 
   @Test
   void notesAreReadAndWrittenAsEver() throws Exception {
-    MetadataFields terms = MetadataFields.removed(7).withMaxVersions(5).withCasRequired(true)
+    MetadataFields metadata = MetadataFields.removed(7).withMaxVersions(5).withCasRequired(true)
         .withLifetime(0x0102, 0x0304).withLifetime(0x0506, -1).withCustomMetadata(Map.of("owner", "a team"))
         .withExpiries(Map.of(8L, 0x0708L)).at(9).at(10);
-    assertThat(hex(terms.encode())).isEqualTo(hex(golden("plaintext-terms")));
-    assertThat(MetadataFields.decode(golden("plaintext-terms"))).isEqualTo(terms);
+    assertThat(hex(metadata.encode())).isEqualTo(hex(golden("plaintext-terms")));
+    assertThat(MetadataFields.decode(golden("plaintext-terms"))).isEqualTo(metadata);
     assertThat(hex(new TokenExpiry(0x0102).encode())).isEqualTo(hex(golden("plaintext-token")));
     assertThat(TokenExpiry.decode(golden("plaintext-token"))).isEqualTo(new TokenExpiry(0x0102));
   }

@@ -143,7 +143,7 @@ class SecretBytesTest {
     assertThat(memory.mappedBytes()).isZero();
     assertThatIllegalStateException()
         .isThrownBy(() -> memory.take(Math.toIntExact(LockedMemory.MAX_BYTES) + 1))
-        .withMessageContaining("bytes of keys");
+        .withMessageContaining("keys in memory exceed the limit");
   }
 
   @Test

@@ -41,13 +41,13 @@ class ShardCommitmentTest {
   @Test
   void aDealTellsWhichOfItsShardsItSeesAlsoAfterBeingStored() {
     var shards = List.of(SecretBytes.copyOf(filled(1)), SecretBytes.copyOf(filled(2)), SecretBytes.copyOf(filled(3)));
-    var dealt = ShareCommitments.of(CLUSTER, 1, 2, shards);
-    for (var shareSet : List.of(dealt, ShareCommitments.ofStored(CLUSTER, 1, 2, dealt.stored()))) {
+    var distribution = ShareCommitments.of(CLUSTER, 1, 2, shards);
+    for (var shareSet : List.of(distribution, ShareCommitments.ofStored(CLUSTER, 1, 2, distribution.stored()))) {
       for (int i = 0; i < shards.size(); i++) {
         assertThat(shareSet.indexOf(shards.get(i))).hasValue(i + 1);
       }
       assertThat(shareSet.indexOf(SecretBytes.copyOf(filled(4)))).isEmpty();
-      assertThat(ShareCommitments.ofStored(CLUSTER, 2, 2, dealt.stored()).indexOf(shards.getFirst())).isEmpty();
+      assertThat(ShareCommitments.ofStored(CLUSTER, 2, 2, distribution.stored()).indexOf(shards.getFirst())).isEmpty();
     }
   }
 
@@ -55,10 +55,10 @@ class ShardCommitmentTest {
   void whatIsNoDealIsRefusedByName() {
     assertThatIllegalArgumentException().isThrownBy(() -> new ShareCommitments(CLUSTER, 1, 1, List.of()));
     assertThatIllegalArgumentException().isThrownBy(() -> ShardCommitment.ofBytes(new byte[31]))
-        .withMessage("a shard commitment has 32 bytes, not 31");
+        .withMessage("a shard commitment must be 32 bytes, not 31");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ShardCommitment.of(CLUSTER, 1, 256, SecretBytes.copyOf(filled(1))))
-        .withMessage("shard index 256 is not in 1..255");
+        .withMessage("shard index 256 must be from 1 to 255");
   }
 
   private static byte[] filled(int value) {

@@ -383,7 +383,7 @@ class AuditIndexTest {
     ExpiredRecords expired = f.store.expired();
     long end = expired.end(f.store.state(), 30);
     assertThat(end).isLessThan(kept);
-    var due = expired.find(expired.terms(), 30, 0, end);
+    var due = expired.find(expired.metadata(), 30, 0, end);
     assertThat(due).isEqualTo(Map.of(new ExpiredRecords.Place(pepsi, Records.ANSWERS), List.of(old)));
     f.accept(expired.propose(due.keySet().iterator().next(), List.of(old), StoreFixture.ALICE));
 
@@ -393,7 +393,7 @@ class AuditIndexTest {
     assertThat(found(of(null, OTHER, "", ""))).isEmpty();
     assertThat(f.store.log().holds(old, Part.VALUE)).isFalse();
     assertThat(f.store.log().requireEntry(old).event()).isInstanceOf(AuditEvent.AccessRecorded.class);
-    assertThat(expired.find(expired.terms(), 30, 0, end)).isEmpty();
+    assertThat(expired.find(expired.metadata(), 30, 0, end)).isEmpty();
   }
 
   @Test

@@ -54,7 +54,7 @@ class FeatureLevelTest {
     }
     assertThatThrownBy(() -> LogStore.open(store, 1)).isInstanceOf(IOException.class)
         .hasMessage("store " + store
-            + " was written by a newer version: it is at feature level 2, this version knows up to 1");
+            + " was written by a newer version: it is at feature level 2, but this version supports only up to 1");
   }
 
   private static int level(StoreFixture f) {

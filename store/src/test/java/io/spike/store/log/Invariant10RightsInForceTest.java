@@ -80,7 +80,7 @@ class Invariant10RightsInForceTest {
       Map<Integer, Tenant> without = new HashMap<>(now.tenants());
       without.remove(0);
       LogState older = new LogState(now.raft(), now.sequence(), now.logTime(), now.root(), now.cluster(), without,
-          now.keyRows(), now.rights());
+          now.keyRows(), now.permissions());
       for (int tenant : new int[]{0, pepsi}) {
         assertThat(f.apply(encrypt(f, tenant, "r" + tenant, older, write("a", "{}")))).first()
             .isInstanceOfSatisfying(Outcome.Refused.class,
@@ -212,23 +212,23 @@ class Invariant10RightsInForceTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().at(step))) {
       List<String> seen = new ArrayList<>();
       LogState before = f.store.state();
-      assertThat(f.store.rightsAreThoseOf(before)).isTrue();
+      assertThat(f.store.hasPermissionsOf(before)).isTrue();
       watch.set(step -> {
         if (step == DiskStep.AFTER_BATCH) {
           LogState view = f.store.state();
           seen.add("row " + f.store.log().entry(before.sequence() + 1).isPresent() + ", view "
-              + (view.sequence() > before.sequence()) + ", rights " + f.store.rightsAreThoseOf(view));
+              + (view.sequence() > before.sequence()) + ", rights " + f.store.hasPermissionsOf(view));
         }
       });
       f.createTenant("pepsi");
       watch.set(DiskWatch.NONE);
       assertThat(seen).containsExactly("row true, view false, rights false");
-      assertThat(f.store.rightsAreThoseOf(before)).isFalse();
-      assertThat(f.store.rightsAreThoseOf(f.store.state())).isTrue();
+      assertThat(f.store.hasPermissionsOf(before)).isFalse();
+      assertThat(f.store.hasPermissionsOf(f.store.state())).isTrue();
 
       LogState created = f.store.state();
       f.put(0, "a", "{}");
-      assertThat(f.store.rightsAreThoseOf(created)).as("a write changes no rights").isTrue();
+      assertThat(f.store.hasPermissionsOf(created)).as("a write changes no rights").isTrue();
     }
   }
 
@@ -259,12 +259,12 @@ class Invariant10RightsInForceTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().at(step))) {
       List<String> seen = new ArrayList<>();
       LogState before = f.store.state();
-      watch.set(step -> seen.add(f.store.policies(0).size() + " policies, rights " + f.store.rightsAreThoseOf(before)));
+      watch.set(step -> seen.add(f.store.policies(0).size() + " policies, rights " + f.store.hasPermissionsOf(before)));
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
       watch.set(DiskWatch.NONE);
       assertThat(seen).isNotEmpty().allMatch("0 policies, rights false"::equals);
       assertThat(f.store.policies(0).size()).isEqualTo(1);
-      assertThat(f.store.rightsAreThoseOf(f.store.state())).isTrue();
+      assertThat(f.store.hasPermissionsOf(f.store.state())).isTrue();
     }
   }
 
@@ -277,18 +277,18 @@ class Invariant10RightsInForceTest {
       LogState before = f.store.state();
       f.accept(
           f.encrypt(pepsi, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
-      assertThat(f.store.rightsAreThoseOf(before, "tenants/coke/a")).isTrue();
-      assertThat(f.store.rightsAreThoseOf(before, "a")).isTrue();
-      assertThat(f.store.rightsAreThoseOf(before, "tenants/pepsi/a")).isFalse();
+      assertThat(f.store.hasPermissionsOf(before, "tenants/coke/a")).isTrue();
+      assertThat(f.store.hasPermissionsOf(before, "a")).isTrue();
+      assertThat(f.store.hasPermissionsOf(before, "tenants/pepsi/a")).isFalse();
 
       f.createTenant("new");
-      assertThat(f.store.rightsAreThoseOf(before, "tenants/new/a")).as("it was judged where nobody had rights")
+      assertThat(f.store.hasPermissionsOf(before, "tenants/new/a")).as("it was judged where nobody had rights")
           .isFalse();
       LogState then = f.store.state();
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
-      assertThat(f.store.rightsAreThoseOf(then, "tenants/coke/a")).as("the system tenant's count everywhere").isFalse();
+      assertThat(f.store.hasPermissionsOf(then, "tenants/coke/a")).as("the system tenant's count everywhere").isFalse();
       f.store.seal();
-      assertThat(f.store.rightsAreThoseOf(before, "tenants/coke/a")).isFalse();
+      assertThat(f.store.hasPermissionsOf(before, "tenants/coke/a")).isFalse();
     }
   }
 

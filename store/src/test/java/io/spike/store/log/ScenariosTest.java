@@ -191,7 +191,7 @@ class ScenariosTest {
     assertThat(older.state().sequence()).isEqualTo(newer.state().sequence());
     newer.when(new ClusterEvent.FeatureLevelRaised(2)).then(new ClusterEvent.FeatureLevelRaised(2));
     assertThatThrownBy(() -> older.when(new ClusterEvent.FeatureLevelRaised(2))).isInstanceOf(NewerLogException.class)
-        .hasMessage("the log goes on at feature level 2, this version knows up to 1: it must be upgraded");
+        .hasMessage("the log was raised to feature level 2, but this version supports only up to 1; upgrade this node");
   }
 
   // ---- what nodes answered

@@ -175,8 +175,8 @@ class MerkleTreeTest {
   @Test
   void whatIsNotInTheTreeHasNoProof() {
     appendPublished();
-    assertThatThrownBy(() -> tree.inclusion(8, 8)).hasMessage("leaf 8 is not in a tree of 8");
-    assertThatThrownBy(() -> tree.consistency(0, 8)).hasMessage("a tree of 8 does not extend one of 0");
+    assertThatThrownBy(() -> tree.inclusion(8, 8)).hasMessage("leaf 8 is not in a tree of size 8");
+    assertThatThrownBy(() -> tree.consistency(0, 8)).hasMessage("a tree of size 8 cannot extend a tree of size 0");
     assertThatThrownBy(() -> tree.root(9)).hasMessage("node 8 of level 0 is missing from the Merkle tree");
     assertThat(Proofs.includes(tree.root(8), 8, 8, new byte[32], List.of())).isFalse();
     assertThat(Proofs.includes(tree.root(8), 8, -1, new byte[32], List.of())).isFalse();

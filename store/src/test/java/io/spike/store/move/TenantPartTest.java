@@ -53,12 +53,12 @@ class TenantPartTest {
   void whatNoLogCouldHoldIsRefused() {
     for (TenantPart wrong : List.of(part(0, 10), part(1L << 53, 10), part(2, 0), part(2, 10_001))) {
       assertThatThrownBy(() -> TenantPart.decode(wrong.encode())).isInstanceOf(UnopenableException.class)
-          .hasMessageEndingWith("a number in it is out of range");
+          .hasMessageEndingWith("it contains a number that is out of range");
     }
     assertThatThrownBy(() -> TenantPart.decode(new byte[]{1, 2, 3})).isInstanceOf(UnopenableException.class);
     byte[] twice = HexFormat.of().parseHex(STORED + "7a0e0a067465616d2d6112040812100b");
     assertThatThrownBy(() -> TenantPart.decode(twice)).isInstanceOf(UnopenableException.class)
-        .hasMessageEndingWith("it has the limits of a folder twice");
+        .hasMessageEndingWith("it contains duplicate limits for a scope");
   }
 
   @Test

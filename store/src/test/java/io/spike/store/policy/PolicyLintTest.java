@@ -32,11 +32,11 @@ class PolicyLintTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = ';', value = {"db/.*$;pathPattern is also found in the middle of a text: begin it with ^",
-      "^db/creds;pathPattern also matches what goes on behind it: end it with $ or .*",
-      "shop;pathPattern is also found in the middle of a text: begin it with ^, and it also matches what goes on behind it: end it with $ or .*",
-      "^a$|^b$;pathPattern has alternatives outside parentheses, and ^ and $ belong to one of them only",
-      "^a\\$;pathPattern also matches what goes on behind it: end it with $ or .*"})
+  @CsvSource(delimiter = ';', value = {"db/.*$;pathPattern can match in the middle of a string: start it with ^",
+      "^db/creds;pathPattern allows any suffix: end it with $ or .*",
+      "shop;pathPattern can match in the middle of a string: start it with ^, and it allows any suffix: end it with $ or .*",
+      "^a$|^b$;pathPattern has alternatives outside parentheses, so ^ and $ each anchor only one alternative",
+      "^a\\$;pathPattern allows any suffix: end it with $ or .*"})
   void aPatternThatIsFoundInAPartOfATextIsUnanchored(String path, String text) {
     ActivePolicy policy = policy("p", ALICE, path, Permission.READ);
     assertThat(PolicyLint.of(List.of(policy), PolicySet.of("", List.of(policy)), _ -> true))
@@ -119,6 +119,6 @@ class PolicyLintTest {
   void aPolicyThatIsAboutNoSecretIsUnused() {
     ActivePolicy policy = policy("p", ALICE, "^db/creds$", Permission.READ);
     assertThat(PolicyLint.of(List.of(policy), PolicySet.of("", List.of(policy)), _ -> false))
-        .containsExactly(new Finding("p", Rule.UNUSED, "pathPattern matches the path of no secret"));
+        .containsExactly(new Finding("p", Rule.UNUSED, "pathPattern does not match any existing secret"));
   }
 }

@@ -21,14 +21,14 @@ class PolicyPatternTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = ' ', quoteCharacter = '\'', value = {
-      "(((a{100}){100}){100}) 'p must repeat at most 1000 times, repeats in repeats multiplied'",
-      "(x{1000}){1000} 'p must repeat at most 1000 times, repeats in repeats multiplied'",
-      "(?:x{1000}){1000} 'p must repeat at most 1000 times, repeats in repeats multiplied'",
-      "(abcdefghij){500} 'p must have at most 1000 steps once its repeats are written out'",
-      "a{1001} 'p must repeat at most 1000 times, repeats in repeats multiplied'",
-      "a( 'p is not an RE2 pattern: missing closing )'",
-      "'(?=a)b' 'p is not an RE2 pattern: invalid or unsupported Perl syntax'",
-      "(a)\\1 'p is not an RE2 pattern: invalid escape sequence'", "'' 'p must be 1 to 500 bytes long, not 0'"})
+      "(((a{100}){100}){100}) 'p must have at most 1000 repetitions (nested repetition counts are multiplied)'",
+      "(x{1000}){1000} 'p must have at most 1000 repetitions (nested repetition counts are multiplied)'",
+      "(?:x{1000}){1000} 'p must have at most 1000 repetitions (nested repetition counts are multiplied)'",
+      "(abcdefghij){500} 'p is too complex: it must have at most 1000 elements after expanding repetitions'",
+      "a{1001} 'p must have at most 1000 repetitions (nested repetition counts are multiplied)'",
+      "a( 'p is not a valid RE2 pattern: missing closing )'",
+      "'(?=a)b' 'p is not a valid RE2 pattern: invalid or unsupported Perl syntax'",
+      "(a)\\1 'p is not a valid RE2 pattern: invalid escape sequence'", "'' 'p must be 1 to 500 bytes long, not 0'"})
   void hostilePatternsAreRefusedBeforeTheyAreCompiled(String pattern, String fault) {
     assertThat(PolicyPattern.fault("p", pattern, MAX)).isEqualTo(fault);
   }

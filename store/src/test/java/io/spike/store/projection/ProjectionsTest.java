@@ -227,7 +227,7 @@ class ProjectionsTest {
   void namesAreGivenOnce() {
     f.store.projections().add(new Told("index"));
     assertThatThrownBy(() -> f.store.projections().add(new Told("index")))
-        .isInstanceOf(IllegalArgumentException.class).hasMessage("there is a projection index already");
+        .isInstanceOf(IllegalArgumentException.class).hasMessage("projection index is already registered");
   }
 
   private static void uninterruptibly(CountDownLatch latch) {

@@ -26,6 +26,6 @@ class NativeLibraryTest {
 
     assertThatThrownBy(() -> NativeLibrary.load(missing)).isInstanceOf(IOException.class)
         .hasMessageStartingWith(
-            "RocksDB's library cannot be loaded from " + missing + " (ROCKSDB_SHAREDLIB_DIR names another");
+            "cannot load the RocksDB native library from " + missing + " (set ROCKSDB_SHAREDLIB_DIR to use another");
   }
 }

@@ -83,7 +83,7 @@ class ScrubTest {
     }
     try (EventStore store = EventStore.open(directory.resolve("live"))) {
       assertThat(hash(freeze(store)).fault())
-          .contains("entry 4 is not what its leaf in the Merkle tree says");
+          .contains("entry 4 does not match its leaf hash in the Merkle tree");
     }
   }
 

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A file system of its own under one directory, in memory, that fills up or turns read-only when told. It takes memory for
- * what is written alone, however large it says it is. Mounting needs root.
+ * An in-memory file system under one directory that can be filled up or made read-only. It uses memory only for the
+ * data written, whatever its reported size. Mounting requires root.
  */
 public final class Disk implements AutoCloseable {
 
@@ -40,7 +40,7 @@ public final class Disk implements AutoCloseable {
     }
   }
 
-  /** Puts a disk under a directory that nobody uses now; what is in it moves there. */
+  /** Mounts a disk at a directory that is not in use, and moves the directory's contents onto it. */
   public static Disk under(Path directory) throws IOException, InterruptedException {
     Path before = directory.resolveSibling(directory.getFileName() + ".before");
     Files.move(directory, before, StandardCopyOption.ATOMIC_MOVE);

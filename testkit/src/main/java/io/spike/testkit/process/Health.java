@@ -11,11 +11,11 @@ import io.spike.client.SpikeException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The state of a cluster as it tells itself. */
+/** The health of a cluster, as its nodes report it. */
 public final class Health {
 
   private static final Duration LIMIT = Duration.ofSeconds(90);
-  /** Raft entries; under load nobody is ever at the same place. */
+  /** Tolerated lag in Raft entries; under load, nodes are never at the same index. */
   private static final long NEAR = 50;
 
   private Health() {}

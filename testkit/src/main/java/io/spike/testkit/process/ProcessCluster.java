@@ -26,8 +26,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A development cluster that runs as real processes in a directory of its own, side by side with any other. Closing it
- * stops all of them and fails when one would not go. For one thread, but {@link #client} may be shared.
+ * A development cluster of real processes in its own directory, so that several can run side by side. Closing it stops
+ * all processes and fails if one does not exit. For one thread, but {@link #client} may be shared.
  */
 public final class ProcessCluster implements AutoCloseable {
 
@@ -41,7 +41,7 @@ public final class ProcessCluster implements AutoCloseable {
   private final Process dev;
   private final CompletableFuture<List<String>> said;
   private final Thread killer;
-  /** What clients find, which stays for as long as the cluster runs: to ask takes a process. */
+  /** The client environment, cached because fetching it starts a process. */
   private @Nullable Map<String, String> known;
 
   private ProcessCluster(Path directory, Process dev) {
@@ -54,9 +54,9 @@ public final class ProcessCluster implements AutoCloseable {
   }
 
   /**
-   * Starts a cluster, or the one that {@code directory} held before, and waits until it says {@code ready}.
+   * Starts a new cluster, or restarts the one in {@code directory}, and waits until it prints {@code ready}.
    *
-   * @param options of {@code spike dev}
+   * @param options flags for {@code spike dev}
    */
   public static ProcessCluster start(Path directory, String... options) throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(List.of("dev", "--data", directory.toString()));
@@ -79,7 +79,7 @@ public final class ProcessCluster implements AutoCloseable {
     return directory;
   }
 
-  /** What a client finds in its environment, as {@code spike dev env} says. */
+  /** The client environment variables, as printed by {@code spike dev env}. */
   public Map<String, String> environment() {
     Map<String, String> environment = new LinkedHashMap<>();
     for (String line : spike("dev", "env").orFail().out().lines().toList()) {
@@ -121,12 +121,12 @@ public final class ProcessCluster implements AutoCloseable {
     return environment;
   }
 
-  /** What a process has said so far. */
+  /** A process's log output so far. */
   public String log(String name) throws IOException {
     return Files.readString(directory.resolve("logs").resolve(name + ".log"));
   }
 
-  /** What {@code spike dev} itself has said beside its log so far. */
+  /** The standard error output of {@code spike dev} so far. */
   public String saidOnStandardError() throws IOException {
     return Files.readString(standardError(directory));
   }
@@ -140,7 +140,7 @@ public final class ProcessCluster implements AutoCloseable {
     return client(List.of(variable(known(), "SPIKE_ADDR").split(",")));
   }
 
-  /** A superuser's client of one node alone; close it after use. */
+  /** A superuser client that connects to only one node; close it after use. */
   public Client client(String name) throws IOException {
     try (Client all = client()) {
       return client(all.spike.cluster().nodes().stream().filter(node -> node.name().equals(name))
@@ -211,7 +211,7 @@ public final class ProcessCluster implements AutoCloseable {
       throw new IllegalStateException("not all of " + pids + " got signal " + signal);
   }
 
-  /** Asks a process to end and waits until it has. */
+  /** Stops a process gracefully and waits for it to exit. */
   public void stop(String name) {
     spike("dev", "stop", name).orFail();
   }

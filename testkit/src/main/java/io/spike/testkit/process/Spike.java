@@ -16,14 +16,14 @@ import java.util.concurrent.TimeUnit;
 /** The {@code ./spike} command of this source tree, run as a process. Thread-safe. */
 public final class Spike {
 
-  /** Clusters that live for a minute would spend most of their time on compiling well what runs seldom. */
+  /** Limits JIT compilation, which would otherwise take most of a short-lived cluster's CPU time. */
   private static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1";
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   private Spike() {}
 
   /**
-   * What a run gave.
+   * The result of a run.
    *
    * @param status exit status
    * @param out standard output
@@ -31,7 +31,7 @@ public final class Spike {
    */
   public record Result(int status, String out, String err) {
 
-    /** The same; throws {@link AssertionError} with everything that was said unless the status is 0. */
+    /** Returns this result, or throws {@link AssertionError} with all output if the status is not 0. */
     public Result orFail() {
       if (status != 0)
         throw new AssertionError("./spike ended with status " + status + "\n" + out + err);
@@ -93,7 +93,7 @@ public final class Spike {
       try (OutputStream in = process.getOutputStream()) {
         in.write(input.getBytes(StandardCharsets.UTF_8));
       }
-      // Each on a thread of its own: the common pool may have but one, and a pipe that nobody reads holds 64 KiB.
+      // One thread per stream: the common pool may have a single thread, and an unread pipe blocks after 64 KiB.
       CompletableFuture<String> err = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()),
           Spike::onAThread);
       CompletableFuture<String> out = CompletableFuture.supplyAsync(() -> text(process.getInputStream()),

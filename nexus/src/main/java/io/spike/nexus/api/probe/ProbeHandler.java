@@ -15,12 +15,12 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plain connector, for probes without an identity: {@code /health} as on the other port, {@code /ready} 200 or 503,
- * {@code /metrics} as Prometheus reads it. All three are 503 while the node starts or stops.
+ * The plain HTTP port, for unauthenticated probes: {@code /health} as on the main port, {@code /ready} (200 or 503),
+ * and {@code /metrics} in Prometheus format. All three return 503 while the node starts or stops.
  */
 public final class ProbeHandler extends Handler.Abstract.NonBlocking {
 
-  /** 200 when the node serves, else 503. */
+  /** 200 if the node is serving, otherwise 503. */
   private static final String READY = "/ready";
   private static final String METRICS = "/metrics";
 

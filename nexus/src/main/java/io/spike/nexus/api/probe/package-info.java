@@ -1,4 +1,4 @@
-/** The plain connector, for probes and Prometheus: no identity, and nothing that needs one. */
+/** The plain HTTP port for probes and Prometheus. Serves nothing that needs authentication. */
 @NullMarked
 package io.spike.nexus.api.probe;
 

@@ -15,7 +15,7 @@ import io.spike.nexus.proof.LogProofs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Ours: entries of the log, its signed head, and proofs; sealed nodes answer too. */
+/** Native routes for log entries, the signed tree head and proofs. Sealed nodes also serve them. */
 public final class AuditRoutes {
 
   private AuditRoutes() {}
@@ -40,7 +40,7 @@ public final class AuditRoutes {
     if (request.size() < 1) {
       return "size must be 1 or greater";
     }
-    return request.to() == 0 || request.to() >= request.size() ? null : "to must not be below size";
+    return request.to() == 0 || request.to() >= request.size() ? null : "to must be at least size";
   }
 
   private static @Nullable String fault(LogRequest request) {
@@ -60,7 +60,8 @@ public final class AuditRoutes {
   private static @Nullable String fault(SpanRequest request) {
     return request.first() < 1 || request.last() < request.first()
         || request.last() - request.first() >= Limits.MAX_LOG_ENTRIES
-            ? "first and last must be sequences from 1 on, " + Limits.MAX_LOG_ENTRIES + " entries at most"
+            ? "first and last must be sequence numbers of 1 or greater that span at most " + Limits.MAX_LOG_ENTRIES
+                + " entries"
             : null;
   }
 }

@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Ours: who did what. */
+/** Native routes for audit queries. */
 public final class AuditTrailRoutes {
 
   private static final SortedMap<String, Permission> ACTIONS = new TreeMap<>(
@@ -75,7 +75,7 @@ public final class AuditTrailRoutes {
     return subject(Routes.AUDIT_QUERY, query.path().isEmpty() ? query.prefix() : query.path(), query.actor());
   }
 
-  /** Not the path itself: who asks about a secret has not used it. */
+  /** Not the path itself: querying a secret's audit trail is not a use of the secret. */
   private static String subject(String route, String path, String actor) {
     String about = path.isEmpty() ? actor : path;
     return about.isEmpty() ? route : route + "?" + about;
@@ -100,10 +100,10 @@ public final class AuditTrailRoutes {
   }
 
   private static @Nullable String fault(Retention asked) {
-    long most = AuditEvent.RetentionChanged.MAX_DAYS;
-    return Stream.of(asked.answers(), asked.denials()).allMatch(days -> days == null || days >= 0 && days <= most)
+    long max = AuditEvent.RetentionChanged.MAX_DAYS;
+    return Stream.of(asked.answers(), asked.denials()).allMatch(days -> days == null || days >= 0 && days <= max)
         ? null
-        : "answers and denials must be days from 0 to " + most;
+        : "the retention periods 'answers' and 'denials' must be a number of days from 0 to " + max;
   }
 
   private Result<Retention> retention(Call call, Retention asked) throws Exception {

@@ -9,7 +9,7 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
 import java.util.List;
 
-/** Our routes of backups: bytes out, and bytes in. */
+/** Native routes for backup and restore, with binary bodies. */
 public final class BackupRoutes {
 
   private BackupRoutes() {}

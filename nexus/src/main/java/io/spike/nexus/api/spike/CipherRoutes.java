@@ -29,13 +29,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SPIKE's routes of the cipher in JSON mode, and ours that imports a key.
+ * SPIKE's cipher routes in JSON mode, and the native key import route.
  *
- * <p>A JSON body is held whole, so that no setting takes it above {@link Limits#MAX_CIPHER_JSON_BYTES}.
+ * <p>A JSON body is buffered, so no setting raises its limit above {@link Limits#MAX_CIPHER_JSON_BYTES}.
  */
 public final class CipherRoutes {
 
-  static final String DOES_NOT_OPEN = "the ciphertext opens under no key of the caller's tenant";
+  static final String DOES_NOT_OPEN = "the ciphertext cannot be decrypted with any key of the caller's tenant";
   private static final byte[] NOTHING = {};
 
   private final TenantCipher cipher;
@@ -60,13 +60,13 @@ public final class CipherRoutes {
         route(CipherEndpoints.IMPORT_CIPHER_KEY, routes::importKey).checked(CipherRoutes::fault));
   }
 
-  static String plaintextFault(long most) {
-    return "plaintext must be at most " + most + " bytes";
+  static String plaintextFault(long max) {
+    return "plaintext must be at most " + max + " bytes";
   }
 
-  /** @param most its tag included */
-  static String ciphertextFault(long most) {
-    return "ciphertext must be at most " + most + " bytes, its tag included";
+  /** @param max the maximum length, including the tag */
+  static String ciphertextFault(long max) {
+    return "ciphertext must be at most " + max + " bytes, including its tag";
   }
 
   private @Nullable String fault(EncryptRequest request) {
@@ -86,9 +86,9 @@ public final class CipherRoutes {
     if (nonce == null || nonce.length != CipherFormat.NONCE_BYTES) {
       return "nonce must be " + CipherFormat.NONCE_BYTES + " bytes, not " + (nonce == null ? 0 : nonce.length);
     }
-    int most = maxJson + CipherFormat.TAG_BYTES;
-    return ciphertext != null && ciphertext.length > most
-        ? ciphertextFault(most) + ", not " + ciphertext.length
+    int max = maxJson + CipherFormat.TAG_BYTES;
+    return ciphertext != null && ciphertext.length > max
+        ? ciphertextFault(max) + ", not " + ciphertext.length
         : null;
   }
 
@@ -99,7 +99,7 @@ public final class CipherRoutes {
     }
     return request.tenant().isEmpty() || TenantPath.NAME.matcher(request.tenant()).matches()
         ? null
-        : "tenant must be [a-z0-9][a-z0-9-]{0,62}, or empty for the system tenant";
+        : "tenant must match [a-z0-9][a-z0-9-]{0,62}, or be empty for the system tenant";
   }
 
   private Result<EncryptAnswer> encrypt(Call call, EncryptRequest request) throws Exception {
@@ -111,7 +111,7 @@ public final class CipherRoutes {
         Arrays.copyOfRange(bytes, CipherFormat.NONCE_BYTES, bytes.length), null), encrypted.position());
   }
 
-  /** SPIKE answers 500 where the tag is wrong in JSON mode, and 400 in stream mode. */
+  /** For an invalid tag, SPIKE returns 500 in JSON mode and 400 in stream mode. */
   private HttpResponse decrypt(Call call, DecryptRequest request) throws Exception {
     Result<Optional<byte[]>> opened = cipher.decrypt(call, joined(request.nonce(), request.ciphertext()), 0);
     byte[] plaintext = opened.value()

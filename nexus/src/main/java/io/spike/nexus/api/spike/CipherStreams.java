@@ -19,14 +19,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SPIKE's cipher in stream mode: bytes in, bytes out, a version byte before what is encrypted. Callers were found to have the right
+ * SPIKE's cipher in stream mode: binary bodies, with a version byte before the ciphertext. Callers are authorized
  * before their body is read.
  */
 final class CipherStreams {
 
-  /** Bodies up to this size are held whole: SPIKE's own limit, and a blob's head and tag. */
+  /** Bodies up to this size are buffered: SPIKE's own limit plus a blob's header and tag. */
   private static final int SMALL = 64 * 1024 + CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES;
-  /** However slowly a client sends, its place is another's after that. */
+  /** The time limit for receiving a body, so that a slow client cannot hold a slot forever. */
   private static final Duration ARRIVAL = Duration.ofMinutes(15);
 
   private final TenantCipher cipher;
@@ -45,8 +45,8 @@ final class CipherStreams {
         .checked(body -> announcedFault(body, maxBlob(), blobFault()));
   }
 
-  private static @Nullable String announcedFault(StreamingBody body, long most, String fault) {
-    return body.length() > most ? fault : null;
+  private static @Nullable String announcedFault(StreamingBody body, long max, String fault) {
+    return body.length() > max ? fault : null;
   }
 
   /** Bytes of the largest blob, the version byte included. */
@@ -87,14 +87,14 @@ final class CipherStreams {
     body.atMost(maxBlob(), blobFault());
     byte[] blob = body.readNBytes(SMALL + 1);
     if (blob.length == 0) {
-      return Responses.refusal("crypto_failed_to_read_version", "the blob is empty");
+      return Responses.refusal("crypto_failed_to_read_version", "the ciphertext is empty");
     }
     if (!CipherFormat.isReadable(Byte.toUnsignedInt(blob[0]))) {
-      return Responses.refusal("crypto_unsupported_version", "the version byte of the blob is "
-          + Byte.toUnsignedInt(blob[0]) + ", neither " + CipherFormat.VERSION + " nor " + CipherFormat.VERSION_OF_0_8);
+      return Responses.refusal("crypto_unsupported_version", "unsupported ciphertext version "
+          + Byte.toUnsignedInt(blob[0]) + ": expected " + CipherFormat.VERSION + " or " + CipherFormat.VERSION_OF_0_8);
     }
     if (blob.length < CipherFormat.HEAD_BYTES) {
-      return Responses.refusal("crypto_failed_to_read_nonce", "the blob ends within its nonce");
+      return Responses.refusal("crypto_failed_to_read_nonce", "the ciphertext is truncated: its nonce is incomplete");
     }
     if (blob.length > SMALL) {
       Result<Optional<Blob>> opened = cipher.decrypt(call, all(blob, 1, body));

@@ -20,14 +20,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Ours: the state of this node, and of all. */
+/** Native routes for node and cluster status. */
 public final class ClusterRoutes {
 
   private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1,63}");
 
   private ClusterRoutes() {}
 
-  /** What is done with a node, after which all are told. */
+  /** An operation on a node; the response lists all members. */
   @FunctionalInterface
   private interface Act {
     Result<List<MemberDetails>> on(Call call, String node) throws Exception;
@@ -42,7 +42,7 @@ public final class ClusterRoutes {
     boolean any = endpoint == OperatorEndpoints.OPERATOR_TRANSFER && request.node().isEmpty();
     return any || NAME.matcher(request.node()).matches()
         ? null
-        : "node must be the name of a node, 1 to 63 small letters, digits and hyphens";
+        : "node must be a node ID: 1 to 63 lowercase letters, digits and hyphens";
   }
 
   public static List<SpikeRoute<?>> of(NodeState node, ClusterReport cluster, Membership members) {

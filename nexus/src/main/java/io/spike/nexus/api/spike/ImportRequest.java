@@ -16,7 +16,7 @@ import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** An import as the server holds it: the values already in their stored form, wiped on close. */
+/** A parsed import request. The values are in their stored form and are wiped on close. */
 final class ImportRequest implements AutoCloseable {
 
   private static final Instant END = Instant.parse("2262-01-01T00:00:00Z");
@@ -38,7 +38,8 @@ final class ImportRequest implements AutoCloseable {
       if (json != null) {
         RawJson values = RawJson.parse(json);
         if (!values.isObject() || sent.values() != null) {
-          throw new BadMessageException("field 'json' must be the text of an object, and go without 'values'");
+          throw new BadMessageException(
+              "field 'json' must contain a JSON object as text and cannot be combined with 'values'");
         }
         return new ImportRequest(sent, null, values.bytes());
       }
@@ -55,14 +56,14 @@ final class ImportRequest implements AutoCloseable {
     return sent.dryRun();
   }
 
-  /** Of an acceptable request; good until this is closed. */
+  /** The version to import, for a valid request. Usable until this is closed. */
   ImportedVersion version() {
     return new ImportedVersion(TenantPath.parse(sent.path()), sent.version(), value, sent.createdTime(),
         sent.secretCreatedTime(), (int) sent.maxVersions(),
         sent.destroyed() ? MovedSecret.State.GONE : MovedSecret.State.LIVE, "");
   }
 
-  /** Null when all of it is acceptable, else one sentence. */
+  /** The validation error; null if the request is valid. */
   @Nullable
   String fault() {
     String ofPath = SecretPaths.fault(sent.path());
@@ -83,7 +84,7 @@ final class ImportRequest implements AutoCloseable {
           + " must be a time after 1970-01-01 and before 2262-01-01";
     }
     if (sent.destroyed() && (sent.values() != null || sent.json() != null)) {
-      return "a destroyed version has no values";
+      return "a destroyed version must not have values";
     }
     return value.length > Limits.MAX_VALUE_BYTES
         ? "values must be at most " + Limits.MAX_VALUE_BYTES + " bytes of JSON, not " + value.length

@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.util.List;
 
-/** A body of JSON objects, each a line, that are made as they are sent. For one thread. */
+/** A JSON Lines body that is generated as it is sent. Not thread-safe. */
 abstract class Lines<T> extends InputStream {
 
   private final AutoCloseable source;
@@ -21,7 +21,7 @@ abstract class Lines<T> extends InputStream {
     this.codec = codec;
   }
 
-  /** Some more, once there are any; none at the end. */
+  /** Waits for the next items; returns none at the end. */
   abstract List<T> next() throws Exception;
 
   @Override
@@ -50,11 +50,11 @@ abstract class Lines<T> extends InputStream {
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the answer ends here");
+      throw new InterruptedIOException("the response stream was aborted");
     } catch (IOException | RuntimeException e) {
       throw e;
     } catch (Exception e) {
-      throw new IOException("the answer ends here", e);
+      throw new IOException("the response stream was aborted", e);
     }
     ready = lines.toByteArray();
     sent = 0;
@@ -68,7 +68,7 @@ abstract class Lines<T> extends InputStream {
     } catch (IOException | RuntimeException e) {
       throw e;
     } catch (Exception e) {
-      throw new IOException("what was sent did not close", e);
+      throw new IOException("cannot close the source of the response stream", e);
     }
   }
 }

@@ -28,7 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** SPIKE's routes of operators and of Bootstrap, and ours: seal, unseal and rotate. */
+/** SPIKE's operator and Bootstrap routes, and the native seal, unseal and rotate routes. */
 public final class OperatorRoutes {
 
   /** SPIKE's default for {@code SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE}. */
@@ -89,22 +89,22 @@ public final class OperatorRoutes {
 
   static RestoreAnswer progress(ShardReceipt receipt) {
     return new RestoreAnswer(receipt.collected(), receipt.remaining(), receipt.restored(),
-        receipt.sentence().isEmpty() ? null : receipt.sentence(), null);
+        receipt.message().isEmpty() ? null : receipt.message(), null);
   }
 
   private static @Nullable String fault(RotateRequest request) {
     if (isOfTenant(request)) {
       if (request.dropOldRecovery()) {
-        return "dropOldRecovery is for the root key alone";
+        return "dropOldRecovery applies only to root key rotation";
       }
       return request.tenant().isEmpty() || TenantPath.NAME.matcher(request.tenant()).matches()
           ? null
-          : "tenant must be [a-z0-9][a-z0-9-]{0,62}, or empty for the system tenant";
+          : "tenant must match [a-z0-9][a-z0-9-]{0,62}, or be empty for the system tenant";
     }
     if (!request.key().equals(RotateRequest.ROOT)) {
       return "key must be " + RotateRequest.ROOT + ", " + RotateRequest.TENANT + " or " + RotateRequest.CIPHER;
     }
-    return request.tenant().isEmpty() ? null : "tenant is for the keys of a tenant alone";
+    return request.tenant().isEmpty() ? null : "tenant applies only to tenant key and cipher key rotation";
   }
 
   private static boolean isOfTenant(RotateRequest request) {
@@ -114,7 +114,7 @@ public final class OperatorRoutes {
   private Result<RotateAnswer> rotate(Call call, RotateRequest request) throws Exception {
     if (request.key().equals(RotateRequest.TENANT)) {
       return rotated(keys.rotateTenantKey(call, request.tenant()),
-          "what was written before is encrypted anew, some entries at a time");
+          "existing data is being re-encrypted in batches");
     }
     if (request.key().equals(RotateRequest.CIPHER)) {
       return rotated(keys.rotateCipherKey(call, request.tenant()), null);

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Ours: asks what policies decide, and what about them is probably not meant. */
+/** Native routes for explaining and linting policies. */
 public final class PolicyCheckRoutes {
 
   private final PolicyChecks checks;
@@ -43,7 +43,7 @@ public final class PolicyCheckRoutes {
         route(PolicyEndpoints.LINT, routes::lint).on(PolicyCheckRoutes::place).checked(PolicyCheckRoutes::fault));
   }
 
-  /** A tenant's policies are judged, and denials recorded, as what lies in that tenant. */
+  /** Linting a tenant's policies is authorized, and denials are recorded, in that tenant. */
   private static String place(LintRequest request) {
     return new TenantPath(request.tenant(), ReservedPaths.ACL).full();
   }

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** SPIKE's routes of policies, and of ours what one version said, and who wrote and deleted them. */
+/** SPIKE's policy routes, and native routes for policy versions and history. */
 public final class PolicyRoutes {
 
   private final Policies policies;
@@ -50,7 +50,7 @@ public final class PolicyRoutes {
             .checked(PolicyRoutes::fault));
   }
 
-  /** What somebody wants a policy to be, as a service takes it. */
+  /** Converts the request to the service's form. */
   static PolicyDraft draft(PutPolicyRequest request) {
     return new PolicyDraft(request.name(), request.spiffeIdPattern(), request.pathPattern(), request.permissions());
   }

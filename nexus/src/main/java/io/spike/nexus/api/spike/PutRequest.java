@@ -11,7 +11,7 @@ import io.spike.nexus.secret.SecretPaths;
 import io.spike.store.crypto.Crypto;
 import org.jspecify.annotations.Nullable;
 
-/** A put as the server holds it: the values already in their stored form, wiped on close. */
+/** A parsed put request. The values are in their stored form and are wiped on close. */
 final class PutRequest implements AutoCloseable {
 
   private final String path;
@@ -41,7 +41,7 @@ final class PutRequest implements AutoCloseable {
     return value;
   }
 
-  /** Null when path, names and size are acceptable, else one sentence. */
+  /** The validation error; null if the path, key names and size are valid. */
   @Nullable
   String fault() {
     String ofPath = SecretPaths.fault(path);

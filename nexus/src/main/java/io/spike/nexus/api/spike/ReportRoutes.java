@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Ours: reports on the log. */
+/** Native routes for reports on the log. */
 public final class ReportRoutes {
 
   private final Reports reports;

@@ -11,7 +11,7 @@ import io.spike.store.log.LogPosition;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The forms that SPIKE's answers have. */
+/** Builds responses in SPIKE's formats. */
 final class Responses {
 
   private static final int OK = 200;
@@ -31,7 +31,7 @@ final class Responses {
     return new HttpResponse(status, JSON, body, position);
   }
 
-  /** Success, and nothing to tell. */
+  /** A success without data. */
   static HttpResponse done(LogPosition position) {
     return json(EmptyCodecs.ANSWER.encode(EmptyAnswer.OK), position);
   }
@@ -44,34 +44,34 @@ final class Responses {
     return new HttpResponse(OK, OCTETS, body, position);
   }
 
-  /** JSON objects, a line each, for as long as there are any. */
+  /** A streamed JSON Lines response. */
   static HttpResponse lines(Lines<?> lines, LogPosition position) {
     return new HttpResponse(OK, JSON_LINES, new HttpResponse.Streamed(-1, lines), position);
   }
 
   /**
-   * 400 in one line of plain text, as Go's {@code http.Error} writes it.
+   * A 400 with one line of plain text, as Go's {@code http.Error} writes it.
    *
-   * @param sentence for people, printable ASCII
+   * @param message a human-readable message in printable ASCII
    */
-  static HttpResponse refusal(String line, String sentence) {
-    return new HttpResponse(BAD_REQUEST, TEXT, (line + "\n").getBytes(UTF_8), null).because(line, sentence);
+  static HttpResponse refusal(String line, String message) {
+    return new HttpResponse(BAD_REQUEST, TEXT, (line + "\n").getBytes(UTF_8), null).because(line, message);
   }
 
-  /** The body of a failure that has a code alone. */
+  /** An error body with only a code. */
   private static byte[] empty(ErrorCode code) {
     return EmptyCodecs.ANSWER.encode(new EmptyAnswer(code));
   }
 
-  /** Failures of a route whose answers have a form of their own, by the body that goes with a code. */
+  /** Renders failures for a route with its own response format; {@code body} maps a code to the body. */
   static Function<Failure, HttpResponse> failing(Function<ErrorCode, byte[]> body) {
-    // SPIKE answers this before it looks for a route, so that it has one form from all of them.
+    // SPIKE sends this before routing, so it has the same format on every route.
     return failure -> failure.code() == ErrorCode.STATE_NOT_READY
         ? failed(failure)
         : json(failure.code().status(), body.apply(failure.code()), null);
   }
 
-  /** A failure as it is told where no route has a say: its code alone. */
+  /** The default rendering of a failure: only its code. */
   static HttpResponse failed(Failure failure) {
     return json(failure.code().status(), empty(failure.code()), null);
   }

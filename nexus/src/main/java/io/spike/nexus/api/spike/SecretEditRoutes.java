@@ -34,7 +34,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Our own routes that change secrets: patches, check-and-set, and answers that say what changed. */
+/** Native routes that change secrets: patch, check-and-set, and responses that report what changed. */
 public final class SecretEditRoutes {
 
   private final SecretService secrets;
@@ -68,7 +68,7 @@ public final class SecretEditRoutes {
       return path;
     }
     if (!request.patch() && !request.removedKeys().isEmpty()) {
-      return "removedKeys goes with a patch alone";
+      return "removedKeys is only valid in a patch";
     }
     return Validation.keyNames(request.values());
   }
@@ -107,12 +107,12 @@ public final class SecretEditRoutes {
       copy(old, merged);
       request.removedKeys().forEach(merged::remove);
       copy(request.values(), merged);
-      // Its arrays are those of the two others, which wipe them.
+      // The merged values share their arrays with the two inputs, which wipe them.
       return limited(ValuesJson.encode(SecretValues.owning(merged)));
     }
   }
 
-  /** What the patch does not name stays what it is, strings or not. */
+  /** Keeps the values that the patch does not name unchanged, even if they are not strings. */
   private static byte[] patchedAsItIs(byte[] json, WriteSecretRequest request) throws Failure {
     SequencedMap<String, RawJson> merged = RawJson.of(json).members();
     request.removedKeys().forEach(merged::remove);
@@ -144,7 +144,7 @@ public final class SecretEditRoutes {
     if (json.length > Limits.MAX_VALUE_BYTES) {
       Crypto.wipe(json);
       throw Failure
-          // The length would tell about values that are there.
+          // Omit the actual length, which would leak information about existing values.
           .badRequest("values must be at most " + Limits.MAX_VALUE_BYTES + " bytes of JSON");
     }
     return json;

@@ -31,7 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Our own routes that tell of secrets and not of their values. */
+/** Native routes for secret names and details, without values. */
 public final class SecretNameRoutes {
 
   private final SecretService secrets;

@@ -35,7 +35,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** SPIKE's routes of secrets, and those it does not have: destroy and import. */
+/** SPIKE's secret routes, plus destroy and import. */
 public final class SecretRoutes {
 
   private static final int MAX_VERSIONS_NAMED = 10_000;
@@ -48,7 +48,6 @@ public final class SecretRoutes {
     this.imports = imports;
   }
 
-  /** The routes. */
   public static List<SpikeRoute<?>> of(SecretService secrets, SecretImport imports) {
     SecretRoutes routes = new SecretRoutes(secrets, imports);
     return List.of(
@@ -82,7 +81,7 @@ public final class SecretRoutes {
 
   static @Nullable String fault(String path, List<Long> versions) {
     return versions.size() > MAX_VERSIONS_NAMED
-        ? "versions must name at most " + MAX_VERSIONS_NAMED + ", not " + versions.size()
+        ? "versions must have at most " + MAX_VERSIONS_NAMED + " elements, not " + versions.size()
         : SecretPaths.fault(path);
   }
 
@@ -103,7 +102,7 @@ public final class SecretRoutes {
         paths.position());
   }
 
-  /** SPIKE's rule: the version asked for must be live, then all of them are shown. */
+  /** SPIKE's rule: the requested version must be live, and then all versions are shown. */
   private Result<SecretMetadataAnswer> metadata(Call call, GetSecretRequest request) throws Exception {
     Result<SecretDescription> found = secrets.describe(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
         0);

@@ -24,39 +24,39 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SPIKE's own interface, answer for answer, and what we add to it in the same form. Its order: anything but a known method is 400,
- * a node that is not ready answers 503 to every path, known or not, and only then is a path looked up.
+ * SPIKE's API, response for response, plus native extensions in the same format. Order of checks: an unknown method is
+ * 400; a node that is not ready returns 503 for every path, known or not; only then is the path looked up.
  */
 public final class SpikeApi implements Api {
 
   private static final String POST = "POST";
   private static final String OCTETS = "application/octet-stream";
-  /** How much of a method, path or action an answer repeats: enough to recognize it, whatever was sent. */
+  /** The maximum length of a method, path or action echoed in a response. */
   private static final int MAX_REPEATED = 100;
 
   private final List<SpikeRoute<?>> all;
   private final PathTable<List<SpikeRoute<?>>> table;
 
-  /** Serves these; refuses two at one place. */
+  /** Serves these routes; rejects duplicates. */
   public SpikeApi(List<SpikeRoute<?>> routes) {
     this.all = List.copyOf(routes);
     Map<String, List<SpikeRoute<?>>> byPath = new HashMap<>();
     for (SpikeRoute<?> route : all) {
       List<SpikeRoute<?>> there = byPath.computeIfAbsent(route.path(), _ -> new ArrayList<>());
       if (there.stream().anyMatch(other -> serves(other, route.method(), route.action(), route.octets()))) {
-        throw new IllegalArgumentException(route.method() + " " + route.path() + " is routed twice");
+        throw new IllegalArgumentException(route.method() + " " + route.path() + " is registered twice");
       }
       there.add(route);
     }
     this.table = new PathTable<>(byPath);
   }
 
-  /** All of them, in no order. */
+  /** All routes, unordered. */
   public List<SpikeRoute<?>> routes() {
     return all;
   }
 
-  /** What its paths begin with behind {@code /v1/}, up to the next slash. */
+  /** The first path segments after {@code /v1/}. */
   public Set<String> roots() {
     return all.stream().map(route -> route.path().split("/")).filter(parts -> parts.length > 2)
         .map(parts -> parts[2]).collect(Collectors.toSet());
@@ -74,13 +74,13 @@ public final class SpikeApi implements Api {
       return match;
     }
     if (match == null && !POST.equals(request.method())) {
-      throw Failure.badRequest(named(request) + " is no route: the method is not POST");
+      throw Failure.badRequest(named(request) + " is not a known route: the method must be POST");
     }
     if (notReady.isPresent()) {
       throw notReady.get();
     }
     if (match == null) {
-      throw Failure.badRequest("there is no route " + named(request));
+      throw Failure.badRequest("unknown route " + named(request));
     }
     return match;
   }
@@ -90,12 +90,12 @@ public final class SpikeApi implements Api {
     if (there.isEmpty()) {
       return null;
     }
-    // As SPIKE compares: the very words, without parameters.
+    // SPIKE requires an exact match, without parameters.
     boolean octets = request.header("Content-Type").filter(OCTETS::equals).isPresent();
     String action = action(request);
     Match<?> match = null;
     for (SpikeRoute<?> route : there.get().value()) {
-      // Most routes care for no type of the body.
+      // Most routes ignore the content type.
       if (serves(route, request.method(), action, octets)) {
         return new Match<>(route.route());
       }

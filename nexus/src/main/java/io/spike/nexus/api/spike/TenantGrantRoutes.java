@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Our routes of how superusers get into tenants that are closed to them. */
+/** Native routes for break-glass access to closed tenants. */
 public final class TenantGrantRoutes {
 
   private TenantGrantRoutes() {}
@@ -33,7 +33,7 @@ public final class TenantGrantRoutes {
 
   private static @Nullable String fault(TenantGrantRequest asked) {
     if (asked.reason().isBlank() || asked.reason().getBytes(StandardCharsets.UTF_8).length > Limits.MAX_PATH_BYTES) {
-      return "reason must be said, in at most " + Limits.MAX_PATH_BYTES + " bytes";
+      return "reason is required and must be at most " + Limits.MAX_PATH_BYTES + " bytes";
     }
     return asked.seconds() < 0 || asked.seconds() > OperatorGrants.LONGEST.toSeconds()
         ? "seconds must be 0 to " + OperatorGrants.LONGEST.toSeconds() + ", not " + asked.seconds()

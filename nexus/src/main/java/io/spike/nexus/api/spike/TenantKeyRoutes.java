@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Our routes of the keys that holders of tenants have. */
+/** Native routes for tenant-held keys. */
 public final class TenantKeyRoutes {
 
   private static final int MAX_SHARDS = 255;
@@ -34,7 +34,7 @@ public final class TenantKeyRoutes {
     TenantKeyRoutes routes = new TenantKeyRoutes(keys, life);
     return List.of(
         route(TenantEndpoints.HOLD_TENANT_KEY, routes::hold).on(Routes.TENANTS).about(TenantKeyRequest::name)
-            .checked(TenantKeyRoutes::dealFault),
+            .checked(TenantKeyRoutes::shareSetFault),
         route(TenantEndpoints.RETURN_TENANT_KEY, routes::giveBack).on(Routes.TENANTS).about(TenantKeyRequest::name)
             .checked(TenantKeyRoutes::fault),
         route(TenantEndpoints.SUBMIT_TENANT_SHARD, routes::shard).on(Routes.TENANTS).about(TenantKeyRequest::name)
@@ -49,13 +49,13 @@ public final class TenantKeyRoutes {
   private static @Nullable String fault(TenantKeyRequest request) {
     return TenantPath.NAME.matcher(request.name()).matches()
         ? null
-        : "name must be 1 to 63 small letters, digits and hyphens, and begin with no hyphen";
+        : "name must be 1 to 63 lowercase letters, digits and hyphens, and must not start with a hyphen";
   }
 
-  private static @Nullable String dealFault(TenantKeyRequest request) {
+  private static @Nullable String shareSetFault(TenantKeyRequest request) {
     int count = shards(request).size();
     if (count < 1 || count > MAX_SHARDS || shards(request).lastKey() != count) {
-      return "shards must be 1 to " + MAX_SHARDS + ", with the indexes from 1 on";
+      return "shards must contain 1 to " + MAX_SHARDS + " shards, numbered consecutively from 1";
     }
     return request.threshold() < 1 || request.threshold() > count
         ? "threshold must be from 1 to the number of shards, " + count + ", not " + request.threshold()
@@ -63,7 +63,7 @@ public final class TenantKeyRoutes {
   }
 
   private static @Nullable String shardFault(TenantKeyRequest request) {
-    return shards(request).size() == 1 ? fault(request) : "shards must be one";
+    return shards(request).size() == 1 ? fault(request) : "shards must contain exactly one shard";
   }
 
   private Result<TenantAnswer> hold(Call call, TenantKeyRequest request) throws Exception {

@@ -29,7 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Our routes by which tenants go back to an earlier moment, or to another cluster. */
+/** Native routes for restoring, exporting and importing tenants. */
 public final class TenantMoveRoutes {
 
   private final TenantRestore restore;
@@ -51,7 +51,7 @@ public final class TenantMoveRoutes {
         route(TenantEndpoints.TENANT_EXPORT, routes::export).on(request -> TenantRestore.example(root(request)))
             .about(TenantMoveRoutes::root).checked(TenantMoveRoutes::fault),
         route(TenantEndpoints.TENANT_IMPORT, routes::take).on(Routes.TENANTS)
-            .checked(request -> request.part() == null ? "part must not be missing" : null));
+            .checked(request -> request.part() == null ? "part is required" : null));
   }
 
   private static String root(TenantExportRequest request) {
@@ -60,7 +60,7 @@ public final class TenantMoveRoutes {
 
   private static @Nullable String fault(TenantExportRequest request) {
     if (!TenantPath.NAME.matcher(request.name()).matches()) {
-      return "name must be that of a tenant";
+      return "name must be a valid tenant name";
     }
     try {
       ImportKey.parse(request.taker());

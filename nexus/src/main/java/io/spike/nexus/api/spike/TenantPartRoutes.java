@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Our routes of limits that parts of tenants have. */
+/** Native routes for scope limits. */
 public final class TenantPartRoutes {
 
   private static final List<TenantLimit> LIMITS = Arrays.stream(TenantLimit.values())
@@ -42,20 +42,21 @@ public final class TenantPartRoutes {
 
   private static @Nullable String fault(TenantPartRequest asked) {
     if (asked.part().isEmpty() || ("/" + asked.part() + "/").contains("//")) {
-      return "part must be a folder inside the tenant, such as team-a or team-a/db, with no slash around it";
+      return "part must be a folder inside the tenant, such as team-a or team-a/db, without a leading or "
+          + "trailing slash";
     }
     String path = SecretPaths.fault(place(asked) + "/-");
     if (path != null) {
-      return "no secret can be in that part: " + path;
+      return "part is not a valid secret path prefix: " + path;
     }
     if (asked.limits().isEmpty()) {
-      return "limits must name one at least";
+      return "limits must contain at least one limit";
     }
     String limits = TenantRoutes.fault(asked.limits());
     return limits != null || LIMITS.stream().map(TenantLimit::wire).toList().containsAll(asked.limits().keySet())
         ? limits
-        : "a part of a tenant has limits of " + LIMITS.stream().map(TenantLimit::wire).collect(Collectors.joining(", "))
-            + " alone";
+        : "a scope supports only these limits: "
+            + LIMITS.stream().map(TenantLimit::wire).collect(Collectors.joining(", "));
   }
 
   private static TenantPartsAnswer answer(List<StoredScopes.Scope> parts) {

@@ -31,7 +31,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Our routes of tenants. */
+/** Native routes for tenant management. */
 public final class TenantRoutes {
 
   private static final int MAX_LABELS = 100;
@@ -46,7 +46,7 @@ public final class TenantRoutes {
     this.policies = policies;
   }
 
-  /** What is done with one tenant, which is told as it is then. */
+  /** An operation on a tenant; the response shows its new state. */
   @FunctionalInterface
   private interface Act {
     Result<TenantView> on(Call call, TenantRequest request) throws Exception;
@@ -78,8 +78,9 @@ public final class TenantRoutes {
 
   private Result<TenantView> create(Call call, TenantRequest request) throws Exception {
     if (Boolean.TRUE.equals(request.closedToOperator()) && !request.policies().isEmpty()) {
-      throw Failure.badRequest(OperatorClosure.NO_POLICIES + ". Create the tenant without policies,"
-          + " or create it open and let its pilot review them and close it");
+      throw Failure.badRequest(OperatorClosure.NO_POLICIES
+          + ". Create the tenant without policies, or create it open to operators and have its pilot "
+          + "review the policies and close it");
     }
     Result<TenantView> tenant = life.create(call, request.name(), change(request));
     for (PutPolicyRequest policy : request.policies()) {
@@ -102,18 +103,18 @@ public final class TenantRoutes {
 
   private static @Nullable String fault(TenantRequest request) {
     if (!TenantPath.NAME.matcher(request.name()).matches()) {
-      return "name must be 1 to 63 small letters, digits and hyphens, and begin with no hyphen";
+      return "name must be 1 to 63 lowercase letters, digits and hyphens, and must not start with a hyphen";
     }
     Map<String, String> labels = request.labels();
     String tenantClass = request.tenantClass();
     if (labels != null && labels.size() > MAX_LABELS) {
-      return "labels must be at most " + MAX_LABELS + ", not " + labels.size();
+      return "labels must have at most " + MAX_LABELS + " entries, not " + labels.size();
     }
     if (tenantClass != null && tenantClass.length() > LONGEST_TEXT || labels != null && labels.entrySet().stream()
         .anyMatch(label -> label.getKey().isEmpty() || label.getKey().length() > LONGEST_TEXT
             || label.getValue().length() > LONGEST_TEXT)) {
-      return "class, names of labels and their values must be at most " + LONGEST_TEXT
-          + " characters long, and no label's name empty";
+      return "class, label names and label values must be at most " + LONGEST_TEXT
+          + " characters long, and label names must not be empty";
     }
     String limits = fault(request.limits());
     if (limits != null) {
@@ -125,7 +126,7 @@ public final class TenantRoutes {
     }).filter(fault -> !fault.isEmpty()).findFirst().orElse(null);
   }
 
-  /** Null where these are limits that something can have. */
+  /** The validation error; null if the limits are valid. */
   static @Nullable String fault(Map<String, Long> limits) {
     for (Map.Entry<String, Long> limit : limits.entrySet()) {
       try {
@@ -140,7 +141,7 @@ public final class TenantRoutes {
     return null;
   }
 
-  /** Limits by their names, as the log has them. */
+  /** Converts named limits to their stored form. */
   static TenantSettings settings(Map<String, Long> limits) {
     Map<TenantSetting, Long> settings = new EnumMap<>(TenantSetting.class);
     limits.forEach((name, value) -> settings.put(setting(name), value));
@@ -181,7 +182,7 @@ public final class TenantRoutes {
         tenant.record().life().holders().threshold(), tenant.record().life().certified());
   }
 
-  /** Those that are set, by their names. */
+  /** The limits that are set, by name. */
   static Map<String, Long> limits(TenantSettings settings) {
     Map<String, Long> limits = new TreeMap<>();
     for (TenantLimit limit : TenantLimit.values()) {
@@ -193,7 +194,7 @@ public final class TenantRoutes {
     return limits;
   }
 
-  /** What is used of these limits, by their names; those of which nothing is counted are missing. */
+  /** Usage by limit name; omits limits whose usage is not tracked. */
   static Map<String, Long> use(Use use, List<TenantLimit> limits) {
     Map<String, Long> used = new TreeMap<>(
         Map.of(TenantLimit.SECRETS.wire(), use.secrets(), TenantLimit.VERSIONS.wire(), use.versions(),

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Ours: what changes, as it comes, in one long answer of JSON lines. */
+/** The native watch route: streams changes in one long JSON Lines response. */
 public final class WatchRoutes {
 
   private static final String FROM = "from";

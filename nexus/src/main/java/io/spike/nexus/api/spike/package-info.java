@@ -1,4 +1,4 @@
-/** SPIKE's interface, byte for byte, and what we add to it: its routes, requests, rules of order, answers and errors. */
+/** SPIKE's API, byte for byte, and native extensions: routes, requests, order of checks, responses and errors. */
 @NullMarked
 package io.spike.nexus.api.spike;
 

@@ -11,10 +11,10 @@ import io.spike.nexus.token.Tokens;
 import java.util.Optional;
 import java.util.Set;
 
-/** How a request says who sends it: a token, a JWT-SVID, or the certificate of its connection; the first that is there counts. */
+/** Authenticates a request by the first credential present: a token, a JWT-SVID or the client certificate. */
 record Credentials(Tokens tokens, JwtAuthenticator authenticator, VerifiedJwts verified) {
 
-  /** Who sends what needs no identity, over a connection without a certificate. */
+  /** The identity of an unauthenticated caller on a route that needs no authentication. */
   private static final SpiffeId NOBODY = new SpiffeId("nobody.invalid", "/without/certificate");
   private static final String BEARER = "Bearer ";
   private static final Set<String> READS = Set.of("GET", "LIST", "SCAN");
@@ -27,7 +27,7 @@ record Credentials(Tokens tokens, JwtAuthenticator authenticator, VerifiedJwts v
             .map(text -> text.substring(BEARER.length()).strip()).filter(text -> !text.isEmpty()));
   }
 
-  /** The tenant that the sender is confined to, as far as what was sent says; empty for none. */
+  /** The tenant to which the credential confines the caller; empty for none. */
   String confinedTo(HttpRequest request) {
     Optional<String> sent = sent(request);
     return sent.isEmpty()
@@ -35,7 +35,7 @@ record Credentials(Tokens tokens, JwtAuthenticator authenticator, VerifiedJwts v
         : Tokens.isOne(sent.get()) ? tokens.read(sent.get()).map(Token::tenant).orElse("") : authenticator.tenant();
   }
 
-  /** Whoever sent it, proven now. */
+  /** Authenticates the caller. */
   SpiffeId caller(HttpRequest request) throws Exception {
     Optional<String> sent = sent(request);
     if (sent.isEmpty()) {
@@ -52,7 +52,8 @@ record Credentials(Tokens tokens, JwtAuthenticator authenticator, VerifiedJwts v
 
   /** Empty if this cluster did not issue the token. */
   private Optional<SpiffeId> byToken(HttpRequest request, String text) throws Exception {
-    // A read makes this node current by itself, and Index checks again after it. Before a rejection, find() catches up on renewals.
+    // A read catches this node up anyway, and Index rechecks the token afterwards. Before rejecting, find() catches up
+    // on renewals.
     Optional<Token> here = READS.contains(request.method()) ? tokens.findHere(text) : Optional.empty();
     Optional<Token> valid = here.isPresent() ? here : tokens.find(text);
     if (valid.isEmpty()) {
@@ -81,12 +82,12 @@ record Credentials(Tokens tokens, JwtAuthenticator authenticator, VerifiedJwts v
     }
   }
 
-  /** The same for what anybody may ask, who need not be anybody. */
+  /** The caller of a route that needs no authentication. */
   static SpiffeId anybody(HttpRequest request) {
     return certified(request).orElse(NOBODY);
   }
 
-  /** Who the connection's certificate names. */
+  /** The SPIFFE ID in the client certificate. */
   static Optional<SpiffeId> certified(HttpRequest request) {
     try {
       return Optional.of(request.peer());

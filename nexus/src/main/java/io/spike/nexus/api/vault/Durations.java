@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as Vault's clients send and read them. Pure. */
+/** Parses and formats durations as Vault's clients do. Stateless. */
 final class Durations {
 
-  /** More than any of them means. */
+  /** Longer than any meaningful duration. */
   private static final Duration MAX = Duration.ofDays(36_500);
-  /** Characters: reading a number takes longer than its digits are many. */
+  /** The maximum length in characters; parsing a number takes superlinear time. */
   private static final int LONGEST = 100;
   private static final Pattern SECONDS = Pattern.compile("[0-9]{1,9}");
   private static final Pattern DAYS = Pattern.compile("([0-9]{1,5})d");
@@ -18,9 +18,9 @@ final class Durations {
   private Durations() {}
 
   /**
-   * Nanoseconds of {@code 90}, {@code 1h30m}, {@code 2d}, or any of them behind one minus.
+   * Parses {@code 90}, {@code 1h30m} or {@code 2d}, with an optional leading minus, to nanoseconds.
    *
-   * @throws IllegalArgumentException with one clause
+   * @throws IllegalArgumentException if the text is malformed
    */
   static long parse(String text) {
     return text.startsWith("-") ? -length(text.substring(1)) : length(text);
@@ -28,7 +28,7 @@ final class Durations {
 
   private static long length(String text) {
     if (text.length() > LONGEST) {
-      throw new IllegalArgumentException("a duration has " + LONGEST + " characters at most");
+      throw new IllegalArgumentException("a duration must be at most " + LONGEST + " characters long");
     }
     if (text.isEmpty() || text.matches("0+(s|m|h)?")) {
       return 0;

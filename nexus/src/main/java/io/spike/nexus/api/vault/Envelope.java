@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What Vault's answers have around their data. */
+/** The envelope around the data in Vault's responses. */
 final class Envelope {
 
   private static final String JSON = "application/json";
 
   private Envelope() {}
 
-  /** Adds the members of an object that was begun. */
+  /** Writes members into an open JSON object. */
   interface Members extends Consumer<JsonOutput> {}
 
   static HttpResponse data(Call call, VaultRequest asked, @Nullable LogPosition position, Members data) {
@@ -28,7 +28,7 @@ final class Envelope {
     return finished(status, position, asked.warnings(), out.endObject().name("auth").nullValue());
   }
 
-  /** Of routes whose clients look for the data in either place. */
+  /** Puts the data both at the top level and under {@code data}, for routes whose clients look in either place. */
   static HttpResponse twice(Call call, VaultRequest asked, Members data) {
     JsonOutput out = begun(call).name("data").beginObject();
     data.accept(out);
@@ -36,7 +36,7 @@ final class Envelope {
     return finished(200, null, asked.warnings(), out.name("auth").nullValue());
   }
 
-  /** Of a login or a renewal. */
+  /** The response to a login or renewal. */
   static HttpResponse auth(Call call, VaultRequest asked, Members auth) {
     JsonOutput out = begun(call).name("data").nullValue().name("auth").beginObject();
     auth.accept(out);
@@ -48,20 +48,20 @@ final class Envelope {
     return finished(status, position, warnings, begun(call).name("data").nullValue().name("auth").nullValue());
   }
 
-  /** It is done: 204, or 200 if there are warnings. */
+  /** A success without data: 204, or 200 if there are warnings. */
   static HttpResponse done(Call call, VaultRequest asked, @Nullable LogPosition position) {
     List<String> warnings = asked.warnings();
     return warnings.isEmpty() ? nothing(position) : warnings(200, call, position, warnings);
   }
 
-  /** An object without anything around it. */
+  /** A JSON object without the envelope. */
   static HttpResponse bare(int status, Members members) {
     JsonOutput out = new JsonOutput().beginObject();
     members.accept(out);
     return new HttpResponse(status, JSON, out.endObject().finish(), null);
   }
 
-  /** It is done, and no parameter can have been ignored. */
+  /** A success without data, for requests that cannot have ignored parameters. */
   static HttpResponse nothing(@Nullable LogPosition position) {
     return new HttpResponse(204, "", new byte[0], position);
   }

@@ -14,9 +14,9 @@ import io.spike.store.log.LogPosition;
 import java.util.Optional;
 
 /**
- * Our position, which clients get with each answer and send back to see at least that. Reads are current anyway, so what lies beyond
- * was answered by another cluster, or by this one before it lost something: 412, which clients try again, and never 404, for which some
- * delete what they have.
+ * The log position that clients receive with each response and send back to read at least that state. Reads are always
+ * current, so a later position came from another cluster, or from this one before it lost data. That yields 412, which
+ * clients retry; never 404, on which some clients delete their copy.
  */
 record Index(NodeState node, Tokens tokens) {
 
@@ -28,7 +28,7 @@ record Index(NodeState node, Tokens tokens) {
     HttpResponse of(Call call, VaultRequest asked) throws Exception;
   }
 
-  /** The same for those alone who have seen no more than this node. */
+  /** Wraps a read so that it fails if the client has seen a later position than this node's. */
   Route.Handler<VaultRequest> reached(Read read) {
     return (call, asked) -> {
       HttpResponse answer;
@@ -51,11 +51,11 @@ record Index(NodeState node, Tokens tokens) {
     };
   }
 
-  /** The read has made this node current, so it knows now of every revocation that was answered before. */
+  /** The read has caught this node up, so it now knows every revocation acknowledged earlier. */
   private void requireValidToken(Call call, VaultRequest asked) throws DeniedException {
     Optional<String> token = Credentials.sent(asked.in()).filter(Tokens::isOne);
     if (token.isPresent() && tokens.findHere(token.get()).isEmpty()) {
-      throw call.rights().invalidToken(tokens.whyInvalid(token.get()));
+      throw call.permissions().invalidToken(tokens.whyInvalid(token.get()));
     }
   }
 
@@ -65,7 +65,7 @@ record Index(NodeState node, Tokens tokens) {
         .isPresent();
   }
 
-  /** Whoever comes from Vault may still send its index, which says nothing here. */
+  /** A client migrated from Vault may still send Vault's index, which is ignored. */
   private static Optional<Position> sent(VaultRequest asked) {
     try {
       return asked.in().header(HEADER).map(Position::parse);

@@ -6,7 +6,7 @@ import io.spike.nexus.http.Route;
 import java.util.List;
 import java.util.Set;
 
-/** Paths below the mount that version 2 does not have: its clients print the warning that comes with the 404. */
+/** Paths under the mount that KV version 2 does not have. Clients print the warning that comes with the 404. */
 final class InvalidPaths {
 
   private static final Set<String> ROOTS = Set.of("secret/metadata", "secret/data", "secret/delete", "secret/undelete",
@@ -14,7 +14,7 @@ final class InvalidPaths {
 
   private InvalidPaths() {}
 
-  /** Whether a path is a folder of the engine, where there is nothing but perhaps a list. */
+  /** Whether the path is one of the engine's own folders, which at most supports listing. */
   static boolean isRoot(String path) {
     return ROOTS.contains(path.endsWith("/") ? path.substring(0, path.length() - 1) : path);
   }

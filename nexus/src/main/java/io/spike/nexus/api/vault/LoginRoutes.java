@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Logins by certificate and by JWT-SVID, and what becomes of the tokens that they give. */
+/** Login by certificate or JWT-SVID, and token lifecycle routes. */
 final class LoginRoutes {
 
-  /** Those of methods that are not here, too; a secret may have this name as well. */
+  /** Also matches unsupported auth methods. A secret may have such a name too. */
   private static final Pattern LOGIN = Pattern.compile("auth/[^/]+/login(/.*)?");
 
   private final Credentials credentials;
@@ -32,7 +32,7 @@ final class LoginRoutes {
     this.tokens = credentials.tokens();
   }
 
-  /** Who logs in, already proven. */
+  /** An authenticated login request. */
   private record Login(VaultRequest asked, SpiffeId id, String tenant) implements AutoCloseable {
     @Override
     public void close() {
@@ -67,18 +67,18 @@ final class LoginRoutes {
         Map.entry("auth/token/renew", Map.of("POST", renew)),
         Map.entry("auth/token/revoke-self", Map.of("POST", revokeSelf)),
         Map.entry("auth/token/revoke", Map.of("POST", revoke)),
-        // No token is revoked with the one that it comes from: all are orphans.
+        // All tokens are orphans: revoking a parent never revokes its children.
         Map.entry("auth/token/revoke-orphan", Map.of("POST", revoke)),
         Map.entry("auth/token/create-orphan", Map.of("POST", create)),
         Map.entry("auth/token/create", Map.of("POST", create)));
   }
 
-  /** Whether a path is for those who are nobody yet. */
+  /** Whether the path is a login, which needs no prior authentication. */
   static boolean isLogin(String path) {
     return LOGIN.matcher(path).matches();
   }
 
-  /** Proves who logs in. */
+  /** Authenticates a login. */
   private interface Proof {
     Login of(VaultRequest asked) throws Exception;
   }
@@ -136,7 +136,7 @@ final class LoginRoutes {
     return token.type() == Token.Type.BATCH ? "batch" : "service";
   }
 
-  /** The token that a request names in its body. */
+  /** The token in the request body. */
   private static Optional<String> named(VaultRequest asked) {
     return asked.text("token");
   }
@@ -145,21 +145,21 @@ final class LoginRoutes {
     return named(asked).orElseThrow(() -> Failure.badRequest("missing token ID"));
   }
 
-  /** The token that a request is sent with; empty for a caller who needs none. */
+  /** The token that authenticates the request; empty if the caller needs none. */
   private static Optional<String> own(VaultRequest asked) {
     return Credentials.sent(asked.in()).filter(Tokens::isOne);
   }
 
-  /** A token that turned out not to be valid may be the caller's own, revoked through another node a moment ago. */
+  /** An invalid token may be the caller's own, just revoked through another node. */
   private void denyIfOwn(Call call, VaultRequest asked, String text) throws DeniedException {
     if (own(asked).filter(text::equals).isPresent()) {
-      throw call.rights().invalidToken(tokens.whyInvalid(text));
+      throw call.permissions().invalidToken(tokens.whyInvalid(text));
     }
   }
 
   private HttpResponse lookup(Call call, VaultRequest asked, Optional<String> text) throws Exception {
     if (text.isEmpty()) {
-      // A certificate with each request is a login that never needs to be renewed.
+      // A client certificate acts as a login that never needs renewal.
       return Envelope.data(call, asked, null,
           out -> lookedUp(out, "", call.principal().toString(), "batch", 3600, 3600, "", false)
               .name("explicit_max_ttl").number(0));
@@ -224,7 +224,7 @@ final class LoginRoutes {
     return Envelope.done(call, asked, null);
   }
 
-  /** Another one for the same identity, within the same bounds. */
+  /** Creates another token for the same identity, with the same limits. */
   private HttpResponse create(Call call, VaultRequest asked) throws Exception {
     Tokens.Lifetime wanted = TokenParameters.ofCreate(asked, tokens);
     long latest = own(asked).flatMap(tokens::read).map(Token::latest).orElse(Long.MAX_VALUE);

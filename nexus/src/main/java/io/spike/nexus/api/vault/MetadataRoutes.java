@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What is said of secrets, and their names: metadata, the mount's configuration, lists. */
+/** Routes for secret metadata, the mount's configuration and listing. */
 final class MetadataRoutes {
 
   private static final long NEVER = -1;
@@ -105,7 +105,7 @@ final class MetadataRoutes {
     return changed(call, asked, change);
   }
 
-  /** Who lets writes go without check-and-set is told where all secrets need it. */
+  /** Warns a caller who disables check-and-set if the mount still requires it. */
   private HttpResponse changed(Call call, VaultRequest asked, MetadataUpdate change) throws Exception {
     boolean mandated = !asked.truth("cas_required").orElse(true)
         && secrets.defaults(call, asked.namespace()).value().casRequired();
@@ -115,7 +115,7 @@ final class MetadataRoutes {
     return Envelope.done(call, asked, secrets.updateMetadata(call, asked.place(), change));
   }
 
-  /** What the fields that were sent make of a secret's terms; a patch takes null for the usual. */
+  /** Converts the request's fields to a metadata change. In a patch, null resets a field to its default. */
   private static MetadataUpdate change(VaultRequest asked, boolean patch) throws Failure {
     requireNoVersions(asked);
     OptionalLong most = versions(asked, patch);
@@ -124,11 +124,11 @@ final class MetadataRoutes {
         ? OptionalLong.of(0)
         : asked.duration("delete_version_after");
     if (length.orElse(0) < 0) {
-      throw VaultRequest.invalid("delete_version_after", "it must not be negative");
+      throw VaultRequest.invalid("delete_version_after", "must not be negative");
     }
     RawJson labels = asked.fieldOrNull("custom_metadata").orElse(null);
     if (labels != null && !labels.isNull() && !labels.isObject()) {
-      throw VaultRequest.invalid("custom_metadata", "it is no object of strings");
+      throw VaultRequest.invalid("custom_metadata", "expected an object with string values");
     }
     long now = System.currentTimeMillis() * 1_000_000;
     return old -> {
@@ -147,7 +147,7 @@ final class MetadataRoutes {
     for (Map.Entry<String, RawJson> member : members.entrySet()) {
       RawJson value = member.getValue();
       if (value.isObject() || value.isArray()) {
-        throw VaultRequest.invalid("custom_metadata", "a value is no string");
+        throw VaultRequest.invalid("custom_metadata", "values must be strings");
       }
       if (value.isNull()) {
         next.compute(member.getKey(), (_, _) -> patch ? null : "");
@@ -159,10 +159,10 @@ final class MetadataRoutes {
     return next;
   }
 
-  /** Who expects a version of the metadata must not believe that it was compared. */
+  /** Rejects check-and-set on the metadata version, so that the caller does not assume it was checked. */
   private static void requireNoVersions(VaultRequest asked) throws Failure {
     if (asked.field("metadata_cas").isPresent() || asked.truth("metadata_cas_required").orElse(false)) {
-      throw Failure.badRequest("metadata has no versions here: leave metadata_cas and metadata_cas_required out");
+      throw Failure.badRequest("metadata versioning is not supported: omit metadata_cas and metadata_cas_required");
     }
   }
 
@@ -175,7 +175,7 @@ final class MetadataRoutes {
         ? OptionalLong.of(0)
         : asked.number("max_versions");
     if (most.orElse(0) < 0 || most.orElse(0) > SecretCommand.MAX_VERSIONS_KEPT) {
-      throw VaultRequest.invalid("max_versions", "it must be 0 to " + SecretCommand.MAX_VERSIONS_KEPT);
+      throw VaultRequest.invalid("max_versions", "must be 0 to " + SecretCommand.MAX_VERSIONS_KEPT);
     }
     return most;
   }
@@ -217,7 +217,7 @@ final class MetadataRoutes {
       if (listing.omitted()) {
         return Envelope.warnings(404, call, found.position(), asked.warnings());
       }
-      throw Failure.notFound("there are no secrets below this path");
+      throw Failure.notFound("no secrets found under this path");
     }
     return Envelope.data(call, asked, found.position(), out -> keys(out, listing.names()));
   }

@@ -9,14 +9,14 @@ import io.spike.nexus.http.Route;
 import java.util.Map;
 import java.util.Set;
 
-/** What is mounted where: one engine, KV version 2 at {@code secret/}, and it stays there. */
+/** Mount routes. There is one fixed mount: KV version 2 at {@code secret/}. */
 final class MountRoutes {
 
-  /** The mount, as paths begin. */
+  /** The mount's path prefix. */
   static final String MOUNT = "secret/";
 
   private static final long LEASE = 2_764_800;
-  /** Values that ask for nothing. */
+  /** Values that mean "not set". */
   private static final Set<String> EMPTY = Set.of("", "false", "null", "[]", "{}");
 
   private MountRoutes() {}
@@ -46,11 +46,12 @@ final class MountRoutes {
             "GET", VaultRequest.anybody(Operation.OFFER_READ, MountRoutes::read),
             "POST", VaultRequest.anybody(Operation.OFFER_READ, MountRoutes::create),
             "DELETE", VaultRequest.anybody(Operation.OFFER_READ, (_, asked) -> isMount(asked.path())
-                ? VaultFailures.told(400, "api_bad_request", "secret/ is the one engine here and cannot be disabled")
+                ? VaultFailures.told(400, "api_bad_request",
+                    "secret/ is the only secrets engine and cannot be disabled")
                 : Envelope.nothing(null))));
   }
 
-  /** Clients take KV version 1 for granted where this is 404. */
+  /** Clients assume KV version 1 if this returns 404. */
   private static HttpResponse preflight(Call call, VaultRequest asked) {
     return asked.path().equals("secret") || asked.path().startsWith(MOUNT)
         ? Envelope.data(call, asked, null, out -> members(out.name("path").string(MOUNT)))
@@ -77,15 +78,15 @@ final class MountRoutes {
       return isVersionTwo(asked)
           ? Envelope.nothing(null)
           : VaultFailures.told(400, "api_bad_request",
-              "secret/ cannot be tuned: what holds for its secrets is written to secret/config");
+              "secret/ cannot be tuned: write its settings to secret/config");
     }
     return VaultFailures.told(400, "api_bad_request",
         isMount(asked.path())
             ? "path is already in use at " + MOUNT
-            : "there is one engine here, KV version 2 at secret/, and no other can be mounted");
+            : "cannot mount another secrets engine: only KV version 2 at secret/ is supported");
   }
 
-  /** Whether this asks for nothing but the version that there is, as commands do that enable it. Those send empty fields, too. */
+  /** Whether the request only selects version 2, as the commands that enable it do. They also send empty fields. */
   private static boolean isVersionTwo(VaultRequest asked) {
     RawJson options = asked.field("options").orElse(RawJson.NULL);
     return options.isObject() && options.members().size() == 1
@@ -102,10 +103,10 @@ final class MountRoutes {
     return members(out.beginObject()).endObject();
   }
 
-  /** Versions are strings, and the type is {@code kv}: clients compare with both. */
+  /** The version is a string and the type is {@code kv}; clients compare both. */
   private static JsonOutput members(JsonOutput out) {
     return out.name("type").string("kv").name("options").beginObject().name("version").string("2").endObject()
-        .name("accessor").string("kv_spike").name("description").string("secrets of SPIKE").name("local").bool(false)
+        .name("accessor").string("kv_spike").name("description").string("SPIKE secrets").name("local").bool(false)
         .name("seal_wrap").bool(false).name("external_entropy_access").bool(false).name("uuid")
         .string("5b1ce000-0000-4000-8000-000000000001").name("plugin_version").string("")
         .name("running_plugin_version").string("v0.20.0+builtin").name("running_sha256").string("")

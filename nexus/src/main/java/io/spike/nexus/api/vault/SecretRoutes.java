@@ -28,7 +28,7 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Versions of secrets: read, written, patched, hidden, brought back, destroyed. */
+/** Routes that read, write, patch, delete, undelete and destroy secret versions. */
 final class SecretRoutes {
 
   private static final String MERGE_PATCH = "application/merge-patch+json";
@@ -85,7 +85,7 @@ final class SecretRoutes {
     }
   }
 
-  /** A version that readers do not get is 404, and says why. */
+  /** An unreadable version is a 404 whose body gives the reason. */
   private static HttpResponse answer(Call call, VaultRequest asked, LogPosition position, SecretService.Found found,
       String name,
       @Nullable RawJson data) {
@@ -103,7 +103,7 @@ final class SecretRoutes {
         .name("version").number(version.number());
   }
 
-  /** Null where nobody has said any. */
+  /** Writes null if there is no custom metadata. */
   static void labels(JsonOutput out, SortedMap<String, String> labels) {
     if (labels.isEmpty()) {
       out.nullValue();
@@ -119,7 +119,7 @@ final class SecretRoutes {
     return time(version.deleted() != 0 ? version.deleted() : version.expiry());
   }
 
-  /** Empty where it never was. */
+  /** Empty if the time is not set. */
   static String time(long nanos) {
     return nanos == 0 ? "" : GoTime.format(Clocks.instant(nanos));
   }
@@ -134,7 +134,7 @@ final class SecretRoutes {
     }
   }
 
-  /** The names alone, down to {@code depth} levels. */
+  /** Only the key names, down to {@code depth} levels. */
   private static RawJson structure(RawJson value, long depth) {
     if (!value.isObject() || depth == 0 || value.length() == 2) {
       return RawJson.NULL;
@@ -156,7 +156,7 @@ final class SecretRoutes {
   private static RawJson data(VaultRequest asked) throws Failure {
     RawJson data = asked.field("data").orElseThrow(() -> Failure.badRequest("no data provided"));
     if (!data.isObject()) {
-      throw VaultRequest.invalid("data", "it is no object");
+      throw VaultRequest.invalid("data", "expected an object");
     }
     if (data.length() > Limits.MAX_VALUE_BYTES) {
       throw VaultFailures.TOO_LARGE;

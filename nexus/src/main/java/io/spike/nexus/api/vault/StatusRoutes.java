@@ -14,10 +14,10 @@ import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How the node is, for load balancers, probes and commands, in every state. */
+/** Node status routes for load balancers, probes and commands; served in every state. */
 final class StatusRoutes {
 
-  /** Clients compare it, and use what Vault had by then. */
+  /** Clients compare this version to decide which Vault features to use. */
   private static final String VAULT = "1.18.0+spike.";
 
   private final NodeState node;
@@ -37,7 +37,7 @@ final class StatusRoutes {
         "sys/init", Map.of("GET",
             always((_, _) -> Envelope.bare(200, out -> out.name("initialized").bool(routes.isInitialized()))),
             "POST", always((_, _) -> VaultFailures.told(400, "api_bad_request",
-                "a cluster is initialized by 'spike bootstrap'"))));
+                "initialization through this API is not supported: run 'spike bootstrap'"))));
   }
 
   private static Route<VaultRequest> always(Route.Handler<VaultRequest> handler) {
@@ -58,9 +58,9 @@ final class StatusRoutes {
         .name("cluster_name").string("spike").name("cluster_id").string(clusterId()));
   }
 
-  /** Whoever asks can have another code for each state. */
+  /** The caller can override the status code of each state. */
   private static int wanted(VaultRequest asked, int status) throws Failure {
-    // Sent without a value, it is true.
+    // A parameter without a value means true.
     boolean standbyOk = asked.in().query("standbyok").filter(String::isEmpty).isPresent()
         || VaultKvApi.truth(asked.in(), "standbyok");
     String name = switch (status) {
@@ -71,7 +71,7 @@ final class StatusRoutes {
     };
     long code = asked.query(name);
     if (code != 0 && (code < 200 || code > 599)) {
-      throw VaultRequest.invalid(name, "it is no status");
+      throw VaultRequest.invalid(name, "expected an HTTP status code");
     }
     return code != 0 ? (int) code : name.equals("activecode") ? 200 : status;
   }

@@ -21,13 +21,13 @@ final class TokenParameters {
     return new Tokens.Lifetime(type(TYPE_HEADER, asked.in().header(TYPE_HEADER).orElse("")), 0, 0);
   }
 
-  /** Fewer permissions are rejected: the token would have them all. */
+  /** Rejects a request for fewer permissions, because the token would have them all. */
   static Tokens.Lifetime ofCreate(VaultRequest asked, Tokens tokens) throws Failure {
-    rejectIfSet(asked, "policies", "a token may do what its SPIFFE ID may");
-    rejectIfSet(asked, "id", "a token's ID cannot be chosen");
-    rejectIfSet(asked, "entity_alias", "there are no entities");
+    rejectIfSet(asked, "policies", "a token always has the permissions of its SPIFFE ID");
+    rejectIfSet(asked, "id", "custom token IDs are not supported");
+    rejectIfSet(asked, "entity_alias", "identity entities are not supported");
     if (asked.number("num_uses").orElse(0) != 0) {
-      throw Failure.badRequest("a token counts for a time, not for a number of uses: leave num_uses out");
+      throw Failure.badRequest("tokens are limited by time, not by number of uses: omit num_uses");
     }
     warnIfSet(asked, "meta", "tokens store no metadata");
     warnIfSet(asked, "display_name", "a token's display name is its SPIFFE ID");
@@ -59,7 +59,7 @@ final class TokenParameters {
     return new Tokens.Lifetime(type, ttl, maxTtl);
   }
 
-  /** Warns where a new token is not valid for as long as was requested. */
+  /** Warns if a new token expires earlier than requested. */
   static void warnIfShorter(VaultRequest asked, Tokens.Lifetime wanted, Token token) {
     boolean periodic = wanted.type() == Token.Type.PERIODIC;
     long maxTtl = token.latest() - token.issued();
@@ -72,7 +72,7 @@ final class TokenParameters {
     }
   }
 
-  /** In Vault's words. Durations are nanoseconds. */
+  /** Uses Vault's wording. Durations are nanoseconds. */
   static void warnIfCapped(VaultRequest asked, String what, long wanted, long granted) {
     if (seconds(wanted) > seconds(granted)) {
       asked.warn(what + " of \"" + format(wanted) + "\" exceeded the effective max_ttl of \"" + format(granted) + "\"; "
@@ -114,7 +114,7 @@ final class TokenParameters {
 
   private static void rejectIfSet(VaultRequest asked, String name, String why) throws Failure {
     if (isSet(asked, name)) {
-      throw Failure.badRequest(why + ": leave " + name + " out");
+      throw Failure.badRequest(why + ": omit " + name);
     }
   }
 

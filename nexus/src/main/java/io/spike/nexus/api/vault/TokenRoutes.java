@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/** What callers learn of themselves. */
+/** Routes that tell callers about their own identity and capabilities. */
 final class TokenRoutes {
 
   private final NodeState node;
@@ -57,7 +57,7 @@ final class TokenRoutes {
     });
   }
 
-  /** In Vault's words, by our rights. */
+  /** Maps SPIKE permissions to Vault's capability names. */
   private List<String> capabilities(Call call, String namespace, String path) {
     if (call.principal().has(Role.SUPERUSER)) {
       return List.of("root");
@@ -70,16 +70,16 @@ final class TokenRoutes {
     }
     String secret = namespace.isEmpty() ? parts[1] : "tenants/" + namespace + "/" + parts[1];
     LogState state = node.state();
-    boolean reads = call.rights().allow(
+    boolean reads = call.permissions().allow(
         parts[0].equals("metadata") ? Operation.SECRET_METADATA : Operation.SECRET_GET, secret, state);
-    boolean writes = call.rights().allow(Operation.SECRET_PUT, secret, state);
+    boolean writes = call.permissions().allow(Operation.SECRET_PUT, secret, state);
     List<String> can = new ArrayList<>();
     switch (parts[0]) {
       case "data" -> add(can, reads, writes, "create", "delete", "patch", "read", "update");
       case "metadata" -> {
         add(can, reads, writes, "create", "delete", "patch", "read", "update");
-        if (call.rights().allow(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
-            || call.rights().allow(Operation.SECRET_LIST, secret, state)) {
+        if (call.permissions().allow(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
+            || call.permissions().allow(Operation.SECRET_LIST, secret, state)) {
           can.add("list");
         }
       }

@@ -6,32 +6,33 @@ import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import java.util.List;
 
-/** What clients of Vault may ask for and SPIKE has not: each family is refused with a sentence that says what there is instead. */
+/** Vault features that SPIKE does not support. Each is rejected with a message that names the alternative. */
 enum UnsupportedRoutes {
 
   WRAPPING("sys/wrapping", "response wrapping is not supported"), NAMESPACES("sys/namespaces",
-      "a namespace is a tenant of SPIKE: 'spike tenant' lists, creates and removes them"), ACL("sys/policies",
-          "SPIKE has policies of its own: see 'spike policy'"), LEGACY_ACL("sys/policy",
-              "SPIKE has policies of its own: see 'spike policy'"), AUDIT("sys/audit",
-                  "SPIKE keeps the record itself: see 'spike audit'"), LEASES("sys/leases",
+      "namespaces are SPIKE tenants: list, create and remove them with 'spike tenant'"), ACL("sys/policies",
+          "Vault ACL policies are not supported: use 'spike policy'"), LEGACY_ACL("sys/policy",
+              "Vault ACL policies are not supported: use 'spike policy'"), AUDIT("sys/audit",
+                  "audit devices are not supported: SPIKE has a built-in audit log, see 'spike audit'"), LEASES(
+                      "sys/leases",
                       "secrets have no leases"), METHODS("sys/auth",
-                          "logins are by certificate or JWT-SVID, and no other method can be enabled"), TOKENS(
+                          "only certificate and JWT-SVID authentication are supported; other auth methods cannot be enabled"), TOKENS(
                               "auth/token",
-                              "a token can be created, looked up, renewed and revoked, each by its text"), LOGINS(
+                              "only create, lookup, renew and revoke are supported, each with the token itself"), LOGINS(
                                   "auth",
-                                  "logins are by certificate or JWT-SVID, at auth/cert/login and auth/jwt/login"), SYSTEM(
-                                      "sys", "clusters are run with the 'spike' command"), ENGINES("",
-                                          "SPIKE has one engine, KV version 2 at secret/");
+                                  "log in with a certificate at auth/cert/login or with a JWT-SVID at auth/jwt/login"), SYSTEM(
+                                      "sys", "manage the cluster with the 'spike' command"), ENGINES("",
+                                          "the only secrets engine is KV version 2 at secret/");
 
   private final String root;
-  private final String sentence;
+  private final String message;
 
-  UnsupportedRoutes(String root, String sentence) {
+  UnsupportedRoutes(String root, String message) {
     this.root = root;
-    this.sentence = sentence;
+    this.message = message;
   }
 
-  /** The route of a path that no other has. */
+  /** The fallback route for an unmatched path. */
   static Route<?> route(String path) {
     UnsupportedRoutes family = List.of(values()).stream().filter(each -> each.has(path)).findFirst().orElse(ENGINES);
     return VaultRequest.anybody(Operation.OFFER_READ,
@@ -42,16 +43,16 @@ enum UnsupportedRoutes {
     return path.equals(root) || path.startsWith(root + "/");
   }
 
-  /** As in Vault, only who may do everything learns from the status that there is no such thing. */
+  /** As in Vault, only a superuser can tell from the status that the path does not exist. */
   private HttpResponse refused(String path, boolean isSuperuser) {
     if (this == WRAPPING || this == NAMESPACES) {
-      // At 404 the clients hide the sentence: they look for a secret instead, or say that there are no namespaces.
-      return VaultFailures.told(400, "api_bad_request", sentence);
+      // Clients hide the message of a 404: they look for a secret instead, or report that there are no namespaces.
+      return VaultFailures.told(400, "api_bad_request", message);
     }
     return isSuperuser
-        ? VaultFailures.errors(404, "no handler for route \"" + path + "\". route entry not found. " + sentence)
-            .because("api_not_found", sentence)
-        : VaultFailures.errors(403, VaultFailures.several("permission denied", sentence))
-            .because("access_unauthorized", sentence);
+        ? VaultFailures.errors(404, "no handler for route \"" + path + "\". route entry not found. " + message)
+            .because("api_not_found", message)
+        : VaultFailures.errors(403, VaultFailures.several("permission denied", message))
+            .because("access_unauthorized", message);
   }
 }

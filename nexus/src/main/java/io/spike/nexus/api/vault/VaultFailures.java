@@ -11,7 +11,7 @@ import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.tenant.Tenants;
 import java.util.List;
 
-/** How failures look to Vault's clients, several of which go by the very words. */
+/** Renders failures for Vault's clients, several of which match the exact wording. */
 @SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
 final class VaultFailures {
 
@@ -21,10 +21,10 @@ final class VaultFailures {
   static final Failure NO_PUSH = Failure.badRequest(
       "the webhook is read-only: for a PushSecret, use a SecretStore with the Vault provider");
   /** Rendered as 413. */
-  static final Failure TOO_LARGE = Failure.badRequest("put failed due to value being too large: 1 MiB at most");
-  /** Rendered as 412: the client has seen more than this node, or another cluster. */
+  static final Failure TOO_LARGE = Failure.badRequest("put failed due to value being too large: the limit is 1 MiB");
+  /** Rendered as 412: the client's position is ahead of this node or from another cluster. */
   static final Failure NO_INDEX = Failure.notReady(Reason.LAGGING, "required index state not present");
-  /** Rendered as 404 with its sentence. */
+  /** Rendered as 404, with its message. */
   static final Failure NO_NAMESPACE = Failure.notFound("namespace not found");
   /** Neither a token nor a certificate was sent. */
   static final Failure NO_CREDENTIALS = Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
@@ -35,9 +35,9 @@ final class VaultFailures {
   private VaultFailures() {}
 
   static HttpResponse render(Failure failure) {
-    String sentence = failure.sentence() == null ? "internal error" : failure.sentence();
+    String message = failure.message() == null ? "internal error" : failure.message();
     if (failure == UNSUPPORTED || failure == NO_PUSH) {
-      return errors(405, several(sentence));
+      return errors(405, several(message));
     }
     if (failure == SecretService.CAS_REQUIRED) {
       return errors(400, "check-and-set parameter required for this call");
@@ -46,48 +46,48 @@ final class VaultFailures {
       return errors(400, several(failure.violations().toArray(String[]::new)));
     }
     if (failure == TOO_LARGE) {
-      return errors(413, sentence);
+      return errors(413, message);
     }
     if (failure == Failure.INVALID_TOKEN) {
       // Vault Agent logs in again only when it finds these words.
       return errors(403, several("permission denied", "invalid token"));
     }
     if (failure == NO_INDEX) {
-      return errors(412, sentence);
+      return errors(412, message);
     }
     return switch (failure.code()) {
-      case ACCESS_UNAUTHORIZED -> errors(403, failure == NO_CREDENTIALS ? sentence : several("permission denied"));
+      case ACCESS_UNAUTHORIZED -> errors(403, failure == NO_CREDENTIALS ? message : several("permission denied"));
       case API_NOT_FOUND -> failure == NO_NAMESPACE || failure == Tenants.UNKNOWN
           ? errors(404, "namespace not found")
           : errors(404);
       case ENTITY_EXISTS -> errors(400, CAS_MISMATCH);
       case TENANT_SUSPENDED ->
-        errors(503, "API access to this namespace has been locked by an administrator: " + sentence);
+        errors(503, "API access to this namespace has been locked by an administrator: " + message);
       case TENANT_SEALED -> errors(503, "namespace is sealed");
       case TENANT_ERASED -> errors(404, "namespace not found");
-      case POSITION_LOST -> errors(412, sentence);
+      case POSITION_LOST -> errors(412, message);
       case STATE_NOT_READY ->
-        errors(503, failure.reason() == Reason.SEALED ? "Vault is sealed: " + sentence : sentence);
-      case TENANT_RATE_REACHED -> errors(429, sentence);
-      case API_BAD_REQUEST, DATA_READ_FAILURE, VALUE_ERASED, TENANT_LIMIT_REACHED -> errors(400, sentence);
+        errors(503, failure.reason() == Reason.SEALED ? "Vault is sealed: " + message : message);
+      case TENANT_RATE_REACHED -> errors(429, message);
+      case API_BAD_REQUEST, DATA_READ_FAILURE, VALUE_ERASED, TENANT_LIMIT_REACHED -> errors(400, message);
       case API_INTERNAL_ERROR, GEN_GENERAL_FAILURE -> errors(500, several("internal error"));
     };
   }
 
-  /** As Go writes an error that stands for several. */
-  static String several(String... sentences) {
-    return (sentences.length == 1 ? "1 error" : sentences.length + " errors") + " occurred:\n\t* "
-        + String.join("\n\t* ", sentences) + "\n\n";
+  /** Formats messages like a Go multierror. */
+  static String several(String... messages) {
+    return (messages.length == 1 ? "1 error" : messages.length + " errors") + " occurred:\n\t* "
+        + String.join("\n\t* ", messages) + "\n\n";
   }
 
-  static HttpResponse errors(int status, String... sentences) {
+  static HttpResponse errors(int status, String... messages) {
     JsonOutput out = new JsonOutput().beginObject().name("errors").beginArray();
-    List.of(sentences).forEach(out::string);
+    List.of(messages).forEach(out::string);
     return new HttpResponse(status, JSON, out.endArray().endObject().finish(), null);
   }
 
-  /** A failure of a status that none of ours has, with the sentence on record. */
-  static HttpResponse told(int status, String code, String sentence) {
-    return errors(status, sentence).because(code, new String(sentence.getBytes(UTF_8), UTF_8));
+  /** A failure with a status that no native error code has; the message is audited. */
+  static HttpResponse told(int status, String code, String message) {
+    return errors(status, message).because(code, new String(message.getBytes(UTF_8), UTF_8));
   }
 }

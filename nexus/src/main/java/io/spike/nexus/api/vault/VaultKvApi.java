@@ -30,13 +30,13 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 
 /**
- * The interface of Vault's KV version 2, for its clients as they are. A namespace is a tenant, {@code secret/} the one mount.
- * What comes first: the node, the namespace, the path, the method; then who calls, as in all faces.
+ * Vault's KV version 2 API, for unmodified clients. A namespace is a tenant, and {@code secret/} is the only mount.
+ * Order of checks: node readiness, namespace, path, method, and then the caller, as in every API.
  */
 public final class VaultKvApi implements Api {
 
   private static final String ROOT = "/v1/";
-  /** SPIKE's SDK names it, and expects the answer to an unknown route. */
+  /** SPIKE's SDK uses this path and expects SPIKE's unknown-route response. */
   private static final String SPIKES = "/v1/auth/initialization";
   private static final Set<String> MOUNTS = Set.of("secret", "sys", "auth");
   private static final Set<String> OPEN = Set.of("sys/health", "sys/seal-status", "sys/leader", "sys/init");
@@ -53,7 +53,7 @@ public final class VaultKvApi implements Api {
   /**
    * Serves {@code secrets} through the KV version 2 API.
    *
-   * @param others first segments below {@code /v1/} that another face has
+   * @param others first segments after {@code /v1/} that belong to another API
    */
   public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtAuthenticator jwts,
       Set<String> others) {
@@ -72,7 +72,10 @@ public final class VaultKvApi implements Api {
     this.others = Set.copyOf(others);
   }
 
-  /** All with two segments that no other face has: clients of Vault may ask for engines that are not here. */
+  /**
+   * Claims every two-segment path that no other API has, because Vault's clients may request engines that do not exist
+   * here.
+   */
   @Override
   public boolean takes(String path) {
     if (!path.startsWith(ROOT) || path.equals(SPIKES)) {
@@ -94,7 +97,7 @@ public final class VaultKvApi implements Api {
       throw Failure.badRequest("relative paths not supported");
     }
     if (request.header(WRAP).isPresent()) {
-      throw Failure.badRequest("response wrapping is not supported: leave " + WRAP + " out");
+      throw Failure.badRequest("response wrapping is not supported: omit the " + WRAP + " header");
     }
     if (Webhook.takes(request.path())) {
       notReadyFirst(notReady);
@@ -119,24 +122,24 @@ public final class VaultKvApi implements Api {
     return new Match<>(route, variables);
   }
 
-  /** No secret is there, and clients expect 404 from reading one. */
+  /** A folder is not a secret, and clients expect 404 when they read one. */
   private static boolean isFolder(String path) {
     return path.startsWith(MountRoutes.MOUNT + "data/") && path.endsWith("/");
   }
 
-  /** What a request is about, and in which namespace. */
+  /** A request's namespace and path. */
   private record Address(String namespace, String path) {
 
-    /** Whether it is asked by those who are nobody yet, or need not be anybody. */
+    /** Whether the path needs no prior authentication. */
     boolean isForAnybody() {
       return OPEN.contains(path) || LoginRoutes.isLogin(path);
     }
   }
 
   /**
-   * Who is confined to a tenant need not name it.
+   * A caller confined to a tenant need not name it.
    *
-   * @param readable whether this node has the keys to see that
+   * @param readable whether this node has the keys to determine that tenant
    */
   private Address address(HttpRequest request, boolean readable) throws Failure {
     boolean isWebhook = Webhook.takes(request.path());
@@ -176,7 +179,7 @@ public final class VaultKvApi implements Api {
     return UUID.randomUUID().toString();
   }
 
-  /** A sealed node says so before anything else. */
+  /** A sealed node reports that before any other error. */
   private static void notReadyFirst(Optional<Failure> notReady) throws Failure {
     if (notReady.isPresent()) {
       throw notReady.get();
@@ -193,7 +196,7 @@ public final class VaultKvApi implements Api {
     return name.equals("root") ? "" : name;
   }
 
-  /** PUT and POST are one, and a list may be asked for in the query. */
+  /** PUT and POST are equivalent, and a query parameter can request a list. */
   private static String method(HttpRequest request) throws Failure {
     String method = request.method().toUpperCase(Locale.ROOT);
     if (method.equals("PUT")) {
@@ -205,7 +208,7 @@ public final class VaultKvApi implements Api {
     boolean list = truth(request, "list");
     boolean scan = truth(request, "scan");
     if (list && scan) {
-      throw Failure.badRequest("list and scan are two things");
+      throw Failure.badRequest("list and scan cannot be combined");
     }
     return list ? "LIST" : scan ? "SCAN" : method;
   }
@@ -219,7 +222,7 @@ public final class VaultKvApi implements Api {
     return TRUE.contains(sent);
   }
 
-  /** Reads are always current, whatever headers of another face say; see {@link Index}. */
+  /** Reads are always current, regardless of another API's headers; see {@link Index}. */
   @Override
   public ReadMode mode(Operation operation, HttpRequest request) {
     return ReadMode.DEFAULT;
@@ -230,7 +233,7 @@ public final class VaultKvApi implements Api {
     return VaultFailures.render(failure);
   }
 
-  /** Without names of secrets. */
+  /** Omits secret names. */
   @Override
   public String target(HttpRequest request) {
     if (Webhook.takes(request.path())) {

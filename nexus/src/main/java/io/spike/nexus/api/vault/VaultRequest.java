@@ -23,11 +23,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request in Vault's form. Fields have no strict types: a number may be a string, and a list a single value. It tracks which
- * parameters its handler has read, so that the response warns about every other one. For one thread.
+ * A Vault request. Fields are loosely typed: a number may be a string, and a list a single value. It tracks which
+ * parameters its handler has read, so that the response warns about the others. Not thread-safe.
  *
  * @param namespace the tenant's name, empty for the system tenant
- * @param path of a secret, or what else the route's path ends with; as sent, decoded once
+ * @param path the secret's path or other suffix of the route's path, decoded once
  * @param unreadFields names in the body that the handler has not read
  * @param unreadQuery the same for the query
  * @param notices warnings that the handler has added
@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 record VaultRequest(HttpRequest in, String namespace, String path, RawJson body, Set<String> unreadFields,
     Set<String> unreadQuery, List<String> notices) implements AutoCloseable {
 
-  /** The variable of the namespace in what a face found. */
+  /** The route variable that holds the namespace. */
   static final String NAMESPACE = "namespace";
-  /** The variable of what follows a route's own part of the path. */
+  /** The route variable that holds the rest of the path. */
   static final String PATH = "path";
 
   private static final Set<String> WRITES = Set.of("POST", "PUT", "PATCH");
@@ -50,7 +50,7 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
         throw Failure.badRequest("failed to decode JSON input: the body must be an object");
       }
       Set<String> query = new HashSet<>(in.queryParameters().keySet());
-      // They choose the route.
+      // These were used to select the route.
       query.removeAll(Set.of("list", "scan"));
       return new VaultRequest(in, variables.getOrDefault(NAMESPACE, ""), variables.getOrDefault(PATH, ""), body,
           new HashSet<>(body.isObject() ? body.members().keySet() : Set.of()), query, new ArrayList<>());
@@ -80,7 +80,7 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     return new Route<>(operation, VaultRequest::read, VaultRequest::reserved, handler);
   }
 
-  /** A route that is for anybody. */
+  /** A route open to any caller. */
   static Route<VaultRequest> anybody(Operation operation, Route.Handler<VaultRequest> handler) {
     return new Route<>(operation, VaultRequest::read, _ -> operation.word(), handler);
   }
@@ -98,30 +98,30 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     return path.endsWith("/") ? "cannot write to a path ending in '/'" : SecretPaths.fault(full());
   }
 
-  /** Where the secret is. */
+  /** The secret's tenant and path. */
   TenantPath place() {
     return TenantPath.parse(full());
   }
 
   // ---- fields
 
-  /** A field of the body; empty where it is not there or null. */
+  /** A field of the body; empty if absent or null. */
   Optional<RawJson> field(String name) {
     return fieldOrNull(name).filter(value -> !value.isNull());
   }
 
-  /** A field of the body, which may be JSON null; empty where it is not there. */
+  /** A field of the body, which may be JSON null; empty if absent. */
   Optional<RawJson> fieldOrNull(String name) {
     unreadFields.remove(name);
     return Optional.ofNullable(fields().get(name));
   }
 
-  /** A field as text; empty where it is not there, null or the empty string. */
+  /** A field as text; empty if absent, null or the empty string. */
   Optional<String> text(String name) {
     return field(name).map(RawJson::text).filter(text -> !text.isEmpty());
   }
 
-  /** A query parameter; the empty string where it is not there. */
+  /** A query parameter; the empty string if absent. */
   String queryText(String name) {
     unreadQuery.remove(name);
     return in.query(name).orElse("");
@@ -148,11 +148,11 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     try {
       return Long.parseLong(text.trim());
     } catch (NumberFormatException _) {
-      throw invalid(name, "it is no whole number");
+      throw invalid(name, "expected an integer");
     }
   }
 
-  /** A truth in a field. */
+  /** A boolean field. */
   Optional<Boolean> truth(String name) throws Failure {
     Optional<RawJson> sent = field(name);
     if (sent.isEmpty()) {
@@ -161,7 +161,7 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     return switch (sent.get().text().toLowerCase(Locale.ROOT)) {
       case "true", "t", "1" -> Optional.of(true);
       case "false", "f", "0", "" -> Optional.of(false);
-      default -> throw invalid(name, "it is neither true nor false");
+      default -> throw invalid(name, "expected true or false");
     };
   }
 
@@ -171,11 +171,11 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     try {
       return sent.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Durations.parse(sent.get().text()));
     } catch (IllegalArgumentException _) {
-      throw invalid(name, "it is no duration such as 90, 30s or 1h30m");
+      throw invalid(name, "expected a duration such as 90, 30s or 1h30m");
     }
   }
 
-  /** The versions that are named, as numbers, strings, or one string with commas. */
+  /** The requested versions, sent as numbers, strings or one comma-separated string. */
   List<Long> versions() throws Failure {
     Optional<RawJson> sent = field("versions");
     List<Long> versions = new ArrayList<>();
@@ -216,7 +216,7 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     body.close();
   }
 
-  /** Neither path nor body. */
+  /** Omits the path and the body. */
   @Override
   public String toString() {
     return "Asked[" + in.method() + "]";

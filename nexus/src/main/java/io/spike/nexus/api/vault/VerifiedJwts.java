@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * JWT-SVIDs that the Workload API accepted a moment ago, by their hash: each call there costs a workload attestation. Thread-safe,
- * bounded.
+ * Caches the hashes of JWT-SVIDs that the Workload API recently accepted, because each validation costs a workload
+ * attestation. Thread-safe, bounded.
  */
 final class VerifiedJwts {
 

@@ -21,9 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the webhook provider of External Secrets Operator asks: {@code GET /secrets/NAME}, with tenant, cluster and namespace in headers.
- * It shows no certificate, escapes names as those in a query, reads numbers as doubles, and takes 404 for "delete your copy". So values are
- * strings here, and 404 says only that the secret is not there.
+ * Serves the webhook provider of External Secrets Operator: {@code GET /secrets/NAME}, with tenant, cluster and
+ * namespace in headers. The provider sends no certificate, query-escapes names, reads numbers as doubles, and deletes
+ * its copy on 404. So values are returned as strings, and 404 only ever means that the secret does not exist.
  */
 final class Webhook {
 
@@ -46,7 +46,7 @@ final class Webhook {
   static String tenant(HttpRequest request) throws Failure {
     String tenant = header(request, "X-Tenant");
     if (!tenant.isEmpty() && !TenantPath.NAME.matcher(tenant).matches()) {
-      throw Failure.badRequest("X-Tenant is no name of a tenant");
+      throw Failure.badRequest("X-Tenant is not a valid tenant name");
     }
     return tenant;
   }
@@ -59,19 +59,19 @@ final class Webhook {
         Map.of(VaultRequest.NAMESPACE, tenant, VaultRequest.PATH, folder(request) + name(request.path())));
   }
 
-  /** Where secrets of a cluster, or of a namespace of it, are in their tenant. */
+  /** The folder within the tenant for a cluster's or namespace's secrets. */
   private static String folder(HttpRequest request) throws Failure {
     String cluster = header(request, "X-Cluster");
     String namespace = header(request, "X-Namespace");
     if (cluster.isEmpty() && !namespace.isEmpty()) {
-      throw Failure.badRequest("X-Namespace needs X-Cluster");
+      throw Failure.badRequest("X-Namespace requires X-Cluster");
     }
     return cluster.isEmpty()
         ? ""
         : "clusters/" + cluster + (namespace.isEmpty() ? "/global_secrets/" : "/namespaces/" + namespace + "/secrets/");
   }
 
-  /** One segment of a path, or nothing. */
+  /** A header that must be a single path segment or absent. */
   private static String header(HttpRequest request, String name) throws Failure {
     String value = request.header(name).orElse("").strip();
     if (value.contains("/")) {
@@ -84,7 +84,7 @@ final class Webhook {
     try {
       return URLDecoder.decode(path.substring(ROOT.length()), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException _) {
-      throw Failure.badRequest("the path is not percent-encoded as it should be");
+      throw Failure.badRequest("the path has invalid percent-encoding");
     }
   }
 
@@ -111,9 +111,10 @@ final class Webhook {
   }
 
   /**
-   * The value of a key; without one, all keys.
+   * The value of one key, or all keys if none is named.
    *
-   * @param unwrap whether a secret whose only key is {@code value} gives just that, which {@code dataFrom.extract} cannot read
+   * @param unwrap whether a secret whose only key is {@code value} returns just that value, which {@code
+   *     dataFrom.extract} cannot read
    */
   private static RawJson chosen(RawJson all, String property, boolean unwrap) throws Failure {
     Map<String, RawJson> members = all.isObject() ? all.members() : Map.of();
@@ -121,6 +122,6 @@ final class Webhook {
       return unwrap && members.size() == 1 ? members.getOrDefault("value", all) : all;
     }
     return Optional.ofNullable(members.get(property))
-        .orElseThrow(() -> Failure.badRequest("the secret has no key of the name that 'property' gives"));
+        .orElseThrow(() -> Failure.badRequest("the secret does not contain the key named by 'property'"));
   }
 }

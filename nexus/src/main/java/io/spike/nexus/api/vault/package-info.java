@@ -1,4 +1,6 @@
-/** The interface of Vault's KV version 2 and what its clients need around it: the same secrets, in that form. */
+/**
+ * Vault's KV version 2 API and the supporting routes that its clients need, over the same secrets as the other APIs.
+ */
 @NullMarked
 package io.spike.nexus.api.vault;
 

@@ -8,8 +8,8 @@ import io.spike.store.audit.DenialMutation;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.codec.ProposalReader;
 import io.spike.store.log.Replica.RaftPosition;
-import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Proposal;
 import io.spike.store.proto.Batch;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
@@ -31,11 +31,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What applying an entry costs does not depend on how many there were before. Nothing here looks at a clock. */
-class GrowthTest {
+@Tag("faults")
+class GrowthIT {
 
   private static final int SHORT = 2_000;
   private static final int LONG = 20_000;

@@ -10,8 +10,8 @@ import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
-import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Outcome;
 import io.spike.store.proto.Batch;
 import io.spike.store.secret.PruneDecider;
 import io.spike.store.secret.Secret;
@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,7 +37,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and is restarted and exchanged for a snapshot at random. Seeds and commands are set by {@code spike.property.seeds} (comma
  * separated) and {@code spike.property.commands}; a failure names its seed.
  */
-class RandomHistoryTest {
+@Tag("faults")
+class RandomHistoryIT {
 
   private static final int COMMANDS = Integer.getInteger("spike.property.commands", 3_000);
   private static final int TENANTS = 3;

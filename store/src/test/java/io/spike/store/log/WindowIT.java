@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What runs out follows from the store alone: a window that has been at work and one that has just begun say the same. */
-class WindowTest {
+@Tag("faults")
+class WindowIT {
 
   /**
    * The log's clock moves by single nanoseconds around the end of the window, so that every coincidence comes about. Leaders' clocks

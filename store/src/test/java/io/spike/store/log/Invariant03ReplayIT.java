@@ -24,13 +24,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Apply is a pure function of state and entry. */
-class Invariant03ReplayTest {
+@Tag("faults")
+class Invariant03ReplayIT {
 
   @TempDir
   Path directory;

@@ -21,13 +21,15 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The past is what was live then. */
-class TimeTravelTest {
+@Tag("faults")
+class TimeTravelIT {
 
   @TempDir
   Path directory;
@@ -147,8 +149,8 @@ class TimeTravelTest {
   @Test
   void howManyVersionsASecretKeptIsToldAsItWasThen() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      for (int most : List.of(10, 2, 5)) {
-        f.accept(f.encrypt(0, Mutation.of("a", new SecretCommand.WriteKeeping(most), new byte[]{'{', '}'})));
+      for (int max : List.of(10, 2, 5)) {
+        f.accept(f.encrypt(0, Mutation.of("a", new SecretCommand.WriteKeeping(max), new byte[]{'{', '}'})));
       }
       f.accept(f.encrypt(0, Mutation.of("a", new SecretCommand.DeleteVersions(List.of()))));
       long last = f.store.state().sequence();
@@ -181,8 +183,8 @@ class TimeTravelTest {
   @Test
   void aPositionBeforeTheFirstEntryOrBehindTheLastIsRefused() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      assertThatThrownBy(() -> f.store.asOf(0)).hasMessage("sequence 0 is not among those applied, 1 to 2");
-      assertThatThrownBy(() -> f.store.asOf(3)).hasMessage("sequence 3 is not among those applied, 1 to 2");
+      assertThatThrownBy(() -> f.store.asOf(0)).hasMessage("sequence 0 is outside the applied range, 1 to 2");
+      assertThatThrownBy(() -> f.store.asOf(3)).hasMessage("sequence 3 is outside the applied range, 1 to 2");
     }
   }
 

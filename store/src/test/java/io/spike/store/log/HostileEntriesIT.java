@@ -20,11 +20,11 @@ import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
+import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPart;
-import io.spike.store.proposal.Proposal;
-import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.PruneDecider;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
@@ -37,6 +37,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +47,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Whatever decide takes, no node ends that reads it, with keys or without: not when it is applied, not when the store is unsealed
  * afterwards, and whoever it is not about is served as before.
  */
-class HostileEntriesTest {
+@Tag("faults")
+class HostileEntriesIT {
 
   private static final int ROUNDS = Integer.getInteger("spike.property.hostile", 600);
   private static final int BETWEEN_LOOKS = 100;
@@ -113,7 +115,7 @@ class HostileEntriesTest {
           }
         }
       }
-      assertThat(f.store.leftOut()).isPositive();
+      assertThat(f.store.skipped()).isPositive();
     }
   }
 
@@ -130,7 +132,7 @@ class HostileEntriesTest {
       store.replica().apply(new RaftPosition(1, 0), BatchFrame.encode(f.clock,
           List.of(new Proposal(0, sound.actor(), sound.request(), 0, 0, 0, 1, List.of(faulty)).encode())));
       assertThatThrownBy(() -> f.unseal(store)).isInstanceOf(IllegalStateException.class)
-          .hasMessage("the keys of the system tenant do not open");
+          .hasMessage("cannot unwrap the keys of the system tenant");
       assertThat(store.isUnsealed()).isFalse();
     }
   }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the rest of the Raft log, as a restarted node does: from the newest snapshot on, since the log before that may be gone.
  */
 @DisplayName("Invariant 4: an acknowledged write is never lost and never applied twice, wherever the store is killed")
-class KilledAnywhereTest {
+@Tag("faults")
+class KilledAnywhereIT {
 
   /** Images of each step: opening one takes a tenth of a second. */
   private static final int IMAGES = Integer.getInteger("spike.kill.images", 3);

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * state that it once had: never wrong data. An older state is as good as none lost, since the Raft log or a snapshot goes
  * on from there.
  */
-class DamagedFilesTest {
+@Tag("faults")
+class DamagedFilesIT {
 
   private static final int TRIES = Integer.getInteger("spike.damage.bits", 3);
 

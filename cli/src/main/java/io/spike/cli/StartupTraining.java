@@ -1,0 +1,20 @@
+package io.spike.cli;
+
+/** The main class of the run that records the AOT cache. It links every group's table, so that no command pays for that at startup. */
+public final class StartupTraining {
+
+  private StartupTraining() {}
+
+  public static void main(String[] arguments) {
+    link(CommandTree.TOP);
+    Spike.main(arguments);
+  }
+
+  private static void link(CommandTable table) {
+    for (var entry : table.entries().values()) {
+      if (entry instanceof CommandTable.Group group) {
+        link(group.table().get());
+      }
+    }
+  }
+}
