@@ -58,7 +58,11 @@ final class KvCaller {
   }
 
   Call call(Operation operation, String path) {
-    Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), operation, path);
+    return call(TestCluster.SUPERUSER, operation, path);
+  }
+
+  Call call(String caller, Operation operation, String path) {
+    Access access = new Access(authorizer.principal(SpiffeId.parse(caller)), operation, path);
     return new Call(new Permissions(authorizer, access, ""), UUID.randomUUID().toString(), ReadMode.DEFAULT,
         Call.deadlineFromNow());
   }

@@ -2,6 +2,7 @@ package io.spike.nexus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.Change;
 import io.spike.api.SecretDetails;
@@ -9,6 +10,12 @@ import io.spike.api.wire.SecretNameCodecs;
 import io.spike.api.wire.WatchCodecs;
 import io.spike.nexus.RawHttps.Answer;
 import io.spike.nexus.RawHttps.Lines;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.watch.Watch;
+import io.spike.nexus.watch.Watches;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -16,7 +23,11 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -368,6 +379,57 @@ class SecretContractIT {
           Change.METADATA_CHANGED}) {
         assertThat(change(lines)).extracting(Change::kind, Change::path).containsExactly(kind, shown.path);
       }
+    }
+  }
+
+  private static void grantRead(String id, Secret secret) throws IOException {
+    ok(secret.client.post("/v1/acl/policy", "{\"name\":\"contract-" + NEXT.incrementAndGet()
+        + "\",\"spiffeidPattern\":\"^" + id + "$\",\"pathPattern\":\"^" + secret.path
+        + "$\",\"permissions\":[\"read\"]}"));
+  }
+
+  @Test
+  void aWatchLoadsOnlyReadableSecretsUpToItsLimit() throws Exception {
+    String id = TestCluster.STRANGER + "/contract-limit";
+    Secret first = new Secret(Api.NATIVE, cluster.leader(), "contract-limit");
+    Secret second = new Secret(Api.NATIVE, cluster.leader(), "contract-limit");
+    first.putExpired();
+    second.putExpired();
+    NexusNode node = cluster.node(cluster.leader());
+    KvCaller caller = new KvCaller(cluster, node, node.raft()::submit, () -> {});
+    try (Watches watches = new Watches(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
+        new MetadataReader(node.store(), Instant::now), 1)) {
+      Callable<Watch> start = () -> watches.watch(caller.call(id, Operation.WATCH, "/v1/watch"), "", Optional.empty(),
+          Set.of(Watches.Include.EXPIRY), Optional.empty()).value();
+      try (Watch watch = start.call()) {
+        assertThat(watch.next()).as("unreadable secrets do not count").hasSize(1);
+        grantRead(id, first);
+        ok(first.put("second"));
+        assertThat(watch.next()).singleElement().extracting("path").isEqualTo(first.path);
+        grantRead(id, second);
+        assertThat(watch.next()).as("the watch ends").isEmpty();
+      }
+      assertThatThrownBy(start::call).isInstanceOf(Failure.class).hasMessageContaining("watch a narrower path");
+    }
+  }
+
+  @Test
+  void aWatchReportsTheExpiryOfASecretThatBecameReadableAfterItWasWritten() throws Exception {
+    String id = TestCluster.STRANGER + "/contract-granted";
+    Secret secret = new Secret(Api.NATIVE, Place.LEADER);
+    secret.configure("{'delete_version_after':'1h'}");
+    ok(secret.put("first"));
+    NexusNode node = cluster.node(cluster.leader());
+    KvCaller caller = new KvCaller(cluster, node, node.raft()::submit, () -> {});
+    AtomicReference<Instant> now = new AtomicReference<>(secret.details().versions().getFirst().expiryTime().minusSeconds(1));
+    try (Watches watches = new Watches(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
+        new MetadataReader(node.store(), now::get), 1);
+        Watch watch = watches.watch(caller.call(id, Operation.WATCH, secret.path), secret.path, Optional.empty(),
+            Set.of(Watches.Include.EXPIRY), Optional.empty()).value()) {
+      watch.next();
+      grantRead(id, secret);
+      now.set(now.get().plusSeconds(2));
+      assertThat(watch.next().getFirst()).extracting("kind", "path").containsExactly(Change.EXPIRED, secret.path);
     }
   }
 

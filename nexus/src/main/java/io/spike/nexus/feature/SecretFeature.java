@@ -27,7 +27,8 @@ public final class SecretFeature {
     imports = new SecretImport(node.store(), node.tenants(), node.reader(), node.writer(), metadata, maxVersions);
     secrets = new SecretService(node.store(), node.tenants(), node.reader(), node.writer(), metadata, node.clock(),
         maxVersions, audit.trail::lastRead);
-    watches = new Watches(node.store(), node.reader(), metadata);
+    watches = new Watches(node.store(), node.reader(), new MetadataReader(node.store(), node.clock()),
+        Watches.MAX_EXPIRING_SECRETS);
     lite = node.config().lite();
   }
 

@@ -1,54 +1,82 @@
 package io.spike.nexus.watch;
 
+import io.spike.api.Change;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Header;
+import io.spike.store.log.LogState;
+import io.spike.store.policy.Permission;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The expiries that one watch has yet to report. Expiry has no log entry, so it is derived from the state at the watch's position: any node
- * derives the same, and a resumed watch replays it. For one thread. Times are nanoseconds since 1970.
+ * derives the same, and a resumed watch replays it. Only the metadata of secrets that the caller may read is decrypted, and loading examines
+ * a limited number of them, each once. For one thread. Times are nanoseconds since 1970.
  */
 final class ExpirySchedule {
 
   /** Versions of one secret that expire at the same time. */
   record Expiry(long time, int tenant, String path, List<Long> versions) {}
 
+  /**
+   * What has been loaded of one tenant.
+   *
+   * @param authorization the last entry that had then changed the permissions that apply to the tenant
+   */
+  private record Loaded(long authorization, Set<String> paths) {}
+
+  private static final int SYSTEM = 0;
+
   private final EventStore store;
   private final MetadataReader metadata;
-  private final String prefix;
-  private final Predicate<String> isWatched;
+  private final Call call;
+  private final String watched;
+  private final int maxSecrets;
+  private final Map<Integer, Loaded> loaded = new HashMap<>();
   private final NavigableSet<Expiry> pending = new TreeSet<>(
       Comparator.comparingLong(Expiry::time).thenComparing(Expiry::path));
   private final Map<String, List<Expiry>> byPath = new HashMap<>();
   private long reported;
   /** Later expiries are not held, because the watch ends before them. 0 while nothing is loaded. */
   private long horizon;
+  /** The {@link LogState#permissions} for which all tenants are loaded; -1 if some may not be. */
+  private long permissions = -1;
 
   /**
    * Creates an empty schedule, which is loaded on first use.
    *
-   * @param prefix what all watched paths begin with
+   * @param watched the watched secret or folder
+   * @param maxSecrets the maximum number of secrets to load
    * @param reported the time up to which expiries are not wanted
    */
-  ExpirySchedule(EventStore store, MetadataReader metadata, String prefix, Predicate<String> isWatched, long reported) {
+  ExpirySchedule(EventStore store, MetadataReader metadata, Call call, String watched, int maxSecrets, long reported) {
     this.store = store;
     this.metadata = metadata;
-    this.prefix = prefix;
-    this.isWatched = isWatched;
+    this.call = call;
+    this.watched = watched;
+    this.maxSecrets = maxSecrets;
     this.reported = reported;
   }
 
@@ -69,13 +97,10 @@ final class ExpirySchedule {
   /**
    * The first expiry up to {@code time} that has not been {@linkplain #remove removed}.
    *
-   * @param sequence the watch's position
-   * @param isReadable whether to load a tenant's secrets
+   * @throws Failure as {@link #load}, which also describes the other parameters
    */
-  Optional<Expiry> due(long sequence, long time, IntPredicate isReadable) {
-    if (time > horizon) {
-      load(sequence, isReadable);
-    }
+  Optional<Expiry> due(long sequence, long time, IntPredicate isOpen) throws Failure {
+    load(sequence, time, isOpen);
     Optional<Expiry> due = pending.stream().findFirst().filter(first -> first.time <= time);
     reported = Math.max(reported, due.map(first -> first.time - 1).orElse(time));
     return due;
@@ -89,53 +114,114 @@ final class ExpirySchedule {
   void advance(OpenedChanges.Opened entry) {
     // An entry can arrive late, with expiries that are already due. Going back may repeat an expiry, but never skips one.
     reported = entry.time();
-    if (entry.changesTenant()) {
-      horizon = 0;
+    if (entry.closed()) {
+      unload(entry.tenant());
+    } else if (entry.changesTenant()) {
+      permissions = -1;
     }
-    entry.change().map(change -> change.path()).filter(path -> !path.isEmpty() && isWatched.test(path))
-        .ifPresent(path -> {
-          byPath.getOrDefault(path, List.of()).forEach(pending::remove);
-          byPath.remove(path);
-          if (entry.mayExpire()) {
-            add(snapshot(entry.sequence()), entry.tenant(), path);
-          }
-        });
-  }
-
-  private void load(long sequence, IntPredicate isReadable) {
-    pending.clear();
-    byPath.clear();
-    horizon = now() + Watches.LIFE;
-    boolean complete = false;
-    try {
-      if (sequence > 0) {
-        MetadataReader.Snapshot snapshot = snapshot(sequence);
-        for (int tenant : store.state().tenants().keySet()) {
-          candidates(snapshot, tenant, isReadable).stream().filter(isWatched)
-              .forEach(path -> add(snapshot, tenant, path));
-        }
+    entry.change().map(Change::path).filter(path -> !path.isEmpty() && Watch.covers(watched, path)).ifPresent(path -> {
+      forget(path);
+      if (!store.isOpen(entry.tenant())) {
+        unload(entry.tenant());
+      } else if (mayRead(path)) {
+        add(snapshot(entry.sequence()), entry.tenant(), path);
+      } else if (loaded.containsKey(entry.tenant())) {
+        loaded.get(entry.tenant()).paths.remove(path);
       }
-      complete = true;
-    } finally {
-      horizon = complete ? horizon : 0;
-    }
+    });
   }
 
-  /** Unless the tenant has a default lifetime, only secrets with metadata can expire. */
-  private List<String> candidates(MetadataReader.Snapshot snapshot, int tenant, IntPredicate isReadable) {
+  /**
+   * Loads the secrets that have become readable since the last call.
+   *
+   * @param sequence the watch's position
+   * @param time the time up to which expiries are needed
+   * @param isOpen whether a tenant's secrets can be decrypted
+   * @throws Failure if the watch covers too many secrets
+   */
+  void load(long sequence, long time, IntPredicate isOpen) throws Failure {
+    if (time > horizon) {
+      loaded.clear();
+      pending.clear();
+      byPath.clear();
+      permissions = -1;
+      horizon = now() + Watches.LIFE;
+    }
+    LogState state = store.state();
+    if (state.permissions() == permissions) {
+      return;
+    }
+    // The first entry has no secrets, so it can stand for the empty log.
+    MetadataReader.Snapshot snapshot = snapshot(Math.max(sequence, 1));
+    for (int tenant : state.tenants().keySet()) {
+      long authorization = Math.max(state.authorization(SYSTEM), state.authorization(tenant));
+      Loaded before = loaded.get(tenant);
+      if (before != null && before.authorization == authorization) {
+        continue;
+      }
+      boolean wasOpen = store.isOpen(tenant);
+      Set<String> known = before == null ? Set.of() : before.paths;
+      int room = maxSecrets + known.size() - loaded.values().stream().mapToInt(each -> each.paths.size()).sum();
+      Set<String> paths = candidates(snapshot, tenant, isOpen).limit(room + 1L)
+          .collect(Collectors.toCollection(HashSet::new));
+      if (paths.size() > room) {
+        throw Failure.badRequest("a watch that includes expiry can cover at most " + maxSecrets
+            + " secrets with metadata or a default lifetime; watch a narrower path");
+      }
+      paths.stream().filter(path -> !known.contains(path)).forEach(path -> add(snapshot, tenant, path));
+      // A closed tenant was skipped, and must be loaded when it opens.
+      if (wasOpen) {
+        loaded.put(tenant, new Loaded(authorization, paths));
+      }
+    }
+    permissions = state.permissions();
+  }
+
+  /** Drops a tenant whose entries cannot be followed; it is loaded again once it can be decrypted. */
+  private void unload(int tenant) {
+    loaded.remove(tenant);
+    pending.removeIf(expiry -> expiry.tenant == tenant);
+    permissions = -1;
+  }
+
+  private void forget(String path) {
+    byPath.getOrDefault(path, List.of()).forEach(pending::remove);
+    byPath.remove(path);
+  }
+
+  /** The watched secrets that the caller may read and that may expire: without a default lifetime, only those with metadata. */
+  private Stream<String> candidates(MetadataReader.Snapshot snapshot, int tenant, IntPredicate isOpen) {
+    String scope = call.principal().scope().map(Scope::root).orElse("");
+    String prefix = watched.startsWith(scope) ? watched : scope;
     Optional<String> name = store.tenantName(tenant);
     String root = name.filter(own -> !own.isEmpty()).map(own -> "tenants/" + own + "/").orElse("");
     String start = prefix.startsWith(root) ? prefix : root;
-    if (name.isEmpty() || !start.startsWith(prefix) || !isReadable.test(tenant)) {
-      return List.of();
+    if (name.isEmpty() || !start.startsWith(prefix) || !isOpen.test(tenant) || !mayReadWithin(tenant, start)) {
+      return Stream.of();
     }
-    return snapshot.defaults(tenant).mayExpire()
-        ? store.paths(start, store.state()).stream().filter(path -> TenantPath.parse(path).tenant().equals(name.get()))
-            .toList()
-        : store.notes().paths(tenant, start.substring(root.length())).stream().map(root::concat).toList();
+    Predicate<String> wanted = path -> Watch.covers(watched, path) && TenantPath.parse(path).tenant().equals(name.get())
+        && mayRead(path);
+    if (!store.anyPath(start, wanted)) {
+      return Stream.of();
+    }
+    return (snapshot.defaults(tenant).mayExpire()
+        ? store.paths(start, store.state()).stream()
+        : store.notes().paths(tenant, start.substring(root.length())).stream().map(root::concat)).filter(wanted);
+  }
+
+  /** Avoids listing the names in a tenant where no policy lets the caller read anything. */
+  private boolean mayReadWithin(int tenant, String place) {
+    return !call.principal().isAuthorizedByPolicies() || IntStream.of(SYSTEM, tenant)
+        .anyMatch(owner -> store.policies(owner).allowsWithin(call.principal().toString(), place, Permission.READ));
+  }
+
+  /** Ignores the tenant's state, because a watch may wait for a suspended tenant. */
+  private boolean mayRead(String path) {
+    return call.permissions().wouldAllow(Operation.SECRET_METADATA, path, store.state());
   }
 
   private void add(MetadataReader.Snapshot snapshot, int tenant, String path) {
+    forget(path);
     String inner = TenantPath.parse(path).path();
     if (!snapshot.settings(tenant, inner).mayExpire()) {
       return;

@@ -3,8 +3,6 @@ package io.spike.nexus.watch;
 import io.spike.api.Change;
 import io.spike.api.Position;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.secret.MetadataReader;
-import io.spike.nexus.secret.SecretState;
 import io.spike.store.EventStore;
 import io.spike.store.SealedException;
 import io.spike.store.entry.Entry;
@@ -32,7 +30,6 @@ final class OpenedChanges {
   private static final int KEPT = 1 << 12;
 
   private final EventStore store;
-  private final MetadataReader metadata;
   private final AtomicReferenceArray<@Nullable Opened> kept = new AtomicReferenceArray<>(KEPT);
 
   /**
@@ -44,14 +41,12 @@ final class OpenedChanges {
    * @param change the change to a secret or policy; empty for other entries
    * @param ended the policy that this entry replaced or deleted, as a set of one; empty for none
    * @param changesTenant whether it may change a tenant's availability
-   * @param mayExpire whether versions of the changed secret may have an expiry time
    */
   record Opened(long sequence, long time, int tenant, boolean closed, Optional<Change> change,
       Optional<PolicySet> ended,
-      boolean changesTenant, boolean mayExpire) {}
+      boolean changesTenant) {}
 
-  OpenedChanges(EventStore store, MetadataReader metadata) {
-    this.metadata = metadata;
+  OpenedChanges(EventStore store) {
     this.store = store;
   }
 
@@ -93,14 +88,13 @@ final class OpenedChanges {
         forget();
       }
       return new Opened(header.sequence(), header.logTime(), header.tenant(), false, Optional.empty(),
-          store.endedBy(entry), changesTenant, false);
+          store.endedBy(entry), changesTenant);
     }
     if (store.isOpen(header.tenant())) {
       try {
         Optional<Change> change = change(entry);
         Opened opened = new Opened(header.sequence(), header.logTime(), header.tenant(), false, change,
-            store.endedBy(entry), false,
-            subject != Subject.POLICY && change.isPresent() && mayExpire(header, change.get().path()));
+            store.endedBy(entry), false);
         if (store.isOpen(header.tenant())) {
           return opened;
         }
@@ -109,13 +103,7 @@ final class OpenedChanges {
       }
     }
     return new Opened(header.sequence(), header.logTime(), header.tenant(), true, Optional.empty(), Optional.empty(),
-        false, false);
-  }
-
-  /** Deleted metadata may have had a lifetime at the time of the entry. */
-  private boolean mayExpire(Header header, String path) {
-    SecretState secret = metadata.latest().settings(header.tenant(), TenantPath.parse(path).path());
-    return secret.mayExpire() || secret.metadataSequence() > header.sequence();
+        false);
   }
 
   private Optional<Change> change(Entry entry) {

@@ -59,6 +59,7 @@ public final class Watch implements AutoCloseable {
   /** Whether the current entry may have revoked all of the caller's access. */
   private boolean revoked;
   private boolean denied;
+  private boolean overLimit;
 
   Watch(Watches all, EventStore store, OpenedChanges changes, Call call, String path, long at, boolean withMetadata,
       @Nullable ExpirySchedule expiries) {
@@ -90,11 +91,11 @@ public final class Watch implements AutoCloseable {
       return List.of(mark());
     }
     long since = System.nanoTime();
-    while (!closed.get() && !denied && System.nanoTime() - begun < Watches.LIFE) {
+    while (!closed.get() && !denied && !overLimit && System.nanoTime() - begun < Watches.LIFE) {
       boolean lacksKeys = false;
       try {
         List<WatchLine> found = revoked ? List.of() : walk();
-        if (!found.isEmpty()) {
+        if (!found.isEmpty() || overLimit) {
           return found;
         }
         if (revoked) {
@@ -173,6 +174,9 @@ public final class Watch implements AutoCloseable {
       if (found.isEmpty()) {
         throw e;
       }
+    } catch (Failure _) {
+      // A grant has taken the watch over its limit. The client reconnects, and that request is rejected with the reason.
+      overLimit = true;
     }
     if (!found.isEmpty() && found.getLast() instanceof Change last && last.kind().equals(Change.EXPIRED)) {
       // Lets the caller resume without receiving these again.
@@ -181,7 +185,7 @@ public final class Watch implements AutoCloseable {
     return found;
   }
 
-  private void walk(List<WatchLine> found) {
+  private void walk(List<WatchLine> found) throws Failure {
     LogState state = store.state();
     for (int looked = 0; !revoked && at < state.sequence() && found.size() < MAX && looked < STRIDE; looked++) {
       OpenedChanges.Opened entry = changes.at(at + 1);
@@ -206,7 +210,7 @@ public final class Watch implements AutoCloseable {
   }
 
   /** Adds the expiries up to {@code time}, authorized like any other change; false if the batch is full before that. */
-  private boolean reportExpiries(ExpirySchedule schedule, long time, List<WatchLine> found) {
+  private boolean reportExpiries(ExpirySchedule schedule, long time, List<WatchLine> found) throws Failure {
     while (found.size() < MAX) {
       ExpirySchedule.Expiry due = schedule.due(at, time, this::isOpen).orElse(null);
       if (due == null) {
@@ -231,6 +235,17 @@ public final class Watch implements AutoCloseable {
       throw new SealedException("the keys of a watched tenant are not available");
     }
     return open;
+  }
+
+  /** Rejects a watch that covers too many secrets while the response can still carry the reason. */
+  void loadExpiries() throws Failure {
+    try {
+      if (expiries != null) {
+        expiries.load(at, expiries.now(), this::isOpen);
+      }
+    } catch (SealedException _) {
+      // The rest is loaded by next(), which waits for the keys.
+    }
   }
 
   /** Rejects a watch that could send nothing now, so that a later retry misses nothing. */

@@ -1,8 +1,8 @@
 package io.spike.nexus.watch;
 
 import io.spike.api.Position;
-import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
@@ -30,12 +30,16 @@ public final class Watches implements AutoCloseable {
   private static final int MAX = 1000;
   private static final int MAX_PER_CALLER = 500;
 
+  /** The most secrets whose metadata one watch decrypts to find expiries. */
+  public static final int MAX_EXPIRING_SECRETS = 10_000;
+
   /** Wakeups are batched, because entries arrive by the thousand. */
   private static final Duration GATHERED = Duration.ofMillis(5);
 
   private final EventStore store;
   private final Reader reader;
   private final MetadataReader metadata;
+  private final int maxExpiringSecrets;
   private final OpenedChanges changes;
   private final RunningTask telling;
   private final ReentrantLock lock = new ReentrantLock();
@@ -45,10 +49,17 @@ public final class Watches implements AutoCloseable {
   private long told;
   private boolean closed;
 
-  public Watches(EventStore store, Reader reader, MetadataReader metadata) {
+  /**
+   * Creates the service.
+   *
+   * @param metadata not shared with requests, whose cached metadata a watch's scan would evict
+   * @param maxExpiringSecrets normally {@link #MAX_EXPIRING_SECRETS}
+   */
+  public Watches(EventStore store, Reader reader, MetadataReader metadata, int maxExpiringSecrets) {
+    this.maxExpiringSecrets = maxExpiringSecrets;
     this.store = store;
     this.reader = reader;
-    this.changes = new OpenedChanges(store, metadata);
+    this.changes = new OpenedChanges(store);
     this.metadata = metadata;
     this.telling = PeriodicTask.of("watches", GATHERED, this::tell).start();
   }
@@ -76,10 +87,8 @@ public final class Watches implements AutoCloseable {
     }
     LogPosition newest = store.state().position();
     LogPosition begin = from.map(position -> new LogPosition(position.epoch(), position.sequence())).orElse(newest);
-    String scope = call.principal().scope().map(Scope::root).orElse("");
     ExpirySchedule expiries = include.contains(Include.EXPIRY)
-        ? new ExpirySchedule(store, metadata, path.startsWith(scope) ? path : scope,
-            secret -> Watch.covers(path, secret),
+        ? new ExpirySchedule(store, metadata, call, path, maxExpiringSecrets,
             from.isEmpty()
                 ? metadata.now()
                 : Math.max(metadata.logTime(begin.sequence()), since.map(Clocks::nanos).orElse(0L)))
@@ -88,6 +97,12 @@ public final class Watches implements AutoCloseable {
         expiries);
     watch.requireTelling();
     places.take(call.principal().toString());
+    try {
+      watch.loadExpiries();
+    } catch (Failure | RuntimeException e) {
+      watch.close();
+      throw e;
+    }
     return new Result<>(watch, begin);
   }
 
