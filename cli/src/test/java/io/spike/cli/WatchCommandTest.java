@@ -37,8 +37,8 @@ class WatchCommandTest {
 
   @Test
   void aChangeIsALineForPeopleOrForPrograms() {
-    nexus.answer("/v1/watch?include=metadata,expiry&path=app", 200, CHANGES)
-        .answer("/v1/watch?include=metadata,expiry&path=app&from=1.9", 410, "{}");
+    nexus.answer("/v1/watch?path=app", 200, CHANGES)
+        .answer("/v1/watch?path=app&from=1.9", 410, "{}");
     Result people = shell.run("watch app");
     assertThat(people.out()).isEqualTo("1.8  2026-01-02T03:04:05.600Z  SecretDeleted  app/db  v1  v2\n"
         + "1.9  2026-01-02T03:04:06Z  PolicyWritten  policy readers of tenant acme  v3\n");
@@ -48,8 +48,16 @@ class WatchCommandTest {
   }
 
   @Test
+  void metadataAndExpiryEventsAreRequestedWithInclude() {
+    nexus.answer("/v1/watch?include=metadata,expiry", 410, "{}").answer("/v1/watch?include=expiry", 410, "{}");
+    shell.run("watch --include expiry,metadata");
+    shell.run("watch --include expiry");
+    assertThat(nexus.requests).containsExactly("/v1/watch?include=metadata,expiry", "/v1/watch?include=expiry");
+  }
+
+  @Test
   void itEndsOnceNobodyReadsIt() {
-    nexus.answer("/v1/watch?include=metadata,expiry", 200, CHANGES);
+    nexus.answer("/v1/watch", 200, CHANGES);
     shell.unread = true;
     assertThat(shell.run("watch")).isEqualTo(
         new Result(ExitCode.UNAVAILABLE, "", "Error: cannot write to standard output.\n"));
@@ -57,7 +65,7 @@ class WatchCommandTest {
 
   @Test
   void aRevocationEndsItWithOneSentenceAndTheCodeOfADenial() {
-    nexus.answer("/v1/watch?include=metadata,expiry", 200,
+    nexus.answer("/v1/watch", 200,
         CHANGES + "{'position':'1.11','err':'access_unauthorized'}\n");
     Result ended = shell.run("watch --request-id my-id");
     assertThat(ended.exitCode()).isEqualTo(ExitCode.DENIED);
@@ -65,14 +73,14 @@ class WatchCommandTest {
     assertThat(ended.err())
         .isEqualTo("Error: Permission denied: read access was revoked. For the reason, an administrator "
             + "can run: spike why my-id\n");
-    nexus.answer("/v1/watch?include=metadata,expiry", 401, "{'err':'access_unauthorized'}");
+    nexus.answer("/v1/watch", 401, "{'err':'access_unauthorized'}");
     assertThat(shell.run("watch --request-id my-id").err()).startsWith("Error: Unauthorized access.");
   }
 
   @Test
   void aCommandRunsAfterChanges(@TempDir Path directory) {
     Path ran = directory.resolve("ran");
-    nexus.answer("/v1/watch?include=metadata,expiry", 200, CHANGES).answer("/v1/watch?include=metadata,expiry&from=1.9",
+    nexus.answer("/v1/watch", 200, CHANGES).answer("/v1/watch?from=1.9",
         200, "{'position':'1.9'}\n");
     Thread watching = Thread.ofVirtual().start(() -> shell.run("watch", "--exec", "echo x >> " + ran));
     await().until(() -> Files.exists(ran));
@@ -82,6 +90,8 @@ class WatchCommandTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       watch --from 7   | --from: position '7' is not of the form <epoch>.<sequence>.
+      watch --include labels  | --include: use metadata, expiry, or both separated by a comma.
+      watch --include expiry, | --include: use metadata, expiry, or both separated by a comma.
       watch -f yaml    | this command does not support YAML; use -f json for one object per line.
       watch --exec=    | flag '--exec' of 'spike watch' has an empty value; is a shell variable unset?
       """)

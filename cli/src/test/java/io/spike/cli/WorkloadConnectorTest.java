@@ -65,14 +65,14 @@ class WorkloadConnectorTest {
   @Test
   void aWatchGoesOnWithTheIdentityThatFollows() throws Exception {
     String told = "{'position':'1.7'}\n";
-    nexus.answer("/v1/watch?include=metadata,expiry", 200, told).answer("/v1/watch?include=metadata,expiry&from=1.7",
+    nexus.answer("/v1/watch", 200, told).answer("/v1/watch?from=1.7",
         200, told);
-    try (FakeNexus next = new FakeNexus().answer("/v1/watch?include=metadata,expiry&from=1.7", 410, "{}")) {
+    try (FakeNexus next = new FakeNexus().answer("/v1/watch?from=1.7", 410, "{}")) {
       shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
       shell.environment.put("SPIKE_ADDR", nexus.address() + "," + next.address());
       FutureTask<Result> watch = new FutureTask<>(() -> shell.run("watch"));
       Thread.ofVirtual().start(watch);
-      await().until(() -> nexus.requests.contains("/v1/watch?include=metadata,expiry&from=1.7"));
+      await().until(() -> nexus.requests.contains("/v1/watch?from=1.7"));
       FakeNexus.AUTHORITY.rotateAuthority();
       FakeNexus.AUTHORITY.retireOldAuthorities();
       nexus.close();

@@ -1,12 +1,22 @@
 package io.spike.client;
 
 import io.spike.api.Position;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Watches for changes to the secrets and policies that the caller may see. Events carry paths and versions, never
  * values. Thread-safe.
  */
 public final class Changes {
+
+  /** Kinds of change that a watch reports only on request. */
+  public enum Include {
+    /** {@link io.spike.api.Change#METADATA_CHANGED}. */
+    METADATA,
+    /** {@link io.spike.api.Change#EXPIRED}. */
+    EXPIRY
+  }
 
   private final Attempts attempts;
   private final CallOptions options;
@@ -23,7 +33,7 @@ public final class Changes {
    * @return the watch, which the caller must close
    */
   public Watch watch(String path) {
-    return new Watch(attempts, options, path, null, StreamedCall.LONGEST_SILENCE);
+    return watch(path, null, Set.of());
   }
 
   /**
@@ -32,6 +42,15 @@ public final class Changes {
    * @param from the {@linkplain Watch#position() position} of an earlier watch or of any response
    */
   public Watch watch(String path, Position from) {
-    return new Watch(attempts, options, path, from, StreamedCall.LONGEST_SILENCE);
+    return watch(path, from, Set.of());
+  }
+
+  /**
+   * Starts a watch that also reports the kinds of change in {@code include}.
+   *
+   * @param from as for {@link #watch(String, Position)}; null to start from now
+   */
+  public Watch watch(String path, @Nullable Position from, Set<Include> include) {
+    return new Watch(attempts, options, path, from, include, StreamedCall.LONGEST_SILENCE);
   }
 }

@@ -23,11 +23,15 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * after a few minutes, the watch resumes on another node after the last change. Once the first node has responded, it
  * retries indefinitely. A slow consumer does not block other clients.
  *
- * <p>Metadata changes and expiries are included. An expiry has no position of its own: it is never missed, but may be repeated after a
+ * <p>Metadata changes and expiries are reported only {@linkplain Changes.Include on request}. An expiry has no position of its own: it is never missed, but may be repeated after a
  * reconnect.
  *
  * <p>For one thread at a time; {@link #position} and {@link #close} for any.
@@ -53,6 +57,7 @@ public final class Watch implements AutoCloseable {
   private final Attempts attempts;
   private final CallOptions options;
   private final String path;
+  private final String include;
   private final Duration silence;
   private final BlockingQueue<Arrived> arrived = new ArrayBlockingQueue<>(AHEAD);
   private final Thread thread;
@@ -67,7 +72,9 @@ public final class Watch implements AutoCloseable {
   private record Arrived(@Nullable Change change, @Nullable SpikeException failure) {}
 
   /** @param silence the read timeout; nodes send a heartbeat every 10 s */
-  Watch(Attempts attempts, CallOptions options, String path, @Nullable Position from, Duration silence) {
+  Watch(Attempts attempts, CallOptions options, String path, @Nullable Position from, Set<Changes.Include> include, Duration silence) {
+    this.include = include.stream().sorted().map(kind -> kind.name().toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining(","));
     this.silence = silence;
     this.attempts = attempts;
     this.options = options;
@@ -177,8 +184,16 @@ public final class Watch implements AutoCloseable {
   }
 
   private String target() {
-    return Routes.WATCH + "?include=metadata,expiry" + (path.isEmpty() ? "" : "&path=" + URLEncoder.encode(path, UTF_8))
-        + (heard == null ? "" : "&from=" + heard) + (since == null ? "" : "&since=" + since);
+    StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+    if (!include.isEmpty())
+      query.add("include=" + include);
+    if (!path.isEmpty())
+      query.add("path=" + URLEncoder.encode(path, UTF_8));
+    if (heard != null)
+      query.add("from=" + heard);
+    if (since != null)
+      query.add("since=" + since);
+    return Routes.WATCH + query;
   }
 
   /** Waits for space in the queue, or until the watch is closed. */

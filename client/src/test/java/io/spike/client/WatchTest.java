@@ -16,6 +16,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -74,7 +75,7 @@ class WatchTest {
       assertThat(watch.position()).isEqualTo(new Position(1, 3));
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(4L);
     }
-    assertThat(first.seen.getFirst().target()).isEqualTo("/v1/watch?include=metadata,expiry&path=a+b%2Fc");
+    assertThat(first.seen.getFirst().target()).isEqualTo("/v1/watch?path=a+b%2Fc");
     assertThat(first.seen.getFirst().body()).isEmpty();
   }
 
@@ -83,7 +84,7 @@ class WatchTest {
     first.script(_ -> Reply.endless(written(3)));
     second.script(seen -> seen.target().endsWith("from=1.3") ? Reply.ok(written(4)) : Reply.silence());
     try (Attempts attempts = new Attempts(settings(), CallObserver.NONE);
-        Watch watch = new Watch(attempts, CallOptions.DEFAULT, "a", null, Duration.ofSeconds(2))) {
+        Watch watch = new Watch(attempts, CallOptions.DEFAULT, "a", null, Set.of(), Duration.ofSeconds(2))) {
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(3L);
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(4L);
     }
@@ -98,10 +99,11 @@ class WatchTest {
           ? written(4)
           : seen.target().endsWith("from=1.4") ? written(5) : expired + mark));
     }
-    try (Watch watch = client.changes().watch("a")) {
+    try (Watch watch = client.changes().watch("a", null, Set.of(Changes.Include.EXPIRY))) {
       assertThat(watch.stream().limit(3).map(change -> change.kind() + change.versions()))
           .containsExactly("SecretExpired[3]", "SecretWritten[4]", "SecretWritten[5]");
     }
+    assertThat(first.seen.getFirst().target()).isEqualTo("/v1/watch?include=expiry&path=a");
   }
 
   @Test

@@ -14,13 +14,15 @@ import io.spike.cli.ShellWord;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
-import io.spike.client.SpikeClient;
+import io.spike.client.Changes.Include;
 import io.spike.client.SpikeException;
 import io.spike.client.SpikeException.Kind;
 import io.spike.client.Watch;
 import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class WatchChanges extends ClusterVerb {
 
   private static final String FROM = "--from";
+  private static final String INCLUDE = "--include";
   private static final String EXEC = "--exec";
   /** The HTTP status of a watch that started successfully. */
   private static final int BEGUN = 200;
@@ -46,6 +49,7 @@ public final class WatchChanges extends ClusterVerb {
         "access to everything being watched." + "\n\nExample:"
             + "\n  spike watch app/db --exec 'systemctl restart app'")
         .with(Flag.value("POSITION", "start after this log position, such as 1.42 (default: now)", FROM))
+        .with(Flag.value("EVENTS", "also report these events: metadata, expiry, or both separated by a comma", INCLUDE))
         .with(Flag.value("COMMAND", "shell command to run after each change, such as 'systemctl restart app'", EXEC)));
   }
 
@@ -61,11 +65,12 @@ public final class WatchChanges extends ClusterVerb {
     if (format == Format.YAML)
       throw CommandException.usage("this command does not support YAML; use -f json for one object per line.");
     Position from = from(parsed);
+    Set<Include> include = include(parsed);
     String command = parsed.value(EXEC, "");
     if (parsed.has(EXEC) && command.isBlank())
       throw CommandException.usage(EXEC + ": the command is empty.");
     return client -> {
-      try (Watch watch = watch(client, arguments.isEmpty() ? "" : arguments.getFirst(), from);
+      try (Watch watch = client.changes().watch(arguments.isEmpty() ? "" : arguments.getFirst(), from, include);
           Reaction reaction = command.isEmpty() ? null : new Reaction(command, console)) {
         for (Change change; (change = watch.next()) != null;) {
           print(console.out(), format, change);
@@ -84,8 +89,18 @@ public final class WatchChanges extends ClusterVerb {
     };
   }
 
-  private static Watch watch(SpikeClient client, String path, @Nullable Position from) {
-    return from == null ? client.changes().watch(path) : client.changes().watch(path, from);
+  private static Set<Include> include(Parsed parsed) throws CommandException {
+    Set<Include> include = EnumSet.noneOf(Include.class);
+    if (parsed.has(INCLUDE)) {
+      for (String word : parsed.value(INCLUDE, "").split(",", -1)) {
+        include.add(switch (word) {
+          case "metadata" -> Include.METADATA;
+          case "expiry" -> Include.EXPIRY;
+          default -> throw CommandException.usage(INCLUDE + ": use metadata, expiry, or both separated by a comma.");
+        });
+      }
+    }
+    return include;
   }
 
   private static @Nullable Position from(Parsed parsed) throws CommandException {
