@@ -2,6 +2,7 @@ package io.spike.nexus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.Change;
@@ -14,16 +15,21 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.VersionChange;
+import io.spike.nexus.secret.VersionSelection;
 import io.spike.nexus.watch.Watch;
 import io.spike.nexus.watch.Watches;
+import io.spike.store.tenant.TenantPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules for secrets are the same through the SPIKE, native and Vault APIs. */
 @ExtendWith(SharedCluster.class)
@@ -275,6 +282,52 @@ class SecretContractIT {
           .isEqualTo("{\"currentVersion\":1}");
     }
     assertThat(written.write(false, 0, "k").status()).isEqualTo(409);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void checkAndSetForNoVersionFailsIfTheExpiredVersionIsRestoredMeanwhile(boolean destroy) throws Exception {
+    Secret secret = new Secret(Api.VAULT, Place.LEADER);
+    secret.putExpired();
+    NexusNode node = cluster.node(cluster.leader());
+    AtomicInteger proposals = new AtomicInteger();
+    KvCaller slow = new KvCaller(cluster, node, (proposal, deadline) -> {
+      // The second proposal is the one that expects the expired version.
+      if (proposals.incrementAndGet() == 2) {
+        assertThatCode(() -> ok(secret.change("undelete", 1))).doesNotThrowAnyException();
+      }
+      return node.raft().submit(proposal, deadline);
+    }, () -> {});
+    TenantPath path = TenantPath.parse(secret.path);
+    assertThatThrownBy(() -> {
+      if (destroy) {
+        slow.secrets().change(slow.call(Operation.SECRET_DESTROY, secret.path), path, VersionSelection.CURRENT,
+            new VersionChange(VersionChange.Action.DESTROY, List.of(1L), false, OptionalLong.of(0)));
+      } else {
+        slow.secrets().write(slow.call(Operation.SECRET_PUT, secret.path), path, VersionSelection.CURRENT,
+            "{}".getBytes(UTF_8), OptionalLong.of(0));
+      }
+    }).isInstanceOfSatisfying(Failure.class, e -> assertThat(e.currentVersion()).hasValue(1));
+    assertThat(ok(secret.get(0)).body()).contains("expired");
+  }
+
+  @Test
+  void replacingAnExpiredVersionIsNotReportedAsAMetadataChange() throws Exception {
+    Secret own = new Secret(Api.NATIVE, Place.LEADER);
+    Secret byDefault = new Secret(Api.NATIVE, cluster.leader(), "contract-guard");
+    own.putExpired();
+    ok(byDefault.vault("POST", "config", "{'delete_version_after':'1ms'}"));
+    ok(byDefault.put("expired"));
+    TestCluster.await("the version has expired", () -> status(byDefault) == 404);
+    for (Secret secret : List.of(own, byDefault)) {
+      try (Lines lines = secret.watch("&include=metadata")) {
+        line(lines);
+        ok(secret.write(false, 0, "k"));
+        ok(secret.put("third"));
+        assertThat(change(lines).versions()).containsExactly(2L);
+        assertThat(change(lines).versions()).containsExactly(3L);
+      }
+    }
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
 import io.spike.store.Past;
 import io.spike.store.crypto.UnopenableException;
+import io.spike.store.entry.Header;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.secret.Secret;
 import java.time.Instant;
@@ -66,6 +67,11 @@ public final class MetadataReader {
   /** The time of the entry at {@code sequence}; 0 before the first entry. */
   public long logTime(long sequence) {
     return sequence == 0 ? 0 : store.log().requireEntry(sequence).header().logTime();
+  }
+
+  /** Whether a metadata entry only served as the precondition of an earlier command in its proposal. */
+  public boolean isGuard(Header header) {
+    return header.ordinal() > 0 && fields(header.sequence()).equals(fields(header.previous()));
   }
 
   /** The record in the entry at {@code sequence}; 0 stands for none. */

@@ -16,17 +16,16 @@ import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /** One request's access to one secret in the log. Every change that {@link SecretService} makes is submitted here. */
 record SecretLog(EventStore store, Reader reader, Writer writer, MetadataReader metadata, Call call, int tenant,
     String path) {
 
-  /** Submits a proposal that expects a current version. */
+  /** Submits a proposal that expects a current version and ends with {@code guard}. */
   @FunctionalInterface
   interface Conditional<T> {
-    T expecting(OptionalLong current) throws Exception;
+    T expecting(OptionalLong current, List<Mutation> guard) throws Exception;
   }
 
   /** The secret as this node has it. */
@@ -69,7 +68,7 @@ record SecretLog(EventStore store, Reader reader, Writer writer, MetadataReader 
       requirePreconditions();
     }
     Outcome.Accepted accepted = submit(call.requestId(), mutations);
-    long last = accepted.sequence() + mutations.size() - 1;
+    long last = accepted.sequence() + accepted.versions().size() - 1;
     await(last);
     return new LogPosition(accepted.clusterEpoch(), last);
   }
@@ -80,17 +79,31 @@ record SecretLog(EventStore store, Reader reader, Writer writer, MetadataReader 
 
   /**
    * Submits with the caller's check-and-set value. Callers see no current version once it has expired, and so expect 0, but the log cannot
-   * see expiry: in that case the expired version is expected in its place. A retry of such a request takes the same two steps.
+   * see expiry: in that case the expired version is expected in its place. An undelete can renew that version by changing only the metadata,
+   * so the proposal also rewrites the metadata unchanged, which is the log's only way to require that it is still the same.
    */
   <T> T ifCurrent(OptionalLong cas, Conditional<T> proposal) throws Exception {
-    try {
-      return proposal.expecting(cas);
-    } catch (Failure | RefusedException e) {
-      Optional<SecretState.Version> expired = cas.equals(OptionalLong.of(0)) && (isConflict(e) || isReused(e))
-          ? state().versions(VersionSelection.CURRENT).reversed().stream().filter(SecretState.Version::expired)
-              .findFirst()
-          : Optional.empty();
-      return proposal.expecting(OptionalLong.of(expired.orElseThrow(() -> e).number()));
+    while (true) {
+      SecretState secret;
+      try {
+        return proposal.expecting(cas, List.of());
+      } catch (Failure | RefusedException e) {
+        if (!cas.equals(OptionalLong.of(0)) || !(isConflict(e) || isReused(e))) {
+          throw e;
+        }
+        secret = state();
+        if (secret.version(VersionSelection.CURRENT, 0).filter(SecretState.Version::expired).isEmpty()) {
+          throw e;
+        }
+      }
+      try {
+        return proposal.expecting(OptionalLong.of(secret.head(VersionSelection.CURRENT)),
+            List.of(replace(secret, secret.metadata())));
+      } catch (Failure e) {
+        if (!isConflict(e) || state().metadataSequence() == secret.metadataSequence()) {
+          throw e;
+        }
+      }
     }
   }
 

@@ -18,6 +18,7 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * One request that writes a new version, whole or as a patch.
@@ -116,13 +117,13 @@ record ValueWrite(SecretLog log, VersionSelection selection, OptionalLong cas, I
   }
 
   private Result<Secret.Version> append(Attempt attempt, byte[] json, SecretState secret) throws Exception {
-    SecretLog.Conditional<Outcome.Accepted> proposal = expected -> log.submit(attempt.requestId(),
-        List.of(Mutation.of(log.path(), command(secret, expected), json)));
+    SecretLog.Conditional<Outcome.Accepted> proposal = (expected, guard) -> log.submit(attempt.requestId(),
+        Stream.concat(Stream.of(Mutation.of(log.path(), command(secret, expected), json)), guard.stream()).toList());
     Outcome.Accepted made = selection == CURRENT
         ? log.ifCurrent(attempt.cas(), proposal)
-        : proposal.expecting(attempt.cas());
+        : proposal.expecting(attempt.cas(), List.of());
     return new Result<>(new Secret.Version(made.versions().getFirst(), made.sequence(), made.logTime(), 0, 0),
-        new LogPosition(made.clusterEpoch(), made.sequence()));
+        new LogPosition(made.clusterEpoch(), made.sequence() + made.versions().size() - 1));
   }
 
   private SecretCommand command(SecretState secret, OptionalLong expected) throws Failure {

@@ -7,6 +7,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.secret.SecretState.Version;
 import io.spike.store.log.LogPosition;
+import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
@@ -144,10 +145,14 @@ record VersionEdit(SecretLog log, VersionSelection selection) {
   }
 
   private LogPosition commit(OptionalLong cas, SecretCommand first, List<Mutation> rest) throws Exception {
-    return log.ifCurrent(cas, current -> {
+    return log.ifCurrent(cas, (current, guard) -> {
       List<Mutation> mutations = new ArrayList<>();
       mutations.add(mutation(current.isPresent() ? new SecretCommand.IfCurrent(current.getAsLong(), first) : first));
       mutations.addAll(rest);
+      // A renewal already requires unchanged metadata.
+      if (!(mutations.getLast().command() instanceof MetadataCommand)) {
+        mutations.addAll(guard);
+      }
       return log.commit(mutations);
     });
   }

@@ -3,6 +3,7 @@ package io.spike.nexus.watch;
 import io.spike.api.Change;
 import io.spike.api.Position;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.store.EventStore;
 import io.spike.store.SealedException;
 import io.spike.store.entry.Entry;
@@ -30,6 +31,7 @@ final class OpenedChanges {
   private static final int KEPT = 1 << 12;
 
   private final EventStore store;
+  private final MetadataReader metadata;
   private final AtomicReferenceArray<@Nullable Opened> kept = new AtomicReferenceArray<>(KEPT);
 
   /**
@@ -46,7 +48,8 @@ final class OpenedChanges {
       Optional<PolicySet> ended,
       boolean changesTenant) {}
 
-  OpenedChanges(EventStore store) {
+  OpenedChanges(EventStore store, MetadataReader metadata) {
+    this.metadata = metadata;
     this.store = store;
   }
 
@@ -114,6 +117,7 @@ final class OpenedChanges {
       // Other metadata records belong to tokens, or hold a tenant's defaults.
       return store.descriptor(header.sequence()).map(OpenedDescriptor::path)
           .flatMap(name -> header.kind().subject() == Subject.NOTE ? MetadataFields.path(name) : Optional.of(name))
+          .filter(_ -> header.kind().subject() != Subject.NOTE || !metadata.isGuard(header))
           .map(name -> change(header, entry.event(), tenant, name));
     } catch (IllegalStateException e) {
       LOG.warn("cannot notify watchers of entry {}: {}", header.sequence(), e.getMessage());

@@ -59,7 +59,7 @@ public final class Watches implements AutoCloseable {
     this.maxExpiringSecrets = maxExpiringSecrets;
     this.store = store;
     this.reader = reader;
-    this.changes = new OpenedChanges(store);
+    this.changes = new OpenedChanges(store, metadata);
     this.metadata = metadata;
     this.telling = PeriodicTask.of("watches", GATHERED, this::tell).start();
   }
