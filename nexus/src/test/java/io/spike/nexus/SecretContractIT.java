@@ -284,6 +284,20 @@ class SecretContractIT {
     assertThat(written.write(false, 0, "k").status()).isEqualTo(409);
   }
 
+  @Test
+  void aRetriedCheckAndSetSucceedsAfterTheExpiredVersionWasDropped() throws Exception {
+    Secret secret = new Secret(Api.NATIVE, Place.FOLLOWER_IN_TENANT);
+    secret.putExpired();
+    secret.configure("{'max_versions':1}");
+    String id = "X-Spike-Request-Id: contract-dropped";
+    for (int attempt = 0; attempt < 3; attempt++) {
+      assertThat(ok(secret.post("/v1/secrets/write", ",'values':{},'cas':0", id)).body()).contains("\"version\":2");
+      ok(secret.put("later"));
+    }
+    assertThat(secret.post("/v1/secrets/write", ",'values':{'k':'other'},'cas':0", id).status()).isEqualTo(409);
+    assertThat(secret.details().currentVersion()).isEqualTo(5);
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void checkAndSetForNoVersionFailsIfTheExpiredVersionIsRestoredMeanwhile(boolean destroy) throws Exception {

@@ -280,6 +280,12 @@ public final class EventStore implements AutoCloseable {
 
   // ---- writing
 
+  /** The first entry that a caller's request wrote; empty if it wrote none, or the log no longer remembers it. */
+  public Optional<Long> firstEntryOf(int tenant, String caller, String requestId) {
+    TenantKeys keys = Unsealing.keys(unsealing.open(), tenant);
+    return log.firstEntryOf(tenant, keys.actor(caller), keys.request(requestId));
+  }
+
   /**
    * Encrypts one caller's mutations in one tenant into a proposal.
    *

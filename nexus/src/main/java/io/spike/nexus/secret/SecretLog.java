@@ -1,9 +1,11 @@
 package io.spike.nexus.secret;
 
+import io.spike.api.AsOf;
 import io.spike.api.Reason;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Await;
+import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.Writer;
@@ -91,7 +93,7 @@ record SecretLog(EventStore store, Reader reader, Writer writer, MetadataReader 
         if (!cas.equals(OptionalLong.of(0)) || !(isConflict(e) || isReused(e))) {
           throw e;
         }
-        secret = state();
+        secret = stateBeforeThisRequest();
         if (secret.version(VersionSelection.CURRENT, 0).filter(SecretState.Version::expired).isEmpty()) {
           throw e;
         }
@@ -105,6 +107,21 @@ record SecretLog(EventStore store, Reader reader, Writer writer, MetadataReader 
         }
       }
     }
+  }
+
+  /**
+   * The latest state or, if an earlier attempt of this request has committed, the state that it found, with expiry evaluated now. The log
+   * recognizes a retry only if it expects the same version, which that attempt may have dropped.
+   */
+  private SecretState stateBeforeThisRequest() throws Exception {
+    // Read first, so that an attempt that commits in between is found below.
+    SecretState latest = state();
+    long first = store.firstEntryOf(tenant, call.principal().toString(), call.requestId()).orElse(0L);
+    if (first == 0) {
+      return latest;
+    }
+    await(first);
+    return metadata.asOf(store.asOf(first - 1), new AsOf.When(Clocks.instant(latest.time()))).secret(tenant, path);
   }
 
   /** Replaces a metadata record, unless it has changed since the entry at {@code sequence}. */

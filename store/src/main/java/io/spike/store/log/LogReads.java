@@ -57,6 +57,12 @@ public abstract class LogReads {
         .orElseThrow(() -> new IllegalStateException("entry " + sequence + " is missing from the log"));
   }
 
+  /** The first entry that a request wrote; empty if it wrote none, or the log no longer remembers it. */
+  public Optional<Long> firstEntryOf(int tenant, Blinded actor, Blinded request) {
+    return Optional.ofNullable(rows.get(Family.REQUESTS, Keys.request(tenant, actor, request)))
+        .map(record -> ByteBuffer.wrap(record).getLong());
+  }
+
   /** The bytes of the entry at {@code sequence}, as they are hashed. */
   public Optional<byte[]> stored(long sequence) {
     return Optional.ofNullable(rows.get(Family.ENTRIES, Keys.entry(sequence)));
