@@ -14,11 +14,15 @@ import io.spike.nexus.RawHttps.Lines;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.Writer;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.VersionChange;
 import io.spike.nexus.secret.VersionSelection;
 import io.spike.nexus.watch.Watch;
 import io.spike.nexus.watch.Watches;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.TenantPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -498,6 +502,34 @@ class SecretContractIT {
       now.set(now.get().plusSeconds(2));
       assertThat(watch.next().getFirst()).extracting("kind", "path").containsExactly(Change.EXPIRED, secret.path);
     }
+  }
+
+  @Test
+  void unreadableMetadataDoesNotBlockWatches() throws Exception {
+    Secret damaged = new Secret(Api.NATIVE, cluster.leader(), "contract-damaged");
+    Secret intact = new Secret(Api.NATIVE, cluster.leader(), "contract-damaged");
+    String before = ok(damaged.put("first")).header(POSITION);
+    writeMetadataRecord(damaged, new byte[]{-1});
+    try {
+      String after = ok(intact.put("first")).header(POSITION);
+      intact.putExpired();
+      for (String query : List.of(before, before + "&include=expiry", after + "&include=expiry")) {
+        try (Lines lines = intact.client.lines("/v1/watch?path=tenants/contract-damaged&from=" + query)) {
+          assertThat(change(lines).path()).as(query).isEqualTo(intact.path);
+        }
+      }
+    } finally {
+      writeMetadataRecord(damaged, MetadataFields.NONE.encode());
+    }
+  }
+
+  private void writeMetadataRecord(Secret secret, byte[] content) throws Exception {
+    NexusNode node = cluster.node(cluster.leader());
+    int tenant = node.store().tenant(secret.tenant).orElseThrow();
+    String name = MetadataFields.name(secret.name);
+    new Writer(node.store(), node.raft()::submit, Instant::now).write(
+        new KvCaller(cluster, node, node.raft()::submit, () -> {}).call(Operation.SECRET_PUT, secret.path), tenant,
+        Mutation.of(name, new MetadataCommand.WriteNote(node.store().notes().sequence(tenant, name)), content));
   }
 
   @Test

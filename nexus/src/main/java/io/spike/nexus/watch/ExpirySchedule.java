@@ -24,11 +24,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The expiries that one watch has yet to report. Expiry has no log entry, so it is derived from the state at the watch's position: any node
@@ -47,6 +50,7 @@ final class ExpirySchedule {
    */
   private record Loaded(long authorization, Set<String> paths) {}
 
+  private static final Logger LOG = LoggerFactory.getLogger(ExpirySchedule.class);
   private static final int SYSTEM = 0;
 
   private final EventStore store;
@@ -204,7 +208,7 @@ final class ExpirySchedule {
     if (!store.anyPath(start, wanted)) {
       return Stream.of();
     }
-    return (snapshot.defaults(tenant).mayExpire()
+    return (mayExpire(tenant, () -> snapshot.defaults(tenant).mayExpire())
         ? store.paths(start, store.state()).stream()
         : store.notes().paths(tenant, start.substring(root.length())).stream().map(root::concat)).filter(wanted);
   }
@@ -223,7 +227,7 @@ final class ExpirySchedule {
   private void add(MetadataReader.Snapshot snapshot, int tenant, String path) {
     forget(path);
     String inner = TenantPath.parse(path).path();
-    if (!snapshot.settings(tenant, inner).mayExpire()) {
+    if (!mayExpire(tenant, () -> snapshot.settings(tenant, inner).mayExpire())) {
       return;
     }
     Map<Long, Expiry> byTime = new TreeMap<>();
@@ -236,6 +240,16 @@ final class ExpirySchedule {
     if (!byTime.isEmpty()) {
       pending.addAll(byTime.values());
       byPath.put(path, List.copyOf(byTime.values()));
+    }
+  }
+
+  /** False if the metadata is unreadable, so that one damaged record does not block the watch. Reading such a secret fails too. */
+  private static boolean mayExpire(int tenant, BooleanSupplier lookup) {
+    try {
+      return lookup.getAsBoolean();
+    } catch (IllegalStateException e) {
+      LOG.warn("cannot notify watchers of expiry in tenant {}: {}", tenant, e.getMessage());
+      return false;
     }
   }
 
