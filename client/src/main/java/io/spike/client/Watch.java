@@ -72,7 +72,8 @@ public final class Watch implements AutoCloseable {
   private record Arrived(@Nullable Change change, @Nullable SpikeException failure) {}
 
   /** @param silence the read timeout; nodes send a heartbeat every 10 s */
-  Watch(Attempts attempts, CallOptions options, String path, @Nullable Position from, Set<Changes.Include> include, Duration silence) {
+  Watch(Attempts attempts, CallOptions options, String path, @Nullable Position from, Set<Changes.Include> include,
+      Duration silence) {
     this.include = include.stream().sorted().map(kind -> kind.name().toLowerCase(Locale.ROOT))
         .collect(Collectors.joining(","));
     this.silence = silence;

@@ -492,7 +492,8 @@ class SecretContractIT {
     ok(secret.put("first"));
     NexusNode node = cluster.node(cluster.leader());
     KvCaller caller = new KvCaller(cluster, node, node.raft()::submit, () -> {});
-    AtomicReference<Instant> now = new AtomicReference<>(secret.details().versions().getFirst().expiryTime().minusSeconds(1));
+    AtomicReference<Instant> now = new AtomicReference<>(
+        secret.details().versions().getFirst().expiryTime().minusSeconds(1));
     try (Watches watches = new Watches(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), now::get), 1);
         Watch watch = watches.watch(caller.call(id, Operation.WATCH, secret.path), secret.path, Optional.empty(),
