@@ -46,7 +46,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <!-- How many JVMs a module's unit tests are spread over; more where they mostly wait. -->
+    <!-- The number of JVMs that run a module's tests. -->
     <test.forks>1</test.forks>
     <!-- Tags of the integration tests to run. A profile replaces the default tier with its own; profiles can be combined. -->
     <tier.default>!faults &amp; !packaging &amp; !clients</tier.default>

@@ -9,6 +9,9 @@
   <artifactId>spike-cli</artifactId>
   <name>spike-cli</name>
   <description>The spike command</description>
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId></dependency>

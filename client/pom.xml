@@ -9,6 +9,9 @@
   <artifactId>spike-client</artifactId>
   <name>spike-client</name>
   <description>The Java SDK: leader-aware routing, retries with request ids</description>
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-api</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-identity</artifactId></dependency>

@@ -9,6 +9,9 @@
   <artifactId>spike-keeper</artifactId>
   <name>spike-keeper</name>
   <description>Shards: Shamir, the keeper server, the keeper client, unseal</description>
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-api</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-identity</artifactId></dependency>

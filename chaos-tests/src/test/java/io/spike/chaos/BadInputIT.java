@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Mistakes at the command line: one sentence on standard error that names the offender, and the right exit code. */
 @ExtendWith(SharedCluster.class)
+@Tag("packaging")
 class BadInputIT {
 
   private static final int USAGE = 1;

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ class FirstSecretIT {
   }
 
   @Test
+  @Tag("packaging")
   void aCommandWithLogbackOnItsClassPathPrintsNoDebugLines(@TempDir Path directory) {
     String file = directory.resolve("spike.backup").toString();
     assertThat(run("operator", "backup", "save", file)).doesNotContain("DEBUG");
@@ -49,6 +51,7 @@ class FirstSecretIT {
   }
 
   @Test
+  @Tag("packaging")
   void aValueComesFromStandardInputOrAFile() throws IOException {
     Path file = Files.writeString(home.resolve("value.txt"), "from a file\n");
     Spike.in(home, "from a pipe\n", "secret", "put", "first/values", "pipe=-", "file=@" + file).orFail();
@@ -56,6 +59,7 @@ class FirstSecretIT {
   }
 
   @Test
+  @Tag("packaging")
   void aLiteWorkloadEncryptsWhatTheOperatorDecryptsAndABrokenBlobLeavesNothing(ProcessCluster cluster)
       throws IOException {
     Path plain = Files.writeString(home.resolve("plain"), "a text\n");
@@ -75,6 +79,7 @@ class FirstSecretIT {
   }
 
   @Test
+  @Tag("packaging")
   void aDeletedVersionIsGoneUntilItIsUndeleted() {
     String path = "first/versions";
     run("secret", "put", path, "v=1");
@@ -92,6 +97,7 @@ class FirstSecretIT {
   }
 
   @Test
+  @Tag("packaging")
   void aWorkloadSeesWhatAPolicySaysAndNothingElse(ProcessCluster cluster) throws IOException {
     String path = "tenants/acme/shop/db";
     String shop = "spiffe://spike.ist/workload/shop";
@@ -116,6 +122,7 @@ class FirstSecretIT {
 
   /** A Nexus of ours speaks SPIKE's interface as a source, too; what comes from here is here. */
   @Test
+  @Tag("packaging")
   void anImportFromTheClusterItselfReadsEverythingAndChangesNothing(ProcessCluster cluster) {
     run("secret", "put", "first/import", "v=1");
     run("secret", "put", "first/import", "v=2");

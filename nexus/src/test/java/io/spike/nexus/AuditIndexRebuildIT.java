@@ -25,12 +25,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** While the audit index is built, whoever asks is told so, and never given what it has so far. */
 @ExtendWith(SharedCluster.class)
+@Tag("faults")
 class AuditIndexRebuildIT {
 
   private static final String FOLDER = "trail/built-anew/";

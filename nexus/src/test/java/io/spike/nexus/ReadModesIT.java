@@ -157,9 +157,9 @@ class ReadModesIT {
     assertThat(future.status()).isEqualTo(400);
     assertThat(future.header("X-Spike-Message")).startsWith("position 1.99999999 is after the latest position, 1.");
     assertThat(asOf("2200-01-01T00:00:00Z", LIST, "{}").header("X-Spike-Message"))
-        .isEqualTo("instant 2200-01-01T00:00:00Z is in the future");
+        .isEqualTo("time 2200-01-01T00:00:00Z is in the future");
     assertThat(asOf("1970-01-01T00:00:00Z", LIST, "{}").header("X-Spike-Message"))
-        .isEqualTo("instant 1970-01-01T00:00:00Z is before the first entry");
+        .isEqualTo("time 1970-01-01T00:00:00Z is before the first entry");
     assertThat(asOf("1.0", LIST, "{}").header("X-Spike-Message")).isEqualTo("position 1.0 is before the first entry");
     for (String other : new String[]{"0.1", "2.1"}) {
       Answer lost = asOf(other, LIST, "{}");

@@ -121,7 +121,7 @@ class VaultLoginIT {
         "{\"num_uses\":1}")) {
       HttpResponse<String> refused = call(0, "POST", "auth/token/create", less, "X-Vault-Token", login);
       assertThat(refused.statusCode()).isEqualTo(400);
-      assertThat(refused.body()).contains("out\"]}");
+      assertThat(refused.body()).contains(": omit ");
     }
     String first = text(call(0, "POST", "auth/token/create",
         "{\"ttl\":\"1200s\",\"explicit_max_ttl\":\"1200s\",\"renewable\":false,\"policies\":[],\"num_uses\":0}",

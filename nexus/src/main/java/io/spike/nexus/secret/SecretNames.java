@@ -126,7 +126,7 @@ public final class SecretNames {
     return reader.read(call, view -> {
       Scan scan = new Scan(call, view, VersionSelection.NEWEST, new Wanted(root, deep, "", true, last, limit));
       if (!scan.run(folderScan) && !scan.isFull()) {
-        throw Failure.badRequest("too many names for one response: request pages with limit and after");
+        throw Failure.badRequest("too many names for one response: paginate with limit and after");
       }
       boolean isOwn = call.principal().scope().filter(scope -> !scope.auditor() && root.startsWith(scope.root()))
           .isPresent();

@@ -138,7 +138,7 @@ public final class SecretService {
     Optional<SecretValue> value = SecretValue.read(store, version.stored());
     if (value.isEmpty() && view.isPast()) {
       throw Failure.of(ErrorCode.VALUE_ERASED,
-          "version " + version.number() + " existed at that time, but its value has been erased");
+          "version " + version.number() + " existed at that time, but its value has since been erased");
     }
     return new Found(secret.metadata(), version, value.orElse(null));
   }
@@ -221,7 +221,7 @@ public final class SecretService {
     SecretState secret = log.state();
     SecretState.Version unreadable = secret.version(selection, 0)
         .filter(version -> selection == NEWEST && !version.readable())
-        .orElseThrow(() -> Failure.notFound("no version exists to patch"));
+        .orElseThrow(() -> Failure.notFound("the secret has no version to patch"));
     return new Result<>(new Found(secret.metadata(), unreadable, null), store.state().position());
   }
 

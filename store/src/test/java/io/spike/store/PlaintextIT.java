@@ -16,13 +16,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who writes and reads a value wipes the array that is its own; the store leaves no other on the heap, garbage included. */
-class PlaintextTest {
+@Tag("faults")
+class PlaintextIT {
 
   private static final int MARK = 16;
   /** What is looked for lies in the memory that is searched only so. */

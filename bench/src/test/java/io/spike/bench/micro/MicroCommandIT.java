@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MicroCommandTest {
+@Tag("packaging")
+class MicroCommandIT {
 
   private static final Pattern ROW = Pattern.compile("^(\\w+)Benchmark\\.\\w+.* (\\d+\\.\\d+) [nu]s .* \\d+ B$",
       Pattern.MULTILINE);

@@ -1,8 +1,9 @@
-package io.spike.cli;
+package io.spike.dev;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.cli.Spike;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

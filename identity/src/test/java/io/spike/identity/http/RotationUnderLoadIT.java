@@ -21,12 +21,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** SVIDs of two seconds, under load, through everything that is real: Workload API, client, server, one context each. */
-class RotationUnderLoadTest {
+@Tag("faults")
+class RotationUnderLoadIT {
 
   private static final Duration LIFE = Duration.ofSeconds(2);
   private static final long LOAD_NANOS = Duration.ofSeconds(7).toNanos();

@@ -18,11 +18,13 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Keeper as a process of its own, under the real Workload API protocol. */
-class KeeperMainTest {
+@Tag("packaging")
+class KeeperMainIT {
 
   private static final int USAGE = 1;
   private static final int FAILED = 2;

@@ -13,13 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** Values and names that quoting, line ends, types and encodings spoil: every way in and every way out, to the byte. */
-class AwkwardValuesTest {
+@Tag("packaging")
+class AwkwardValuesIT {
 
   private static final String PEM = "-----BEGIN PRIVATE KEY-----\nMIIB+a/b==\n-----END PRIVATE KEY-----\n";
   /** With its name and the signs of JSON around it, it is as long as a version may be. */

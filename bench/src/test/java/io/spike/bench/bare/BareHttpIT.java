@@ -7,10 +7,12 @@ import io.spike.client.SpikeClient;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BareHttpTest {
+@Tag("packaging")
+class BareHttpIT {
 
   @Test
   void theBareServerTakesPutsAnswersGetsOfTheirSizeAndIsGoneWhenItCloses(@TempDir Path directory) throws Exception {

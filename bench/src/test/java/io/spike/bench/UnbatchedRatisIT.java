@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.bench.alone.UnbatchedRatis;
 import io.spike.identity.dev.HeldPorts;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class UnbatchedRatisTest {
+@Tag("packaging")
+class UnbatchedRatisIT {
 
   @Test
   void writesAreAcknowledged(@TempDir Path directory) throws Exception {
