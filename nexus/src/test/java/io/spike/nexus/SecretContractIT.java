@@ -492,15 +492,15 @@ class SecretContractIT {
     ok(secret.put("first"));
     NexusNode node = cluster.node(cluster.leader());
     KvCaller caller = new KvCaller(cluster, node, node.raft()::submit, () -> {});
-    AtomicReference<Instant> now = new AtomicReference<>(
-        secret.details().versions().getFirst().expiryTime().minusSeconds(1));
+    Instant expiry = Objects.requireNonNull(secret.details().versions().getFirst().expiryTime());
+    AtomicReference<Instant> now = new AtomicReference<>(expiry.minusSeconds(1));
     try (Watches watches = new Watches(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), now::get), 1);
         Watch watch = watches.watch(caller.call(id, Operation.WATCH, secret.path), secret.path, Optional.empty(),
             Set.of(Watches.Include.EXPIRY), Optional.empty()).value()) {
       watch.next();
       grantRead(id, secret);
-      now.set(now.get().plusSeconds(2));
+      now.set(expiry.plusSeconds(1));
       assertThat(watch.next().getFirst()).extracting("kind", "path").containsExactly(Change.EXPIRED, secret.path);
     }
   }
