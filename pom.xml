@@ -245,7 +245,7 @@
         <version>3.11.0</version>
         <configuration>
           <java>
-            <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include></includes>
+            <includes><include>src/*/java/**/*.java</include></includes>
             <eclipse><file>${maven.multiModuleProjectDirectory}/config/eclipse-format.properties</file></eclipse>
             <trimTrailingWhitespace/>
             <endWithNewline/>

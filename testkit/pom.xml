@@ -16,4 +16,9 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId></dependency>
   </dependencies>
 
+  <build>
+    <!-- Test code, which other modules use as a library. -->
+    <sourceDirectory>src/fixtures/java</sourceDirectory>
+  </build>
+
 </project>
