@@ -1,5 +1,6 @@
 package io.spike.bench;
 
+import io.spike.dev.Trees;
 import io.spike.identity.dev.HeldPorts;
 import io.spike.bench.alone.UnbatchedRatis;
 import java.io.IOException;

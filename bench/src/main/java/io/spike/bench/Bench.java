@@ -14,6 +14,7 @@ import io.spike.cli.line.Parsed;
 import io.spike.cli.line.Parser;
 import io.spike.cli.line.Usage;
 import io.spike.client.SpikeException;
+import io.spike.dev.Trees;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

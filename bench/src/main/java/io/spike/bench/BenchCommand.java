@@ -1,6 +1,5 @@
 package io.spike.bench;
 
-import io.spike.bench.command.BenchVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -8,7 +7,6 @@ import io.spike.cli.line.Parsed;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code spike bench write}, {@code read} and the other scenarios. */
-final class BenchCommand extends BenchVerb {
+final class BenchCommand extends ReportingVerb {
 
   /** Key of the disk's figures. */
   static final String DISK = "disk";
@@ -34,7 +32,6 @@ final class BenchCommand extends BenchVerb {
   private final Scenario scenario;
   private @Nullable Cluster shared;
   private Session session = new Session(WarmUp.MAX);
-  private @Nullable Report report;
 
   private List<Integer> concurrency = List.of();
   private int seconds;
@@ -53,7 +50,6 @@ final class BenchCommand extends BenchVerb {
   private List<String> addresses = List.of();
   private boolean own;
   private boolean running;
-  private @Nullable Path json;
   private BaselineOptions baseline = BaselineOptions.NONE;
 
   /** For one scenario. */
@@ -106,7 +102,7 @@ final class BenchCommand extends BenchVerb {
         .with(Flag.toggle("start a temporary cluster and stop it afterwards", "--own"))
         .with(Flag.toggle("require a running cluster (default: use a running cluster, or else start a temporary one)",
             "--running"))
-        .with(Flag.value("FILE", "also write the results to a JSON file", "--json")));
+        .with(jsonFlag()));
   }
 
   @Override
@@ -132,7 +128,7 @@ final class BenchCommand extends BenchVerb {
     addresses = given.list("--addr");
     own = given.has("--own");
     running = given.has("--running");
-    json = given.file("--json");
+    readJsonFlag(given);
     baseline = BaselineOptions.of(given);
   }
 
@@ -148,13 +144,10 @@ final class BenchCommand extends BenchVerb {
         measured = measure(cluster);
       }
     }
-    report = measured;
     PrintWriter out = out();
     out.print(measured.table());
     out.flush();
-    if (json != null)
-      ReportJson.write(measured, Instant.now(), json);
-    if (!measured.errors().isEmpty())
+    if (finish(measured) != Bench.OK)
       return Bench.FAILED;
     if (baseline.isReached(measured))
       return Bench.OK;
@@ -170,12 +163,6 @@ final class BenchCommand extends BenchVerb {
   void on(Cluster cluster, Session common) {
     shared = cluster;
     session = common;
-  }
-
-  /** The results of the last run; null before the first. */
-  @Nullable
-  Report report() {
-    return report;
   }
 
   private void check() throws CommandException {

@@ -2,6 +2,7 @@ package io.spike.bench;
 
 import io.spike.bench.etcd.Etcd;
 import io.spike.bench.etcd.EtcdClient;
+import io.spike.dev.Trees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,26 +1,21 @@
 package io.spike.bench;
 
-import io.spike.bench.command.BenchVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** {@code spike bench failover}: measures how long writes stall when the leader is lost. */
-final class FailoverCommand extends BenchVerb {
+final class FailoverCommand extends ReportingVerb {
 
   private int times;
   private boolean planned;
   private boolean running;
-  private @Nullable Path json;
-  private @Nullable Report report;
 
   @Override
   public Command command() {
@@ -34,7 +29,7 @@ final class FailoverCommand extends BenchVerb {
         .with(
             Flag.toggle("use the development cluster in this directory instead of a temporary cluster",
                 "--running"))
-        .with(Flag.value("FILE", "also write the results to a JSON file", "--json"));
+        .with(jsonFlag());
   }
 
   @Override
@@ -42,7 +37,7 @@ final class FailoverCommand extends BenchVerb {
     times = given.number("--times");
     planned = given.has("--planned");
     running = given.has("--running");
-    json = given.file("--json");
+    readJsonFlag(given);
   }
 
   @Override
@@ -54,7 +49,6 @@ final class FailoverCommand extends BenchVerb {
       measured = new Report(title(), cluster.description(), Puts.VALUE_BYTES, 0,
           List.of(Series.of(key(), title(), new LeaderLoss(times, planned, this::say).measure(cluster))), List.of());
     }
-    report = measured;
     Round round = measured.series().getFirst().median();
     PrintWriter out = out();
     out.printf(Locale.ROOT,
@@ -62,11 +56,8 @@ final class FailoverCommand extends BenchVerb {
             + "%.0f, max %.0f; errors: %d%n",
         title(), round.completed(), times, LeaderLoss.CALLERS, round.millis(50), round.millis(90), round.millis(100),
         round.failed());
-    measured.errors().forEach((text, count) -> out.printf("error, %d times: %s%n", count, text));
-    out.flush();
-    if (json != null)
-      ReportJson.write(measured, Instant.now(), json);
-    return measured.errors().isEmpty() ? Bench.OK : Bench.FAILED;
+    printErrors(measured);
+    return finish(measured);
   }
 
   private Cluster cluster() throws BenchException, InterruptedException {
@@ -77,12 +68,6 @@ final class FailoverCommand extends BenchVerb {
               "no development cluster is running in this directory or a parent; start one with 'spike dev'"));
     say("starting a cluster");
     return OwnCluster.start(Bench.launcher(), Bench.workDirectory());
-  }
-
-  /** The results of the last run, with stalls as latencies; null before the first. */
-  @Nullable
-  Report report() {
-    return report;
   }
 
   private String key() {

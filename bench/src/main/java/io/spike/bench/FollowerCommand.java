@@ -1,23 +1,19 @@
 package io.spike.bench;
 
-import io.spike.bench.command.BenchVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code spike bench follower}: the latency of sequential reads on a follower and on the leader. With a single client the log is
  * mostly idle, so delays that concurrent load would hide are visible.
  */
-final class FollowerCommand extends BenchVerb {
+final class FollowerCommand extends ReportingVerb {
 
   private static final int VALUE_BYTES = 256;
   private static final int WARM_UP_CLIENTS = 16;
@@ -29,7 +25,6 @@ final class FollowerCommand extends BenchVerb {
   private int rounds;
   private int warmUp;
   private int count;
-  private @Nullable Path json;
 
   @Override
   public Command command() {
@@ -40,7 +35,7 @@ final class FollowerCommand extends BenchVerb {
         .with(Flag.value("N", "rounds on each node; the median is reported", "--rounds").withDefault(5))
         .with(Flag.value("N", "duration of a warm-up period in seconds", "--warm-up").withDefault(5))
         .with(Flag.value("N", "number of secrets", "--secrets").withDefault(10_000))
-        .with(Flag.value("FILE", "also write the results to a JSON file", "--json"));
+        .with(jsonFlag());
   }
 
   @Override
@@ -49,7 +44,7 @@ final class FollowerCommand extends BenchVerb {
     rounds = positive(given, "--rounds");
     warmUp = given.number("--warm-up");
     count = positive(given, "--secrets");
-    json = given.file("--json");
+    readJsonFlag(given);
   }
 
   @Override
@@ -62,9 +57,7 @@ final class FollowerCommand extends BenchVerb {
       report = measure(cluster, Access.over(leader), Access.over(follower));
     }
     print(report);
-    if (json != null)
-      ReportJson.write(report, Instant.now(), json);
-    return report.errors().isEmpty() ? Bench.OK : Bench.FAILED;
+    return finish(report);
   }
 
   private static SharedConnections connect(Cluster cluster, Target target) throws BenchException {
@@ -97,7 +90,6 @@ final class FollowerCommand extends BenchVerb {
     }
     out().printf("ratio of follower to leader: p50 %s%n",
         Figure.of(follower, P50).over(Figure.of(leader, P50)).withRange());
-    report.errors().forEach((text, times) -> out().printf("error, %d times: %s%n", times, text));
-    out().flush();
+    printErrors(report);
   }
 }

@@ -1,15 +1,12 @@
 package io.spike.bench;
 
 import io.spike.api.TenantRequest;
-import io.spike.bench.command.BenchVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,13 +16,12 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToDoubleFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code spike bench noisy}: measures a lightly loaded tenant alternately with and without a tenant that saturates the
  * cluster.
  */
-final class NoisyCommand extends BenchVerb {
+final class NoisyCommand extends ReportingVerb {
 
   /** Keys in reports. */
   static final String ALONE = "alone";
@@ -48,8 +44,6 @@ final class NoisyCommand extends BenchVerb {
   private int warmUp;
   private int rate;
   private int inFlight;
-  private @Nullable Path json;
-  private @Nullable Report report;
 
   @Override
   public Command command() {
@@ -68,7 +62,7 @@ final class NoisyCommand extends BenchVerb {
                 "--rate")
             .withDefault(100))
         .with(Flag.value("N", "the noisy tenant's requests in flight", "--in-flight").withDefault(512))
-        .with(Flag.value("FILE", "also write the results to a JSON file", "--json"));
+        .with(jsonFlag());
   }
 
   @Override
@@ -78,7 +72,7 @@ final class NoisyCommand extends BenchVerb {
     warmUp = given.number("--warm-up");
     rate = positive(given, "--rate");
     inFlight = positive(given, "--in-flight");
-    json = given.file("--json");
+    readJsonFlag(given);
   }
 
   @Override
@@ -90,11 +84,8 @@ final class NoisyCommand extends BenchVerb {
         SharedConnections noisy = connections(cluster, inFlight)) {
       measured = measure(cluster, tenant(cluster, "quiet", quiet), tenant(cluster, "noisy", noisy));
     }
-    report = measured;
     print(measured);
-    if (json != null)
-      ReportJson.write(measured, Instant.now(), json);
-    return measured.errors().isEmpty() ? Bench.OK : Bench.FAILED;
+    return finish(measured);
   }
 
   private static SharedConnections connections(Cluster cluster, int callers) throws BenchException {
@@ -163,13 +154,6 @@ final class NoisyCommand extends BenchVerb {
     out().printf(Locale.ROOT, "ratio of noisy to alone: p50 %s, p99 %s%n",
         Figure.of(beside, P50).over(Figure.of(alone, P50)).withRange(),
         Figure.of(beside, P99).over(Figure.of(alone, P99)).withRange());
-    measured.errors().forEach((text, count) -> out().printf("error, %d times: %s%n", count, text));
-    out().flush();
-  }
-
-  /** The results of the last run; null before the first. */
-  @Nullable
-  Report report() {
-    return report;
+    printErrors(measured);
   }
 }

@@ -2,6 +2,7 @@ package io.spike.bench;
 
 import io.spike.cli.DevFile;
 import io.spike.client.ClientSettings;
+import io.spike.dev.Trees;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -106,10 +106,7 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
     int status = Bench.run(List.of(command), arguments, new PrintWriter(System.out, true),
         new PrintWriter(System.err, true));
     return new Outcome(switch (command) {
-      case BenchCommand scenario -> scenario.report();
-      case FailoverCommand failover -> failover.report();
-      case TenantsCommand tenants -> tenants.report();
-      case NoisyCommand noisy -> noisy.report();
+      case ReportingVerb reporting -> reporting.report();
       case ReplayCommand replay -> report(replay);
       default -> null;
     }, status == Bench.OK);

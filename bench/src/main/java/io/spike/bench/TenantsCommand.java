@@ -3,15 +3,12 @@ package io.spike.bench;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretValues;
 import io.spike.api.TenantRequest;
-import io.spike.bench.command.BenchVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,13 +21,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code spike bench tenants}: failover time, restart time and memory with many tenants, each with one secret and one
  * policy. Memory is relative to the same cluster without tenants.
  */
-final class TenantsCommand extends BenchVerb {
+final class TenantsCommand extends ReportingVerb {
 
   /** Keys in reports. */
   static final String RESTART = "restart";
@@ -46,8 +42,6 @@ final class TenantsCommand extends BenchVerb {
 
   private int tenants;
   private int times;
-  private @Nullable Path json;
-  private @Nullable Report report;
 
   @Override
   public Command command() {
@@ -56,14 +50,14 @@ final class TenantsCommand extends BenchVerb {
             "Measure failover time, restart time and memory with many tenants, on a temporary cluster.")
         .with(Flag.value("N", "number of tenants, each with one secret and one policy", "--tenants").withDefault(10000))
         .with(Flag.value("N", "number of leader kills and of full restarts", "--times").withDefault(5))
-        .with(Flag.value("FILE", "also write the results to a JSON file", "--json"));
+        .with(jsonFlag());
   }
 
   @Override
   public void read(Parsed given) throws CommandException {
     tenants = given.number("--tenants");
     times = given.number("--times");
-    json = given.file("--json");
+    readJsonFlag(given);
     if (tenants <= 0 || times <= 0)
       throw CommandException.usage((tenants <= 0 ? "--tenants" : "--times") + " must be positive.");
   }
@@ -71,6 +65,7 @@ final class TenantsCommand extends BenchVerb {
   @Override
   public int call() throws BenchException, InterruptedException {
     say("starting a cluster");
+    Report measured;
     try (Cluster cluster = OwnCluster.start(Bench.launcher(), Bench.workDirectory());
         SpikeClient client = SpikeClient.open(cluster.settings())) {
       DevProcesses processes = new DevProcesses(cluster.dev().orElseThrow());
@@ -84,21 +79,18 @@ final class TenantsCommand extends BenchVerb {
       long each = (resident(processes) - before) / tenants;
       say("killing the leader");
       Round leader = new LeaderLoss(times, false, this::say).measure(cluster);
-      print(new Report(tenants + " tenants", cluster.description(), 0, 0, List.of(
+      measured = new Report(tenants + " tenants", cluster.description(), 0, 0, List.of(
           new Series(RESTART, "all nodes restarted, until they serve", restarts)),
           List.of(
               Series.of(LEADER, "the leader is killed", leader),
               Series.of(EACH, "memory of a node for each tenant", Round.idle(REST)
-                  .withUsage(new Usage(Duration.ZERO, Duration.ZERO, -1, Math.max(1, each)))))));
+                  .withUsage(new Usage(Duration.ZERO, Duration.ZERO, -1, Math.max(1, each))))));
+      print(measured);
     }
-    Report measured = report;
-    if (json != null && measured != null)
-      ReportJson.write(measured, Instant.now(), json);
-    return measured != null && measured.errors().isEmpty() ? Bench.OK : Bench.FAILED;
+    return finish(measured);
   }
 
   private void print(Report measured) {
-    report = measured;
     Figure restart = Figure.of(measured.series().getFirst(), round -> round.millis(100) / MILLIS);
     Round leader = measured.references().getFirst().median();
     out().printf(Locale.ROOT, "%s, each with a secret and a policy%n", measured.operation());
@@ -110,14 +102,7 @@ final class TenantsCommand extends BenchVerb {
     out().printf(Locale.ROOT, "node memory per tenant: %.1f KB%n",
         measured.references().getLast().median().usage()
             .orElseThrow().resident() / BYTES_PER_KB);
-    measured.errors().forEach((text, count) -> out().printf("error, %d times: %s%n", count, text));
-    out().flush();
-  }
-
-  /** The results of the last run; null before the first. */
-  @Nullable
-  Report report() {
-    return report;
+    printErrors(measured);
   }
 
   private static String name(int number) {

@@ -1,6 +1,5 @@
 package io.spike.cli;
 
-import io.spike.api.GoDuration;
 import java.time.Duration;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
@@ -55,10 +54,6 @@ final class Bootstrap implements Verb {
 
   private static Duration duration(Console console, String variable, Duration fallback) throws CommandException {
     String text = console.variable(variable);
-    try {
-      return text.isEmpty() ? fallback : GoDuration.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw CommandException.usage(variable + ": " + e.getMessage() + ".");
-    }
+    return text.isEmpty() ? fallback : GlobalOptions.duration(variable, text);
   }
 }

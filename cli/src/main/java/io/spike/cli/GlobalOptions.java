@@ -73,7 +73,7 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
         zone);
   }
 
-  private static Duration duration(String name, String text) throws CommandException {
+  static Duration duration(String name, String text) throws CommandException {
     try {
       return GoDuration.parse(text);
     } catch (IllegalArgumentException e) {

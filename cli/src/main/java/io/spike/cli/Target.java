@@ -40,6 +40,16 @@ public final class Target extends OutputStream {
     return new Target(name, console);
   }
 
+  /** Writes {@code bytes} as the whole content of the named file, or to standard output if the name is empty. */
+  public static void writeAll(String name, Console console, byte[] bytes) throws CommandException {
+    try (Target target = of(name, console)) {
+      target.write(bytes);
+      target.finish();
+    } catch (IOException e) {
+      throw CommandException.usage(e.getMessage() + ".");
+    }
+  }
+
   @Override
   public void write(int b) throws IOException {
     write(new byte[]{(byte) b}, 0, 1);

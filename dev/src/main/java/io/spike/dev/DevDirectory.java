@@ -5,12 +5,9 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +112,7 @@ final class DevDirectory implements AutoCloseable {
   @Override
   public void close() throws IOException {
     if (sockets != null)
-      delete(sockets);
+      Trees.delete(sockets);
     lockFile.close();
   }
 
@@ -143,28 +140,9 @@ final class DevDirectory implements AutoCloseable {
   private static void wipe(Path root) throws IOException {
     try (Stream<Path> files = Files.list(root)) {
       for (Path file : files.filter(each -> !each.endsWith(LOCK) && !each.endsWith(Layout.FILE)).toList()) {
-        delete(file);
+        Trees.delete(file);
       }
     }
     Files.deleteIfExists(root.resolve(Layout.FILE));
-  }
-
-  /** Removes a directory with all that is in it. */
-  static void delete(Path tree) throws IOException {
-    Files.walkFileTree(tree, new SimpleFileVisitor<>() {
-      @Override
-      public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-        Files.delete(file);
-        return FileVisitResult.CONTINUE;
-      }
-
-      @Override
-      public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failure) throws IOException {
-        if (failure != null)
-          throw failure;
-        Files.delete(directory);
-        return FileVisitResult.CONTINUE;
-      }
-    });
   }
 }

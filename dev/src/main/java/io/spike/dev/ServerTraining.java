@@ -64,7 +64,7 @@ final class ServerTraining {
           work.resolve("data").toString(), "--keepers", "1", "--port", PORT), work);
       finish(with(server, "-XX:AOTMode=create", "-XX:AOTConfiguration=" + notes, "-XX:AOTCache=" + cache), work);
     } finally {
-      DevDirectory.delete(work);
+      Trees.delete(work);
     }
     if (!Files.exists(cache)) {
       throw new IOException("the JVM wrote no AOT cache to " + cache);

@@ -49,8 +49,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventStore implements AutoCloseable {
 
-  private static final int SYSTEM = 0;
-
   private final LogStore log;
   private final Unsealing unsealing;
   private final Projections projections;

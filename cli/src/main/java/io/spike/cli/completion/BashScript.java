@@ -1,7 +1,6 @@
 package io.spike.cli.completion;
 
 import io.spike.cli.line.Flag;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Completion for bash 3 and newer, without the bash-completion package. */
@@ -18,11 +17,7 @@ final class BashScript {
             word=${COMP_WORDS[i]}
             case "${path:+$path }$word" in
         """);
-    List<String> paths = new ArrayList<>();
-    for (CompletionNode node : nodes) {
-      if (!node.path().isEmpty())
-        paths.add("'" + node.path() + "'");
-    }
+    List<String> paths = CompletionNode.quotedPaths(nodes);
     script.append("      ").append(String.join(" | ", paths)).append(") path=\"${path:+$path }$word\" ;;\n");
     script.append("    esac\n  done\n  COMPREPLY=()\n  case \"$path:$prev\" in\n");
     for (CompletionNode node : nodes) {
@@ -33,22 +28,16 @@ final class BashScript {
     }
     script.append("  esac\n  case $path in\n");
     for (CompletionNode node : nodes) {
-      List<String> words = new ArrayList<>();
-      node.words().forEach(word -> words.add(word.text()));
-      List<String> flags = new ArrayList<>();
-      node.flags().forEach(flag -> flags.addAll(flag.names()));
+      List<String> words = node.wordTexts();
       script.append("    '").append(node.path()).append("')\n      case $cur in\n        -*) COMPREPLY=($(compgen -W '")
-          .append(String.join(" ", flags)).append("' -- \"$cur\")) ;;\n        *) COMPREPLY=($(compgen -W '")
+          .append(node.flagNames()).append("' -- \"$cur\")) ;;\n        *) COMPREPLY=($(compgen -W '")
           .append(String.join(" ", words)).append("' -- \"$cur\")) ;;\n      esac\n      ;;\n");
     }
     return script.append("  esac\n}\ncomplete -o default -F _spike spike\n").toString();
   }
 
   private static void value(StringBuilder script, String path, Flag flag) {
-    List<String> patterns = new ArrayList<>();
-    for (String name : flag.names()) {
-      patterns.add("'" + path + ":" + name + "'");
-    }
+    List<String> patterns = flag.names().stream().map(name -> "'" + path + ":" + name + "'").toList();
     script.append("    ").append(String.join(" | ", patterns)).append(")\n");
     if (!flag.choices().isEmpty()) {
       script.append("      COMPREPLY=($(compgen -W '").append(String.join(" ", flag.choices()))

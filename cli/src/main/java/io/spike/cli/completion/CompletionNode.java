@@ -24,6 +24,20 @@ record CompletionNode(String path, List<Word> words, List<Flag> flags) {
     return nodes;
   }
 
+  /** The single-quoted path of every node below the top level. */
+  static List<String> quotedPaths(List<CompletionNode> nodes) {
+    return nodes.stream().filter(node -> !node.path.isEmpty()).map(node -> "'" + node.path + "'").toList();
+  }
+
+  List<String> wordTexts() {
+    return words.stream().map(Word::text).toList();
+  }
+
+  /** All names of all flags, separated by spaces. */
+  String flagNames() {
+    return String.join(" ", flags.stream().flatMap(flag -> flag.names().stream()).toList());
+  }
+
   private static void collect(Command command, List<CompletionNode> nodes) {
     List<Word> words = new ArrayList<>();
     for (Command next : command.commands()) {

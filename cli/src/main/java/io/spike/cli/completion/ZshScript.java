@@ -1,7 +1,6 @@
 package io.spike.cli.completion;
 
 import io.spike.cli.line.Flag;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Completion for zsh, using only {@code compadd}. */
@@ -18,11 +17,7 @@ final class ZshScript {
           for word in ${words[2,CURRENT-1]}; do
             case "${path_so_far:+$path_so_far }$word" in
         """);
-    List<String> paths = new ArrayList<>();
-    for (CompletionNode node : nodes) {
-      if (!node.path().isEmpty())
-        paths.add("'" + node.path() + "'");
-    }
+    List<String> paths = CompletionNode.quotedPaths(nodes);
     script.append("      (").append(String.join("|", paths))
         .append(") path_so_far=\"${path_so_far:+$path_so_far }$word\" ;;\n");
     script.append("    esac\n  done\n  case \"$path_so_far:$prev\" in\n");
@@ -34,22 +29,16 @@ final class ZshScript {
     }
     script.append("  esac\n  case $path_so_far in\n");
     for (CompletionNode node : nodes) {
-      List<String> words = new ArrayList<>();
-      node.words().forEach(word -> words.add(word.text()));
-      List<String> flags = new ArrayList<>();
-      node.flags().forEach(flag -> flags.addAll(flag.names()));
+      List<String> words = node.wordTexts();
       script.append("    ('").append(node.path()).append("')\n      if [[ $cur == -* ]]; then compadd -- ")
-          .append(String.join(" ", flags)).append("; else ")
+          .append(node.flagNames()).append("; else ")
           .append(words.isEmpty() ? "_files" : "compadd -- " + String.join(" ", words)).append("; fi\n      ;;\n");
     }
     return script.append("  esac\n}\ncompdef _spike spike\n").toString();
   }
 
   private static void value(StringBuilder script, String path, Flag flag) {
-    List<String> patterns = new ArrayList<>();
-    for (String name : flag.names()) {
-      patterns.add("'" + path + ":" + name + "'");
-    }
+    List<String> patterns = flag.names().stream().map(name -> "'" + path + ":" + name + "'").toList();
     script.append("    (").append(String.join("|", patterns)).append(") ")
         .append(flag.choices().isEmpty() ? "" : "compadd -- " + String.join(" ", flag.choices()) + "; ")
         .append("return ;;\n");

@@ -14,7 +14,6 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.client.CallOptions;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -172,11 +171,6 @@ public final class SecretGet extends ClusterVerb {
   }
 
   private static void write(byte[] bytes, Parsed parsed, Console console) throws CommandException {
-    try (Target target = Target.of(parsed.value(OUT, ""), console)) {
-      target.write(bytes);
-      target.finish();
-    } catch (IOException e) {
-      throw CommandException.usage(e.getMessage() + ".");
-    }
+    Target.writeAll(parsed.value(OUT, ""), console, bytes);
   }
 }

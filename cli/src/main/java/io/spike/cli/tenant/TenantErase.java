@@ -104,12 +104,6 @@ public final class TenantErase extends ClusterVerb {
 
   private static void write(SpikeClient client, TenantDetails tenant, String file, Console console)
       throws CommandException {
-    byte[] bundle = AuditCodecs.BUNDLE.encode(client.prove(tenant.certificate()));
-    try (Target target = Target.of(file, console)) {
-      target.write(bundle);
-      target.finish();
-    } catch (IOException e) {
-      throw CommandException.usage(e.getMessage() + ".");
-    }
+    Target.writeAll(file, console, AuditCodecs.BUNDLE.encode(client.prove(tenant.certificate())));
   }
 }

@@ -6,7 +6,6 @@ import java.io.IOException;
 final class Http2Exception extends IOException {
 
   static final int PROTOCOL_ERROR = 0x1;
-  static final int FLOW_CONTROL_ERROR = 0x3;
   static final int FRAME_SIZE_ERROR = 0x6;
   static final int COMPRESSION_ERROR = 0x9;
   static final int ENHANCE_YOUR_CALM = 0xb;

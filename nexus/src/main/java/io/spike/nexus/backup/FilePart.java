@@ -1,5 +1,6 @@
 package io.spike.nexus.backup;
 
+import io.spike.nexus.call.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -26,14 +27,8 @@ record FilePart(FileChannel file, long begin, long length) {
 
   /** Needs no closing. */
   InputStream open() {
-    return new InputStream() {
+    return new BulkInputStream() {
       private long position = begin;
-
-      @Override
-      public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-      }
 
       @Override
       public int read(byte[] to, int offset, int wanted) throws IOException {

@@ -1,6 +1,7 @@
 package io.spike.nexus.cipher;
 
 import io.spike.api.Reason;
+import io.spike.nexus.call.BulkInputStream;
 import io.spike.nexus.call.Failure;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -118,14 +119,8 @@ final class Spool {
 
     /** A new stream over the whole content; closing it does not close the ciphertext. */
     InputStream all() {
-      return new InputStream() {
+      return new BulkInputStream() {
         private long at;
-
-        @Override
-        public int read() throws IOException {
-          byte[] one = new byte[1];
-          return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-        }
 
         @Override
         public int read(byte[] into, int start, int length) throws IOException {

@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,25 +33,16 @@ public final class DiskTask implements AutoCloseable {
   private final RaftNode raft;
   private final TransferCandidates candidates;
   private final File disk;
-  private final Supplier<Optional<StoreGrowth>> growth;
+  private final LogStore log;
   private final DiskForecast room = new DiskForecast();
   private final RunningTask running;
   private volatile Optional<String> warning = Optional.empty();
   private volatile long free = -1;
   private volatile long secondsUntilFull = -1;
 
-  /** Starts immediately, and forecasts from free space only. */
-  public DiskTask(RaftNode raft, TransferCandidates candidates, Path data) {
-    this(raft, candidates, data, Optional::empty);
-  }
-
-  /** Starts at once, and also forecasts from the growth of {@code log}. */
+  /** Starts immediately, and forecasts from free space and the growth of {@code log}. */
   public DiskTask(RaftNode raft, TransferCandidates candidates, Path data, LogStore log) {
-    this(raft, candidates, data, () -> StoreGrowth.of(log, Instant.now()));
-  }
-
-  private DiskTask(RaftNode raft, TransferCandidates candidates, Path data, Supplier<Optional<StoreGrowth>> growth) {
-    this.growth = growth;
+    this.log = log;
     this.raft = raft;
     this.candidates = candidates;
     this.disk = data.toFile();
@@ -77,7 +67,7 @@ public final class DiskTask implements AutoCloseable {
   private void look() throws Exception {
     free = disk.getUsableSpace();
     room.note(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime()), free, disk.getTotalSpace());
-    growth.get().ifPresent(store -> room.noteStoreGrowth(store.daily()));
+    StoreGrowth.of(log, Instant.now()).ifPresent(store -> room.noteStoreGrowth(store.daily()));
     secondsUntilFull = room.left().map(Duration::toSeconds).orElse(-1L);
     Optional<String> now = room.warning();
     if (now.isPresent() && warning.isEmpty()) {

@@ -62,11 +62,6 @@ public final class PeerStatusCache implements AutoCloseable {
     return addresses;
   }
 
-  /** The named node's last reported status, however old; empty if it has not reported yet. */
-  public Optional<NodeStatus> facts(String name) {
-    return Optional.ofNullable(said.get(name));
-  }
-
   @Override
   public void close() {
     running.stop();

@@ -1,8 +1,8 @@
 package io.spike.nexus.http;
 
+import io.spike.nexus.call.BulkInputStream;
 import io.spike.store.crypto.Crypto;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A streamed request body, for a virtual thread. Reads block, but never past {@link #until} or for longer than {@link
  * #TIMEOUT}. Not thread-safe. Needs no closing.
  */
-public final class StreamingBody extends InputStream {
+public final class StreamingBody extends BulkInputStream {
 
   /** The idle timeout. */
   private static final Duration TIMEOUT = Duration.ofSeconds(9);
@@ -66,12 +66,6 @@ public final class StreamingBody extends InputStream {
   /** Whether reading has started. */
   boolean hasBegun() {
     return begun;
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
   }
 
   @Override

@@ -81,13 +81,7 @@ public final class TenantExport {
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Part(byte[] encrypted, String next, long secrets, long versions,
-      List<TenantImport.Loss> notCarried) {
-
-    /** A chunk that lists no omissions. */
-    public Part(byte[] encrypted, String next, long secrets, long versions) {
-      this(encrypted, next, secrets, versions, List.of());
-    }
-  }
+      List<TenantImport.Loss> notCarried) {}
 
   /** This cluster's public key for tenant imports. */
   public Result<ImportKey> importKey() {

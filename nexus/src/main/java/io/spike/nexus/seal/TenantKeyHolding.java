@@ -188,9 +188,8 @@ public final class TenantKeyHolding {
       }
       Mutation mutation = move.now(number);
       try {
-        Outcome.Accepted accepted = writer.write(call.requestId(), List.of(mutation), call.deadline(),
+        Outcome.Accepted accepted = writer.write(call, call.requestId(), List.of(mutation),
             view -> new Writer.Authorized(SYSTEM, call.permissions().on(view)));
-        call.isDoneByEntry();
         Await.on(store.await(accepted.sequence()), call.deadline());
         return;
       } catch (RefusedException e) {

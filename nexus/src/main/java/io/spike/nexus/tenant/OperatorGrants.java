@@ -90,9 +90,8 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
     long until = time.isZero() ? 0 : Math.max(store.state().logTime(), Clocks.nanos(clock)) + time.toNanos();
     Mutation mutation = Mutation.because(reason, name,
         new TenantEvent.TenantChanged(number, TenantSettings.of(TenantSetting.GRANTED_UNTIL, until)));
-    Outcome.Accepted accepted = writer.write(call.requestId(), List.of(mutation), call.deadline(),
+    Outcome.Accepted accepted = writer.write(call, call.requestId(), List.of(mutation),
         view -> new Writer.Authorized(SYSTEM, call.permissions().on(view)));
-    call.isDoneByEntry();
     Await.on(store.await(accepted.sequence()), call.deadline());
     return new Result<>(grant(store.log().requireEntry(accepted.sequence())).stream().toList(),
         new LogPosition(accepted.clusterEpoch(), accepted.sequence()));

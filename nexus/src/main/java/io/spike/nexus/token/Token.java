@@ -44,11 +44,6 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
     }
   }
 
-  /** A service token. */
-  public Token(SpiffeId id, String tenant, long issued, long until, long latest, boolean renewable) {
-    this(id, tenant, issued, until, latest, renewable, Type.SERVICE);
-  }
-
   /** A token that has not been renewed. */
   Token(SpiffeId id, String tenant, long issued, long until, long latest, Type type) {
     this(id, tenant, issued, until, latest, until < latest, type);

@@ -72,17 +72,6 @@ public final class Tokens {
   }
 
   /**
-   * Issues a token for the authenticated {@code id}.
-   *
-   * @param tenant the tenant to confine it to; empty for no limit beyond the identity's
-   * @param wanted the TTL in nanoseconds; 0 for the default, which is also the maximum
-   * @param latest the limit for renewals, in nanoseconds since 1970; capped at {@link #LATEST} from now
-   */
-  public Issued issue(SpiffeId id, String tenant, long wanted, long latest) {
-    return issue(id, tenant, new Lifetime(Token.Type.SERVICE, wanted, 0), latest);
-  }
-
-  /**
    * The lifetime that is requested for a token. Durations are nanoseconds.
    *
    * @param ttl until it expires unless renewed; 0 for the default, which is also the maximum
@@ -90,7 +79,12 @@ public final class Tokens {
    */
   public record Lifetime(Token.Type type, long ttl, long maxTtl) {}
 
-  /** As the other {@code issue}, for any type of token. */
+  /**
+   * Issues a token for the authenticated {@code id}.
+   *
+   * @param tenant the tenant to confine it to; empty for no limit beyond the identity's
+   * @param latest the limit for renewals, in nanoseconds since 1970; capped at {@link #LATEST} from now
+   */
   public Issued issue(SpiffeId id, String tenant, Lifetime wanted, long latest) {
     long now = Clocks.nanos(clock);
     long maxTtl = wanted.maxTtl() > 0 ? Math.min(wanted.maxTtl(), LATEST.toNanos()) : LATEST.toNanos();

@@ -1,7 +1,6 @@
 package io.spike.store.log;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.spike.store.proto.Batch;
 import java.nio.ByteBuffer;
@@ -32,15 +31,6 @@ public final class BatchFrame {
    */
   public static byte[] filler(long stamp, int bytes) {
     return Batch.newBuilder().setStamp(stamp).setFiller(ByteString.copyFrom(new byte[bytes])).build().toByteArray();
-  }
-
-  /** The number of proposals in an entry, for logs; -1 for bytes that are not a batch. */
-  public static int count(byte[] batch) {
-    try {
-      return Batch.parseFrom(batch).getProposalsCount();
-    } catch (InvalidProtocolBufferException e) {
-      return -1;
-    }
   }
 
   /** Encodes the outcomes of one entry: each as u32 length and bytes, in order. */

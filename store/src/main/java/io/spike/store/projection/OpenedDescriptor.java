@@ -20,12 +20,6 @@ import io.spike.store.crypto.Payload;
 public record OpenedDescriptor(byte[] salt, byte[] content, String actor, String path, String policy, String reason,
     String clientAddress, String operation, String presenter) {
 
-  /** Without a presenter. */
-  public OpenedDescriptor(byte[] salt, byte[] content, String actor, String path, String policy, String reason,
-      String clientAddress, String operation) {
-    this(salt, content, actor, path, policy, reason, clientAddress, operation, "");
-  }
-
   static OpenedDescriptor of(Payload.Opened opened, Descriptor message) {
     return new OpenedDescriptor(opened.salt(), opened.content(), message.getActor(), message.getPath(),
         message.getPolicy(), message.getReason(), message.getClientAddress(), message.getOperation(),

@@ -74,11 +74,6 @@ public record Secret(long generation, long current, long oldest, long highest, i
     return current != 0;
   }
 
-  /** Whether any version can be undeleted. */
-  public boolean isRestorable() {
-    return versions.stream().anyMatch(Version::hidden);
-  }
-
   /** How many of its versions have their value. */
   int values() {
     return Math.toIntExact(versions.stream().filter(Version::hasValue).count());

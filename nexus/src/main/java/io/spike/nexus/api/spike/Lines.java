@@ -1,14 +1,14 @@
 package io.spike.nexus.api.spike;
 
 import io.spike.api.wire.Codec;
+import io.spike.nexus.call.BulkInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.util.List;
 
 /** A JSON Lines body that is generated as it is sent. Not thread-safe. */
-abstract class Lines<T> extends InputStream {
+abstract class Lines<T> extends BulkInputStream {
 
   private final AutoCloseable source;
   private final Codec<T> codec;
@@ -23,12 +23,6 @@ abstract class Lines<T> extends InputStream {
 
   /** Waits for the next items; returns none at the end. */
   abstract List<T> next() throws Exception;
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-  }
 
   @Override
   public int read(byte[] into, int offset, int length) throws IOException {

@@ -80,7 +80,7 @@ public final class SecretEditRoutes {
         : whole(call, place, request);
     SecretState.Version version = written.value().version();
     try (SecretValue replaced = secrets.replacedBy(call, place, version)) {
-      Set<String> before = keys(replaced);
+      Set<String> before = Set.copyOf(SecretNameRoutes.keys(replaced));
       SecretValues now = request.values();
       List<String> lost = request.patch() ? List.of() : without(before, now == null ? Set.of() : now.names());
       List<String> missing = replaced == null ? List.of() : without(request.removedKeys(), before);
@@ -148,15 +148,6 @@ public final class SecretEditRoutes {
           .badRequest("values must be at most " + Limits.MAX_VALUE_BYTES + " bytes of JSON");
     }
     return json;
-  }
-
-  private static Set<String> keys(@Nullable SecretValue value) throws BadMessageException {
-    if (value == null) {
-      return Set.of();
-    }
-    try (SecretValues values = ValuesJson.decode(value.json())) {
-      return values == null ? Set.of() : Set.copyOf(values.names());
-    }
   }
 
   private static List<String> without(Collection<String> all, Collection<String> some) {

@@ -96,7 +96,7 @@ public final class SecretNameRoutes {
     return nanos == 0 ? null : Clocks.instant(nanos);
   }
 
-  private static List<String> keys(@Nullable SecretValue value) throws BadMessageException {
+  static List<String> keys(@Nullable SecretValue value) throws BadMessageException {
     if (value == null) {
       return List.of();
     }

@@ -1,4 +1,4 @@
-package io.spike.bench;
+package io.spike.dev;
 
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -9,12 +9,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /** Operations on directory trees. */
-final class Trees {
+public final class Trees {
 
   private Trees() {}
 
-  /** Removes a directory with all in it; does not follow links. */
-  static void delete(Path tree) throws IOException {
+  /** Deletes a directory and its contents; does not follow links. */
+  public static void delete(Path tree) throws IOException {
     Files.walkFileTree(tree, new SimpleFileVisitor<>() {
       @Override
       public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
