@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 /** A way to put and get secrets. */
 interface Access {
 
-  /** The only name in the secrets that are measured. */
+  /** The only key in the benchmark's secrets. */
   String NAME = "value";
 
-  /** Where gets go. */
+  /** The read route. */
   String GET = Routes.withAction(Routes.SECRETS, Routes.ACTION_GET);
 
   /** Puts a new version; throws when it is not acknowledged. */
@@ -24,7 +24,7 @@ interface Access {
   /** Reads the latest version. Returns the value of {@link #NAME}, possibly with the rest of the response around it. */
   byte[] get(String path) throws IOException, BenchException;
 
-  /** With as little work as will do. */
+  /** Uses minimal client overhead. */
   static Access over(Poster poster) {
     return new Access() {
       @Override

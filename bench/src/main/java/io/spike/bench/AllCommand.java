@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** {@code spike bench all}: runs every scenario on fresh clusters and checks the goals. */
 final class AllCommand extends BenchVerb {
 
-  /** Nearly warm by then; later steps go on from there. */
-  private static final int MAX_RANGES = 20;
+  /** Nearly warm by then; later steps continue the warm-up. */
+  private static final int MAX_PERIODS = 20;
   private int seconds;
   private int rounds;
   private int warmUp;
@@ -46,7 +46,7 @@ final class AllCommand extends BenchVerb {
                 "--rounds")
             .withDefault(3))
         .with(Flag.value("N",
-            "duration of a warm-up period in seconds; repeated up to " + MAX_RANGES
+            "duration of a warm-up period in seconds; repeated up to " + MAX_PERIODS
                 + " times, or run once if an earlier step warmed up the same code",
             "--warm-up").withDefault(3))
         .with(Flag.value("N", "number of secrets in the steps that use a large store", "--many").withDefault(1000000))
@@ -73,7 +73,7 @@ final class AllCommand extends BenchVerb {
     List<Step> wanted = wanted();
     Set<String> names = wanted.stream().map(Step::name).collect(Collectors.toSet());
     Instant begun = Instant.now();
-    // Better now than after half an hour.
+    // Fail now, not after half an hour.
     write(List.of(), begun);
     Progress progress = new Progress(wanted);
     boolean well = true;
@@ -121,7 +121,7 @@ final class AllCommand extends BenchVerb {
     return only.isEmpty() ? all : all.stream().filter(step -> only.contains(step.name())).toList();
   }
 
-  /** Whether nothing failed; the next steps run in any case. */
+  /** Whether the step succeeded; later steps run either way. */
   private boolean run(Step step) throws InterruptedException {
     try {
       if (!step.isShared())
@@ -142,13 +142,13 @@ final class AllCommand extends BenchVerb {
   private Shared shared() throws BenchException, InterruptedException {
     Shared there = shared;
     if (there == null) {
-      there = new Shared(OwnCluster.start(Bench.launcher(), Bench.workDirectory()), new Session(MAX_RANGES));
+      there = new Shared(OwnCluster.start(Bench.launcher(), Bench.workDirectory()), new Session(MAX_PERIODS));
       shared = there;
     }
     return there;
   }
 
-  /** After a failure: the next step gets another cluster, unless this one is as it was. */
+  /** After a failure, discards the shared cluster unless it is still healthy. */
   private void leaveBroken() throws InterruptedException {
     Shared there = shared;
     if (there == null)
@@ -161,7 +161,7 @@ final class AllCommand extends BenchVerb {
     }
   }
 
-  /** Stops the shared cluster, if there is one; whether that went well. */
+  /** Stops the shared cluster, if any; false on failure. */
   private boolean hangUp() {
     Shared there = shared;
     shared = null;
@@ -179,7 +179,7 @@ final class AllCommand extends BenchVerb {
     err().println("Error: " + (e instanceof BenchException ? e.getMessage() : e) + ".");
   }
 
-  /** How far a run is, and how long the rest will take if the machine goes on as it did. */
+  /** A run's progress, and the remaining time at the speed so far. */
   private static final class Progress {
 
     /** Smooths the time estimate, because one step says little about the others. */
@@ -204,7 +204,7 @@ final class AllCommand extends BenchVerb {
       return Duration.ofNanos(System.nanoTime() - begun).toSeconds();
     }
 
-    /** The time since the beginning. */
+    /** The elapsed time. */
     @Override
     public String toString() {
       return "%d:%02d min".formatted(gone() / SECONDS_PER_MINUTE, gone() % SECONDS_PER_MINUTE);

@@ -28,11 +28,7 @@ final class BareSubject implements AutoCloseable {
     this.valueBytes = valueBytes;
   }
 
-  /**
-   * Starts the server.
-   *
-   * @param connections number of client connections
-   */
+  /** Starts the server for this number of client connections. */
   static BareSubject start(Path directory, int valueBytes, int connections) throws BenchException {
     try {
       return new BareSubject(directory, BareHttp.start(directory, valueBytes), valueBytes, connections);

@@ -2,9 +2,9 @@ package io.spike.bench;
 
 /** The Ratis-only configurations to measure. */
 enum Baseline {
-  /** One Raft entry for each proposal. */
+  /** One Raft entry per proposal. */
   UNBATCHED("baseline", "unbatched Ratis, three servers in one process, no TLS"),
-  /** One for all proposals that wait. */
+  /** One entry for all queued proposals. */
   BATCHED("batched", "the same, all waiting proposals in one entry");
 
   /** Writes bytes and waits. */
@@ -23,7 +23,6 @@ enum Baseline {
     this.title = title;
   }
 
-  /** Its name in JSON. */
   String key() {
     return key;
   }

@@ -15,15 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 record BaselineOptions(boolean isWanted, @Nullable Double goal) {
 
-  /** Writers of the baseline; the round with as many callers is held against it. */
+  /** Baseline writers; compared with the round at the same concurrency. */
   static final int WRITERS = 64;
-  /** As when nothing is given. */
+  /** The defaults. */
   static final BaselineOptions NONE = new BaselineOptions(true, null);
 
   private static final String WITHOUT = "--no-baseline";
   private static final String GOAL = "--at-least";
 
-  /** Declares the flags. */
   static Command addTo(Command command) {
     return command
         .with(Flag.toggle(
@@ -35,12 +34,10 @@ record BaselineOptions(boolean isWanted, @Nullable Double goal) {
                 GOAL));
   }
 
-  /** Parses the flags. */
   static BaselineOptions of(Parsed given) throws CommandException {
     return new BaselineOptions(!given.has(WITHOUT), given.has(GOAL) ? given.decimal(GOAL) : null);
   }
 
-  /** Whether there is anything to reach. */
   boolean hasGoal() {
     return goal != null;
   }

@@ -31,13 +31,12 @@ import java.util.logging.LogManager;
  */
 public final class Bench {
 
-  /** Measured, without a single error. */
+  /** Completed without errors. */
   static final int OK = 0;
-  /** A mistake in the command line. */
   static final int USAGE = 1;
   /** Some operation failed, or nothing could be measured. */
   static final int FAILED = 2;
-  /** Exit status when the figures are below the goal that was set. */
+  /** Exit status when the results miss the goal. */
   static final int MISSED = 8;
 
   private static final String HELP = "--help";
@@ -45,18 +44,14 @@ public final class Bench {
 
   private Bench() {}
 
-  /**
-   * Runs the command and ends the process.
-   *
-   * @param args without the leading {@code bench}
-   */
+  /** Takes the arguments after {@code bench}; ends the process. */
   public static void main(String[] args) {
     // Silence Ratis' Netty, which logs through java.util.logging.
     LogManager.getLogManager().reset();
     System.exit(run(all(), List.of(args), new PrintWriter(System.out, true), new PrintWriter(System.err, true)));
   }
 
-  /** All commands, each for one use. */
+  /** New single-use instances of all commands. */
   static List<BenchVerb> all() {
     List<BenchVerb> all = new ArrayList<>();
     for (Scenario scenario : Scenario.values()) {
@@ -70,7 +65,7 @@ public final class Bench {
     return all;
   }
 
-  /** Runs the one of {@code verbs} that the arguments name; gives the exit code. */
+  /** Runs the command that the arguments name; returns the exit code. */
   static int run(List<BenchVerb> verbs, List<String> args, PrintWriter out, PrintWriter err) {
     Command bench = withHelp(Command.named("spike bench", "",
         "Benchmark a cluster over HTTP with mTLS, or its components in isolation." + "\n\nExample:"
@@ -141,7 +136,7 @@ public final class Bench {
     return Path.of(launcher);
   }
 
-  /** Where own clusters and baselines keep their data: beside the build, since {@code /tmp} may be no disk at all. */
+  /** Holds the data of temporary clusters and baselines; next to the build, since {@code /tmp} may be in memory. */
   static Path workDirectory() throws BenchException {
     Path directory = launcher().resolveSibling("target").resolve("bench");
     try {

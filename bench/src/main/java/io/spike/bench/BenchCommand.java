@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code spike bench write}, {@code read} and the other scenarios. */
 final class BenchCommand extends ReportingVerb {
 
-  /** Key of the disk's figures. */
+  /** Report key of the disk results. */
   static final String DISK = "disk";
 
   /** Concurrent requests per connection, slightly below a node's limit. */
   private static final int MAX_TO_SHARE = 1000;
   private static final int DISK_SECONDS = 3;
   private static final int MAX_PER_SECOND = 1_000_000;
-  /** The code on both sides is compiled at this load before anything counts. */
+  /** Concurrency of the initial JIT warm-up of client and servers. */
   private static final int FIRST_WARM_UP_CALLERS = 32;
 
   private final Scenario scenario;
@@ -52,7 +52,6 @@ final class BenchCommand extends ReportingVerb {
   private boolean running;
   private BaselineOptions baseline = BaselineOptions.NONE;
 
-  /** For one scenario. */
   BenchCommand(Scenario scenario) {
     this.scenario = scenario;
   }
@@ -156,9 +155,9 @@ final class BenchCommand extends ReportingVerb {
   }
 
   /**
-   * Has the next calls measure a cluster that is there, and leave it there.
+   * Makes later calls use an existing cluster and leave it running.
    *
-   * @param common with those that measured it before
+   * @param common state shared with earlier benchmarks
    */
   void on(Cluster cluster, Session common) {
     shared = cluster;
@@ -301,13 +300,13 @@ final class BenchCommand extends ReportingVerb {
         : List.of();
   }
 
-  /** To each node. */
+  /** Per node. */
   private int connections() {
     int callers = concurrency.stream().mapToInt(Integer::intValue).max().orElse(1);
     return connectionEach ? callers : connections(callers);
   }
 
-  /** As many to each node as {@code callers} need who share them. */
+  /** Shared connections per node needed for {@code callers}. */
   static int connections(int callers) {
     return 1 + callers / MAX_TO_SHARE;
   }

@@ -5,12 +5,11 @@ final class BenchException extends Exception {
 
   private static final long serialVersionUID = 1;
 
-  /** One sentence that names the offender. */
+  /** The message names the cause. */
   BenchException(String message) {
     super(message);
   }
 
-  /** Creates the exception with a message and its cause. */
   BenchException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -31,7 +31,7 @@ final class Clients implements AutoCloseable {
     return new Clients(nodes.stream().map(node -> SpikeClient.open(settings.withOnly(List.of(node)))).toList());
   }
 
-  /** The addresses of {@code target} now, at least one. */
+  /** The current addresses of {@code target}, at least one. */
   static List<URI> nodes(ClientSettings asker, Target target) throws BenchException {
     ClusterAnswer cluster;
     try (SpikeClient client = SpikeClient.open(asker)) {
@@ -48,7 +48,6 @@ final class Clients implements AutoCloseable {
     return nodes;
   }
 
-  /** Any of them. */
   SpikeClient any() {
     return clients.size() == 1
         ? clients.getFirst()

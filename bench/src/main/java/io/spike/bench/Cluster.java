@@ -12,19 +12,19 @@ interface Cluster extends AutoCloseable {
   /** The client settings; the identity rotates automatically. */
   ClientSettings settings();
 
-  /** The file of the development cluster that it is; empty where it is another. */
+  /** The development cluster's file; empty for other clusters. */
   Optional<DevFile> dev();
 
-  /** For the head of the report: which cluster. */
+  /** Identifies the cluster in the report header. */
   String description();
 
-  /** A directory on the file system of the cluster's data, or the nearest guess where that is not known. */
+  /** A directory on the file system of the cluster's data, or a best guess if unknown. */
   Path directory();
 
-  /** Its processes on this machine, as they are now; none where they are not known. */
+  /** Its current local processes; empty if unknown. */
   Stream<ProcessHandle> processes();
 
-  /** Hangs up, and stops the cluster if it was started for us. */
+  /** Disconnects, and stops the cluster if we started it. */
   @Override
   void close() throws BenchException;
 }

@@ -24,7 +24,7 @@ final class ClusterHealth {
     await("all nodes are healthy", () -> isWhole(client));
   }
 
-  /** Waits until {@code condition} holds; throws when that takes too long. */
+  /** Waits until {@code condition} holds; throws on timeout. */
   static void await(String what, BooleanSupplier condition) throws BenchException, InterruptedException {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {

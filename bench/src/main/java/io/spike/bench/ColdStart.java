@@ -21,7 +21,7 @@ final class ColdStart {
   /** Key of the empty main in reports. */
   static final String EMPTY = "empty";
   private static final String GET = "get";
-  /** How the script ends when the ratio is above its own limit, which is for busy machines; ours is another. */
+  /** The script's exit status above its own ratio limit, which is for busy machines and differs from ours. */
   private static final int ABOVE_LIMIT = 1;
 
   private ColdStart() {}
@@ -56,7 +56,7 @@ final class ColdStart {
     }
   }
 
-  /** Of the script's lines; those that are no start's are passed over. */
+  /** Parses the script's output, skipping lines that are not timings. */
   static Report report(String cluster, List<String> lines) throws BenchException {
     Map<String, List<Round>> rounds = new TreeMap<>(Map.of(GET, new ArrayList<>(), EMPTY, new ArrayList<>()));
     for (String line : lines) {

@@ -10,7 +10,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 final class Combiner implements Baseline.Writer, AutoCloseable {
 
   private static final int MAX = 256;
-  /** One is on its way while the next fills. */
+  /** One batch in flight while the next fills. */
   private static final int UNDER_WAY = 2;
 
   private record Waiting(byte[] bytes, CompletableFuture<Boolean> answer) {}
@@ -18,7 +18,6 @@ final class Combiner implements Baseline.Writer, AutoCloseable {
   private final BlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
   private final List<Thread> threads = new ArrayList<>();
 
-  /** Writes through {@code to}. */
   Combiner(Baseline.Writer to) {
     for (int i = 0; i < UNDER_WAY; i++) {
       threads.add(Thread.ofPlatform().daemon().name("combiner-" + i).start(() -> drain(to)));
@@ -32,7 +31,6 @@ final class Combiner implements Baseline.Writer, AutoCloseable {
     return mine.answer.join();
   }
 
-  /** The number of queued writes. */
   int waiting() {
     return queue.size();
   }

@@ -40,7 +40,7 @@ final class CompareCommand extends BenchVerb {
   /** One file: its conditions, its measurements and, for a full run, its goals. */
   private record Run(Map<String, Double> conditions, Map<String, Measured> medians, List<Measured> goals) {}
 
-  /** One measured round or a goal, by the names of its fields. */
+  /** A measured round or a goal, keyed by field name. */
   private record Measured(Map<String, String> words, Map<String, Double> figures) {
 
     String word(String field) {
@@ -51,7 +51,7 @@ final class CompareCommand extends BenchVerb {
       return figures.getOrDefault(figure, Double.NaN);
     }
 
-    /** Milliseconds of processor time of the servers for each operation; NaN where it was not measured. */
+    /** Server CPU milliseconds per operation; NaN if not measured. */
     double cost() {
       return get("serversCpuSeconds") * MILLIS / get("completed");
     }
@@ -100,7 +100,7 @@ final class CompareCommand extends BenchVerb {
     return Bench.OK;
   }
 
-  /** Those that both runs have. */
+  /** Prints goals common to both runs. */
   private static void goals(Run first, Run second, StringBuilder out) {
     Map<String, Measured> right = new TreeMap<>();
     second.goals.forEach(goal -> right.put(goal.word(GOAL), goal));
@@ -135,7 +135,7 @@ final class CompareCommand extends BenchVerb {
     return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, "%." + digits + "f", value);
   }
 
-  /** The round in the middle by rate, for each subject and number in flight. */
+  /** The median round by rate, per subject and concurrency level. */
   private static Map<String, Measured> medians(List<Measured> found) {
     Map<String, List<Measured>> all = new TreeMap<>();
     for (Measured measured : found) {

@@ -9,14 +9,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * CPU time of the JIT compiler threads, from Linux's {@code /proc}.
- *
- * @param ticks per thread, since it started
- */
+/** CPU ticks of each JIT compiler thread since it started, from Linux's {@code /proc}. */
 record Compilers(Map<String, Long> ticks) {
 
-  /** Names of threads end after 15 characters. */
+  /** Thread names are cut to 15 characters. */
   private static final String NAME = " CompilerThre)";
   /** Indexes of {@code utime} and {@code stime}, counted after the name field ({@code man 5 proc_pid_stat}). */
   private static final int USER = 11;
@@ -30,7 +26,7 @@ record Compilers(Map<String, Long> ticks) {
       try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
         threads.forEach(thread -> add(thread, ticks));
       } catch (IOException | UncheckedIOException _) {
-        // Ended, or no Linux.
+        // Exited, or not Linux.
       }
     });
     return new Compilers(ticks);
@@ -45,7 +41,7 @@ record Compilers(Map<String, Long> ticks) {
         ticks.put(thread.toString(), Long.parseLong(fields[USER]) + Long.parseLong(fields[SYSTEM]));
       }
     } catch (IOException _) {
-      // It has ended.
+      // It has exited.
     }
   }
 

@@ -25,9 +25,8 @@ record DevProcesses(DevFile dev) {
     return request(what, name).getFirst().getLast();
   }
 
-  /** All Nexus nodes. */
   List<Node> nodes() throws BenchException {
-    // Keepers have no data, and the process that started all has no part in the cluster.
+    // Keepers have no data, and the parent process is not part of the cluster.
     return request("ps").stream().skip(1).filter(row -> row.size() == COLUMNS && !row.getLast().equals(NONE))
         .map(row -> new Node(row.getFirst(), row.get(1), Long.parseLong(row.get(2)))).toList();
   }

@@ -18,11 +18,7 @@ final class DiskProbe {
 
   private DiskProbe() {}
 
-  /**
-   * Measures the file system of {@code directory}, in a file that is removed afterwards.
-   *
-   * @param measured for how long
-   */
+  /** Measures the file system of {@code directory} for the given time, in a file that is removed afterwards. */
   static Round run(Path directory, Duration measured) throws BenchException, InterruptedException {
     try {
       Path file = Files.createTempFile(directory, "fsync-", ".probe");

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** {@code spike bench during}: measures write failures and stalls while a command runs. */
 final class DuringCommand extends BenchVerb {
 
-  /** Enough to see a pause of some milliseconds, and no load that is felt. */
+  /** Enough to detect a pause of a few milliseconds, with negligible load. */
   private static final int CALLERS = 4;
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int MAX_SECONDS = 600;

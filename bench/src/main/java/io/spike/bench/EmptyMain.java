@@ -5,6 +5,5 @@ public final class EmptyMain {
 
   private EmptyMain() {}
 
-  /** Does nothing. */
   public static void main(String[] args) {}
 }

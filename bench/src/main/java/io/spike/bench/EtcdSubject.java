@@ -16,7 +16,7 @@ final class EtcdSubject implements AutoCloseable {
   /** Its key in reports. */
   static final String KEY = "etcd";
 
-  /** Only our client is compiled; etcd is from the start. */
+  /** Only our client needs JIT warm-up; etcd is native. */
   private static final String CODE = "grpc";
 
   private final Path directory;
@@ -36,8 +36,8 @@ final class EtcdSubject implements AutoCloseable {
   /**
    * Starts a cluster.
    *
-   * @param parent where its data goes, in a directory of its own, on the disk of ours
-   * @param connections to each node
+   * @param parent of its data directory, on the same disk as our cluster
+   * @param connections per node
    */
   static EtcdSubject start(Path parent, int valueBytes, int connections) throws BenchException, InterruptedException {
     Path program = Etcd.program()
@@ -76,19 +76,18 @@ final class EtcdSubject implements AutoCloseable {
     readable = written.get();
   }
 
-  /** Puts one more. */
   void write() throws IOException {
     leader.put(key(written.getAndIncrement()), value());
   }
 
-  /** Gets one of those put before {@link #settle}. */
+  /** Reads a key written before {@link #settle}. */
   void read() throws IOException {
     byte[] value = leader.get(key(ThreadLocalRandom.current().nextLong(readable)));
     if (value.length != valueBytes)
       throw new IOException("etcd returned a different value than was written");
   }
 
-  /** How many were put, failed attempts included. */
+  /** The number of writes, including failed ones. */
   long count() {
     return written.get();
   }

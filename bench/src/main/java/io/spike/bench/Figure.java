@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
  */
 record Figure(double value, List<Double> rounds) {
 
-  /** Copies the list. */
   Figure {
     rounds = List.copyOf(rounds);
   }
@@ -24,7 +23,7 @@ record Figure(double value, List<Double> rounds) {
     return new Figure(rounds.stream().sorted().toList().get((rounds.size() - 1) / 2), rounds);
   }
 
-  /** This divided by another: the medians, and the rounds that were measured beside each other. */
+  /** The ratio to {@code other}, of the medians and of each pair of rounds. */
   Figure over(Figure other) {
     return new Figure(value / other.value, IntStream.range(0, Math.min(rounds.size(), other.rounds.size()))
         .mapToObj(i -> rounds.get(i) / other.rounds.get(i)).toList());
@@ -35,12 +34,10 @@ record Figure(double value, List<Double> rounds) {
     return String.format(Locale.ROOT, "%.2f (%.2f - %.2f)", value, lowest(), highest());
   }
 
-  /** The lowest of all rounds. */
   double lowest() {
     return rounds.stream().mapToDouble(Double::doubleValue).min().orElse(value);
   }
 
-  /** The highest of all rounds. */
   double highest() {
     return rounds.stream().mapToDouble(Double::doubleValue).max().orElse(value);
   }

@@ -22,7 +22,7 @@ record ForeignVault(KvServer server, Process process) implements AutoCloseable {
   private static final int ATTEMPTS = 100;
   private static final long PAUSE = 100_000_000;
 
-  /** Starts and opens one in {@code directory}, which must be empty. */
+  /** Starts and unseals a server in {@code directory}, which must be empty. */
   static ForeignVault start(Path program, Path directory, int valueBytes) throws BenchException {
     try {
       int port = freePort();
@@ -63,7 +63,7 @@ record ForeignVault(KvServer server, Process process) implements AutoCloseable {
     return server;
   }
 
-  /** It needs a moment after each step. */
+  /** Retries, as each setup step takes a moment. */
   private static String tried(KvServer server, String path, String body) throws IOException {
     for (int left = ATTEMPTS;; left--) {
       try {

@@ -25,7 +25,7 @@ final class FreshConnections implements Poster {
   private final SSLContext context;
   private final AtomicLong connections = new AtomicLong();
 
-  /** To one node, under the identity of {@code settings}. */
+  /** For one node, with the identity in {@code settings}. */
   FreshConnections(ClientSettings settings, URI address) {
     this.address = address;
     this.context = Tls.client(settings.identity(), settings.isNexus());

@@ -6,7 +6,6 @@ import java.util.Optional;
 /**
  * A measured value and its target.
  *
- * @param what the description
  * @param figure empty if the step did not produce one
  * @param bound whether {@code limit} is a minimum or a maximum
  * @param failed operations that failed during the measurement
@@ -14,12 +13,9 @@ import java.util.Optional;
  */
 record Goal(String what, Optional<Figure> figure, Bound bound, double limit, long failed, boolean isTolerant) {
 
-  /** Which figures reach a goal. */
+  /** The direction of the limit. */
   enum Bound {
-    /** Those not below the limit. */
-    AT_LEAST("at least"),
-    /** Those not above it. */
-    AT_MOST("at most");
+    AT_LEAST("at least"), AT_MOST("at most");
 
     private final String words;
 
@@ -41,14 +37,12 @@ record Goal(String what, Optional<Figure> figure, Bound bound, double limit, lon
     return figure.isPresent() && (failed == 0 || isTolerant);
   }
 
-  /** One word or a few. */
   String verdict() {
     if (!isSound())
       return "no sound figure";
     return isReached() ? "reached" : "missed";
   }
 
-  /** The goal itself, in words. */
   String aim() {
     return String.format(Locale.ROOT, "%s %.2f", bound.words, limit);
   }

@@ -28,7 +28,7 @@ final class Goals {
     this.tried = tried;
   }
 
-  /** A figure, the steps that it is made of, and how much failed in them. */
+  /** A value, the steps it comes from, and their failure count. */
   private record Part(Set<String> steps, Optional<Figure> figure, long failed) {
 
     Part over(Part other) {
@@ -135,7 +135,7 @@ final class Goals {
         series.map(Series::failed).orElse(0L));
   }
 
-  /** The median of all in one round, and all as its span. */
+  /** The median pause, with the minimum and maximum as its range. */
   private Part pauses(String step) {
     Part median = first(step, P50);
     Part longest = first(step, LONGEST);

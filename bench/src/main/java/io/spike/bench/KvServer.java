@@ -25,7 +25,7 @@ final class KvServer {
   private final AtomicLong written = new AtomicLong();
   private final AtomicLong readable = new AtomicLong();
 
-  /** @param valueBytes of the one field that each secret has */
+  /** @param valueBytes size of each secret's single field */
   KvServer(HttpClient client, URI base, String token, int valueBytes) {
     this.client = client;
     this.base = base;
@@ -33,12 +33,11 @@ final class KvServer {
     this.value = "{\"data\":{\"v\":\"" + "x".repeat(valueBytes) + "\"}}";
   }
 
-  /** Writes one more secret. */
   void write() throws IOException {
     call("PUT", "secret/data/bench/" + written.getAndIncrement(), value);
   }
 
-  /** Reads one of those written before {@link #settle}. */
+  /** Reads a secret written before {@link #settle}. */
   void read() throws IOException {
     call("GET", "secret/data/bench/" + ThreadLocalRandom.current().nextLong(readable.get()), "");
   }
@@ -48,7 +47,7 @@ final class KvServer {
     readable.set(written.get());
   }
 
-  /** The body of a success; anything else is thrown. */
+  /** Returns the response body; throws on failure. */
   String call(String method, String path, String body) throws IOException {
     HttpRequest request = HttpRequest.newBuilder(base.resolve("/v1/" + path)).timeout(TIMEOUT)
         .header("X-Vault-Token", token)

@@ -16,10 +16,10 @@ import org.HdrHistogram.Histogram;
  */
 record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
 
-  /** How many put at a time. */
+  /** Concurrent writers. */
   static final int CALLERS = 8;
   private static final Duration PAUSE = Duration.ofMillis(10);
-  /** After so many in a row that could not be measured the cluster is taken for broken. */
+  /** Consecutive failed measurements before the cluster counts as broken. */
   private static final int MISSED_IN_A_ROW = 3;
   private static final int SIGNIFICANT_DIGITS = 3;
 

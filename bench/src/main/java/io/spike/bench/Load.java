@@ -36,15 +36,15 @@ final class Load {
   @FunctionalInterface
   interface Operation {
 
-    /** Carries out one operation; an exception makes it an error. */
+    /** Runs one operation; an exception counts as an error. */
     void run() throws Exception;
   }
 
   /**
    * Runs {@code operation} in a closed loop for {@code warmUp} and then for {@code measured}.
    *
-   * <p>Operations that start within the measured time count, and the rate is over the time until the last of them has
-   * ended: one that hangs shows in both. Errors count from the beginning, warm-up included.
+   * <p>Counts operations that start within the measured time. The rate covers the time until the last one ends, so a
+   * hang affects both rate and latency. Errors include the warm-up.
    */
   static Round closed(int inFlight, Duration warmUp, Duration measured, Operation operation)
       throws InterruptedException {
@@ -75,7 +75,7 @@ final class Load {
 
   private static Round run(int callers, long from, Duration measured, Operation operation, LongSupplier due)
       throws InterruptedException {
-    // One for all: those of hundreds of callers would have the collector stop this process, and with it whatever it times.
+    // Shared: hundreds of per-client histograms would cause GC pauses that distort the timings.
     Histogram latencies = new ConcurrentHistogram(SIGNIFICANT_DIGITS);
     List<Future<Lane>> lanes = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -106,11 +106,11 @@ final class Load {
     }
   }
 
-  /** One caller; its fields are read when it has ended. */
+  /** One client; read its fields after it finishes. */
   private static final class Lane {
 
     private final Operation operation;
-    /** When its next operation is to start, nanoseconds as {@link System#nanoTime} counts. */
+    /** The next operation's scheduled start, in {@link System#nanoTime} time. */
     private final LongSupplier due;
     private final Histogram latencies;
     private final Map<String, Long> errors = new TreeMap<>();

@@ -27,13 +27,13 @@ final class NoisyCommand extends ReportingVerb {
   static final String ALONE = "alone";
   static final String BESIDE = "beside";
   static final String NOISE = "noise";
-  /** The quiet tenant's, so many that none is late because none is free. */
+  /** The quiet tenant's clients; enough that one is always free. */
   static final int CALLERS = 32;
 
   private static final int VALUE_BYTES = 256;
   private static final int SECRETS = 1000;
   private static final int WARM_UP_CALLERS = 32;
-  private static final int MAX_RANGES = 20;
+  private static final int MAX_PERIODS = 20;
   /** Time for a node to start fair queuing between tenants. */
   private static final Duration SETTLING = Duration.ofSeconds(1);
   private static final ToDoubleFunction<Round> P50 = round -> round.millis(50);
@@ -54,7 +54,7 @@ final class NoisyCommand extends ReportingVerb {
         .with(Flag.value("N", "duration of a round in seconds", "--seconds").withDefault(10))
         .with(Flag.value("N", "rounds of each case; the median is reported", "--rounds").withDefault(5))
         .with(Flag.value("N",
-            "duration of a warm-up period in seconds; repeated up to " + MAX_RANGES
+            "duration of a warm-up period in seconds; repeated up to " + MAX_PERIODS
                 + " times until JIT compilation and throughput settle",
             "--warm-up").withDefault(5))
         .with(Flag
@@ -114,7 +114,7 @@ final class NoisyCommand extends ReportingVerb {
 
   private Report measure(Cluster cluster, Load.Operation quiet, Load.Operation noisy)
       throws BenchException, InterruptedException {
-    WarmUp.run(WARM_UP_CALLERS, Duration.ofSeconds(warmUp), MAX_RANGES, noisy, cluster::processes, this::say);
+    WarmUp.run(WARM_UP_CALLERS, Duration.ofSeconds(warmUp), MAX_PERIODS, noisy, cluster::processes, this::say);
     List<Round> noise = new ArrayList<>();
     Subject alone = new Subject(ALONE, "a quiet tenant alone", quiet, cluster::processes, cluster.directory());
     Subject beside = new Subject(BESIDE, "a quiet tenant beside a noisy one", quiet, cluster::processes,

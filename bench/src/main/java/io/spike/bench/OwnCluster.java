@@ -25,7 +25,7 @@ final class OwnCluster implements Cluster {
   private static final Duration STOP = Duration.ofSeconds(90);
   private static final Duration LOOK = Duration.ofMillis(50);
 
-  /** MiB; ample, so that no scenario measures a collector that is short of room. */
+  /** In MiB; ample, so that GC pressure does not affect results. */
   private static final String HEAP = "1024";
 
   /** In bytes. The cipher benchmark exceeds a node's default limit of 64 KiB. */
@@ -47,10 +47,10 @@ final class OwnCluster implements Cluster {
   }
 
   /**
-   * Starts one and waits until it takes writes.
+   * Starts a cluster and waits until it accepts writes.
    *
    * @param launcher the {@code spike} command
-   * @param parent where its data goes, in a directory of its own
+   * @param parent of its data directory
    */
   static OwnCluster start(Path launcher, Path parent) throws BenchException, InterruptedException {
     try {

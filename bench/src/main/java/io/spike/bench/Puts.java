@@ -17,9 +17,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Puts implements AutoCloseable {
 
-  /** Of each secret. */
+  /** Per secret. */
   static final int VALUE_BYTES = 256;
-  /** So many are awaited, so that a leader and its successor are at work. */
+  /** Writes to wait for, so that each leader is under load. */
   private static final int SOME = 100;
 
   private final int number;
@@ -45,7 +45,7 @@ final class Puts implements AutoCloseable {
     this.access = Access.by(() -> client);
   }
 
-  /** Starts the callers, who rest. */
+  /** Starts the writers, paused. */
   void start() {
     for (int i = 0; i < number; i++) {
       callers.execute(() -> {
@@ -58,17 +58,17 @@ final class Puts implements AutoCloseable {
     }
   }
 
-  /** From now on they put. */
+  /** Resumes writing. */
   void resume() {
     resting = false;
   }
 
-  /** From now on they do not, once those under way have ended. */
+  /** Pauses writing after the in-flight writes finish. */
   void rest() {
     resting = true;
   }
 
-  /** Waits until some more are acknowledged; throws when that takes too long. */
+  /** Waits for more acknowledged writes; throws on timeout. */
   void awaitMore() throws BenchException, InterruptedException {
     long before = count.get();
     ClusterHealth.await("puts are acknowledged", () -> count.get() > before + SOME);
@@ -84,7 +84,7 @@ final class Puts implements AutoCloseable {
     }
   }
 
-  /** How many were acknowledged since the start. */
+  /** Acknowledged writes since the start. */
   long count() {
     return count.get();
   }
@@ -94,7 +94,7 @@ final class Puts implements AutoCloseable {
     return List.copyOf(errors);
   }
 
-  /** Counts pauses from the newest acknowledgement on. */
+  /** Discards pauses before the latest acknowledgement. */
   void forget() {
     // Keep acknowledgements that arrive meanwhile.
     long now = System.nanoTime();
@@ -106,7 +106,7 @@ final class Puts implements AutoCloseable {
       acknowledged.add(last);
   }
 
-  /** The longest time without an acknowledgement that has ended. */
+  /** The longest gap between two acknowledgements. */
   Duration longestPause() {
     long longest = 0;
     long last = Long.MAX_VALUE;
@@ -117,7 +117,7 @@ final class Puts implements AutoCloseable {
     return Duration.ofNanos(longest);
   }
 
-  /** Lets the puts under way end and starts no more. */
+  /** Stops after the in-flight writes finish. */
   @Override
   public void close() {
     stopping = true;

@@ -23,26 +23,25 @@ record Report(String operation, String cluster, int valueBytes, double asked, Li
   private static final double BYTES_PER_KIB = 1024;
   private static final double BYTES_PER_MIB = 1024 * 1024;
 
-  /** Copies the lists. */
   Report {
     series = List.copyOf(series);
     references = List.copyOf(references);
   }
 
-  /** The failures of all rounds, ours and others': how often each text was seen. */
+  /** The count per error message over all rounds, including baselines. */
   Map<String, Long> errors() {
     Map<String, Long> all = new TreeMap<>();
     all().forEach(some -> some.errors().forEach((text, count) -> all.merge(text, count, Long::sum)));
     return all;
   }
 
-  /** Our rate over a reference's, medians, for every series that had the reference's number of callers. */
+  /** The ratio of our median rate to a baseline's, for each series at the baseline's concurrency. */
   List<Double> ratios(Series reference) {
     return series.stream().filter(some -> some.inFlight() == reference.inFlight())
         .map(some -> some.median().rate() / reference.median().rate()).toList();
   }
 
-  /** As a table for people. */
+  /** A human-readable table. */
   String table() {
     StringBuilder out = new StringBuilder();
     if (!series.isEmpty()) {
@@ -104,7 +103,7 @@ record Report(String operation, String cluster, int valueBytes, double asked, Li
     return String.format(Locale.ROOT, "%.2f", round.millis(percentile));
   }
 
-  /** All figures, in the order of the table. */
+  /** All series, in table order. */
   List<Series> all() {
     List<Series> all = new ArrayList<>(series);
     all.addAll(references);

@@ -28,7 +28,7 @@ final class ReportJson {
     void write(JsonGenerator out);
   }
 
-  /** Writes the file, replacing one that is there. */
+  /** Writes the file, replacing any existing one. */
   static void write(Report report, Instant now, Path file) throws BenchException {
     write(now, file, out -> {
       out.writeStringProperty("operation", report.operation());

@@ -22,17 +22,16 @@ record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Lo
   private static final double NANOS_PER_MILLI = 1e6;
   private static final int SIGNIFICANT_DIGITS = 3;
 
-  /** Copies the errors. */
   Round {
     errors = Collections.unmodifiableMap(new TreeMap<>(errors));
   }
 
-  /** One whose cost is not known. */
+  /** Without resource usage. */
   Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Long> errors) {
     this(inFlight, elapsed, latencies, errors, Optional.empty());
   }
 
-  /** Something that was done once, and took {@code time}, which is not nothing. */
+  /** A single operation that took {@code time}, which must be positive. */
   static Round once(Duration time) {
     Histogram latencies = new Histogram(SIGNIFICANT_DIGITS);
     latencies.recordValue(time.toNanos());
@@ -44,22 +43,19 @@ record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Lo
     return new Round(0, time, new Histogram(SIGNIFICANT_DIGITS), Map.of());
   }
 
-  /** Successful operations. */
   long completed() {
     return latencies.getTotalCount();
   }
 
-  /** Successful operations a second. */
   double rate() {
     return completed() * NANOS_PER_SECOND / elapsed.toNanos();
   }
 
-  /** Milliseconds within which {@code percentile} percent of the successful operations ended; 100 is the longest. */
+  /** The latency of successful operations at {@code percentile}, in milliseconds; 100 is the maximum. */
   double millis(double percentile) {
     return latencies.getValueAtPercentile(percentile) / NANOS_PER_MILLI;
   }
 
-  /** Failed operations. */
   long failed() {
     return errors.values().stream().mapToLong(Long::longValue).sum();
   }
@@ -71,7 +67,6 @@ record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Lo
     return new Round(inFlight, elapsed, latencies, all, usage);
   }
 
-  /** A copy with resource usage. */
   Round withUsage(Usage used) {
     return new Round(inFlight, elapsed, latencies, errors, Optional.of(used));
   }

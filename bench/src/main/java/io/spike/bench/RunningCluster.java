@@ -38,9 +38,9 @@ final class RunningCluster implements Cluster {
   }
 
   /**
-   * The cluster of the environment, or else the development cluster of {@code directory} or a parent; none is empty.
+   * The cluster in the environment, else the development cluster of {@code directory} or a parent; empty if none.
    *
-   * @param addresses of {@code --addr}; they replace those found
+   * @param addresses from {@code --addr}; override those found
    */
   static Optional<Cluster> find(Map<String, String> environment, Path directory, List<String> addresses)
       throws BenchException {

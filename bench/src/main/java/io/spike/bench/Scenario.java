@@ -4,18 +4,11 @@ import java.util.Locale;
 
 /** The workloads of {@code spike bench NAME}. */
 enum Scenario {
-  /** New secrets. */
-  WRITE("Measure writes of new secrets.", 256),
-  /** Gets. */
-  READ("Measure reads of secrets, verifying each value.", 256),
-  /** Gets and puts. */
-  MIX("Measure a mix of 90% reads and 10% writes.", 256),
-  /** Gets without keeping connections. */
-  CONNECT("Measure reads that each use a new connection and a full TLS handshake.", 256),
-  /** Lists. */
-  LIST("Measure listing all secret paths.", 16),
-  /** Encrypts. */
-  CIPHER("Measure encryption with the cipher API.", 1 << 20);
+  WRITE("Measure writes of new secrets.", 256), READ("Measure reads of secrets, verifying each value.",
+      256), MIX("Measure a mix of 90% reads and 10% writes.", 256),
+  /** Reads without connection reuse. */
+  CONNECT("Measure reads that each use a new connection and a full TLS handshake.",
+      256), LIST("Measure listing all secret paths.", 16), CIPHER("Measure encryption with the cipher API.", 1 << 20);
 
   private final String description;
   private final int valueBytes;
@@ -25,7 +18,6 @@ enum Scenario {
     this.valueBytes = valueBytes;
   }
 
-  /** The command's name. */
   String command() {
     return name().toLowerCase(Locale.ROOT);
   }
@@ -35,17 +27,15 @@ enum Scenario {
     return description;
   }
 
-  /** The default size of a value. */
   int valueBytes() {
     return valueBytes;
   }
 
-  /** Whether secrets have to be there before it begins. */
   boolean needsSecrets() {
     return this != WRITE && this != CIPHER;
   }
 
-  /** Whether etcd does the like. */
+  /** Whether etcd has an equivalent. */
   boolean hasEtcd() {
     return this == WRITE || this == READ || this == MIX;
   }
@@ -55,7 +45,7 @@ enum Scenario {
     return this == WRITE || this == READ || this == CONNECT;
   }
 
-  /** Whether either load generator can do it. */
+  /** Whether both load generators support it. */
   boolean hasClients() {
     return this == WRITE || this == READ || this == MIX;
   }

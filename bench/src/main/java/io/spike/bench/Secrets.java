@@ -30,12 +30,11 @@ final class Secrets {
   private final Set<Long> doubtful = ConcurrentHashMap.newKeySet();
   private volatile long readable;
 
-  /** None yet. */
   Secrets(int valueBytes) {
     this("", valueBytes);
   }
 
-  /** None yet, of a tenant whose paths begin with {@code root}. */
+  /** An empty set, for a tenant whose paths start with {@code root}. */
   Secrets(String root, int valueBytes) {
     SecureRandom random = new SecureRandom();
     byte[] run = new byte[6];
@@ -45,7 +44,6 @@ final class Secrets {
     this.seed = random.nextLong();
   }
 
-  /** Puts one more. */
   void write(Access access) throws IOException, BenchException {
     long number = written.incrementAndGet();
     try (SecretValues values = SecretValues.owning(Map.of(Access.NAME, content(number)))) {
@@ -61,7 +59,7 @@ final class Secrets {
     readable = Math.min(written.get(), (long) max + doubtful.size());
   }
 
-  /** Gets one of those that were put before {@link #settle}, any of them, and checks it; throws when the content is another. */
+  /** Reads a random secret written before {@link #settle}; throws if its content is wrong. */
   void read(Access access) throws IOException, BenchException {
     long number = anyone();
     // The value needs no JSON escaping, so skip the cost of decoding.
@@ -85,12 +83,12 @@ final class Secrets {
     return number;
   }
 
-  /** How many were put for certain. */
+  /** The number of confirmed writes. */
   long count() {
     return written.get() - doubtful.size();
   }
 
-  /** Splitmix64, which costs next to nothing beside a TLS record. */
+  /** SplitMix64, whose cost is negligible compared with TLS. */
   private byte[] content(long number) {
     byte[] bytes = new byte[valueBytes];
     long state = seed ^ number * 0x9E3779B97F4A7C15L;

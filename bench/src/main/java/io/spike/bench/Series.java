@@ -15,34 +15,31 @@ import java.util.TreeMap;
  */
 record Series(String key, String title, List<Round> rounds) {
 
-  /** Copies the rounds, which must not be none. */
+  /** Copies the rounds, which must not be empty. */
   Series {
     rounds = List.copyOf(rounds);
     if (rounds.isEmpty())
       throw new IllegalArgumentException("nothing was measured");
   }
 
-  /** One of one round. */
   static Series of(String key, String title, Round round) {
     return new Series(key, title, List.of(round));
   }
 
-  /** How many callers. */
+  /** The concurrency. */
   int inFlight() {
     return rounds.getFirst().inFlight();
   }
 
-  /** The round in the middle by rate; of an even number the slower of two. */
+  /** The median round by rate; the slower one for an even count. */
   Round median() {
     return sorted().get((rounds.size() - 1) / 2);
   }
 
-  /** The rate of the slowest round. */
   double lowest() {
     return sorted().getFirst().rate();
   }
 
-  /** The rate of the quickest round. */
   double highest() {
     return sorted().getLast().rate();
   }
@@ -51,7 +48,7 @@ record Series(String key, String title, List<Round> rounds) {
     return rounds.stream().sorted(Comparator.comparingDouble(Round::rate)).toList();
   }
 
-  /** The failures of all rounds: how often each text was seen. */
+  /** The count per error message over all rounds. */
   Map<String, Long> errors() {
     Map<String, Long> all = new TreeMap<>();
     rounds.forEach(round -> round.errors().forEach((text, count) -> all.merge(text, count, Long::sum)));
@@ -65,7 +62,6 @@ record Series(String key, String title, List<Round> rounds) {
     return new Series(key, title, all);
   }
 
-  /** Failed operations of all rounds. */
   long failed() {
     return errors().values().stream().mapToLong(Long::longValue).sum();
   }

@@ -8,17 +8,16 @@ import java.util.Set;
 /** State shared by consecutive benchmarks on one cluster: preloaded secrets and completed setup. Not thread-safe. */
 final class Session {
 
-  /** Stretches after which a first warm-up ends in any case. */
-  private final int maxRanges;
+  /** Maximum periods of a first warm-up. */
+  private final int maxPeriods;
   private final Map<Integer, Secrets> secrets = new HashMap<>();
   private final Set<String> done = new HashSet<>();
 
-  /** Creates the session of a fresh cluster. */
-  Session(int maxRanges) {
-    this.maxRanges = maxRanges;
+  Session(int maxPeriods) {
+    this.maxPeriods = maxPeriods;
   }
 
-  /** Those with values of that size. */
+  /** The secrets with this value size. */
   Secrets secrets(int valueBytes) {
     return secrets.computeIfAbsent(valueBytes, Secrets::new);
   }
@@ -28,8 +27,8 @@ final class Session {
     return done.add(thing);
   }
 
-  /** How many stretches a subject is warmed up for at most: one where the code it runs is warm. */
+  /** The maximum warm-up periods for a subject; one if its code is already warm. */
   int stretches(Subject subject) {
-    return subject.code().isEmpty() || isFirst(subject.code()) ? maxRanges : 1;
+    return subject.code().isEmpty() || isFirst(subject.code()) ? maxPeriods : 1;
   }
 }

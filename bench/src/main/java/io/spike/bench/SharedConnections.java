@@ -20,7 +20,7 @@ final class SharedConnections implements Poster, AutoCloseable {
   @FunctionalInterface
   interface Nodes {
 
-    /** Those of this moment. */
+    /** The current nodes. */
     List<URI> now() throws BenchException;
   }
 
@@ -43,7 +43,7 @@ final class SharedConnections implements Poster, AutoCloseable {
     settings.identity().onChange(_ -> close());
   }
 
-  /** Finds the nodes again, since another may lead by now, and begins with new connections. */
+  /** Resolves the nodes again, as the leader may have changed, and reconnects. */
   void renew() throws BenchException {
     addresses = nodes.now();
     close();

@@ -7,10 +7,8 @@ import org.jspecify.annotations.Nullable;
  * One step of {@code spike bench all}.
  *
  * @param name as used by {@code --only} and the results file
- * @param title a description
  * @param expected approximate duration on two cores
  * @param isShared whether it uses the shared cluster; other steps start their own
- * @param work runs the step
  */
 record Step(String name, String title, Duration expected, boolean isShared, Work work) {
 
@@ -18,22 +16,13 @@ record Step(String name, String title, Duration expected, boolean isShared, Work
   @FunctionalInterface
   interface Work {
 
-    /**
-     * Measures.
-     *
-     * @param shared the cluster of those steps; null for the others
-     */
+    /** {@code shared} is the shared cluster; null for steps that start their own. */
     Outcome run(@Nullable Shared shared) throws BenchException, InterruptedException;
   }
 
   /** The shared cluster and its session. */
   record Shared(OwnCluster cluster, Session session) {}
 
-  /**
-   * The result of a step.
-   *
-   * @param report null if nothing was measured
-   * @param isWell whether nothing failed
-   */
+  /** The result of a step: its report, null if nothing was measured, and whether nothing failed. */
   record Outcome(@Nullable Report report, boolean isWell) {}
 }

@@ -112,7 +112,7 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
     }, status == Bench.OK);
   }
 
-  /** The unseal as the only operation, and the memory of its process. */
+  /** Reports the unseal time as one operation, with the process's memory. */
   private static @Nullable Report report(ReplayCommand replay) {
     Usage memory = new Usage(Duration.ZERO, Duration.ZERO, -1, replay.resident());
     return replay.unseal().map(time -> single("unseal", "none", Round.once(time).withUsage(memory))).orElse(null);

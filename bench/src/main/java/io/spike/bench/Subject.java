@@ -9,7 +9,6 @@ import java.util.stream.Stream;
  *
  * @param key its name in JSON
  * @param title its name in the table
- * @param operation the operation to measure
  * @param servers its current server processes; empty if unknown
  * @param directory on the disk that holds their data
  * @param opening set up before each round and closed after it
@@ -27,7 +26,7 @@ record Subject(String key, String title, Load.Operation operation, Supplier<Stre
     Open open() throws BenchException;
   }
 
-  /** Something started. */
+  /** Started resources. */
   @FunctionalInterface
   interface Open extends AutoCloseable {
 
@@ -35,13 +34,13 @@ record Subject(String key, String title, Load.Operation operation, Supplier<Stre
     void close() throws BenchException;
   }
 
-  /** One that is there all the time. */
+  /** An always-running subject. */
   Subject(String key, String title, Load.Operation operation, Supplier<Stream<ProcessHandle>> servers,
       Path directory) {
     this(key, title, operation, servers, directory, () -> () -> {}, "");
   }
 
-  /** The same, but that others run its code, too. */
+  /** A copy that shares its code with other subjects. */
   Subject running(String shared) {
     return new Subject(key, title, operation, servers, directory, opening, shared);
   }

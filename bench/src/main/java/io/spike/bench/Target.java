@@ -7,12 +7,12 @@ import java.util.Locale;
 enum Target {
   /** The leader, as clients do once they know it. */
   LEADER,
-  /** All that follow, in no order. */
+  /** All followers, in any order. */
   FOLLOWERS,
-  /** Every node, in no order. */
+  /** All nodes, in any order. */
   ALL;
 
-  /** That of a flag; throws when there is none of this name. */
+  /** Parses a flag value; throws for an unknown name. */
   static Target named(String flag, String name) throws CommandException {
     for (Target target : values()) {
       if (target.toString().equalsIgnoreCase(name))

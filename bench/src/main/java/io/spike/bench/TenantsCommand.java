@@ -158,7 +158,7 @@ final class TenantsCommand extends ReportingVerb {
     return took;
   }
 
-  /** Memory of a node that rests, the mean of all. */
+  /** The mean resident memory of the idle nodes. */
   private static long resident(DevProcesses processes) throws BenchException, InterruptedException {
     Thread.sleep(REST);
     List<DevProcesses.Node> nodes = processes.nodes();
@@ -166,7 +166,7 @@ final class TenantsCommand extends ReportingVerb {
         .average().orElseThrow(() -> new BenchException("no node is running"));
   }
 
-  /** Does all of it at once; throws when some of it fails. */
+  /** Runs the tasks concurrently; throws if any fails. */
   private static void together(List<Callable<String>> work) throws BenchException, InterruptedException {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<String> each : threads.invokeAll(work)) {

@@ -14,12 +14,10 @@ final class Turns {
   private Turns() {}
 
   /**
-   * Measures.
-   *
-   * @param warmUp each round's own, which does not count
-   * @param rounds of each subject
+   * @param warmUp per round, not measured
+   * @param rounds per subject
    * @param perSecond the fixed rate, see {@link Load#atRate}; 0 for a closed loop
-   * @return one series for each subject, in their order
+   * @return one series per subject, in order
    */
   static List<Series> run(List<Subject> subjects, int inFlight, Duration warmUp, Duration measured, int rounds,
       double perSecond, Consumer<String> say) throws BenchException, InterruptedException {

@@ -27,17 +27,15 @@ record Usage(Duration servers, Duration client, long written, long resident) {
   /** The counters at one moment. */
   private record Counters(Duration servers, Duration client, long written) {}
 
-  /** Counts from its creation on. */
+  /** Measures from its creation. */
   static final class Meter {
     private final List<ProcessHandle> processes;
     private final @Nullable Path disk;
     private final @Nullable Counters before;
 
     /**
-     * Begins.
-     *
-     * @param servers the processes to count; none where they are not known, and then nothing is counted
-     * @param directory where they keep their data
+     * @param servers the processes to measure; if empty, nothing is measured
+     * @param directory their data directory
      */
     Meter(Stream<ProcessHandle> servers, Path directory) {
       processes = servers.toList();
@@ -71,7 +69,7 @@ record Usage(Duration servers, Duration client, long written, long resident) {
     return Path.of("/proc", Long.toString(process.pid()), "status");
   }
 
-  /** Bytes of memory of a process, 0 for one that has ended. */
+  /** A process's resident bytes; 0 if it has exited. */
   static long resident(ProcessHandle process) {
     try (Stream<String> lines = Files.lines(status(process))) {
       return lines.filter(line -> line.startsWith("VmRSS:"))
@@ -81,7 +79,7 @@ record Usage(Duration servers, Duration client, long written, long resident) {
     }
   }
 
-  /** The counters of the disk below {@code directory}; null where the system has none. */
+  /** The counters of the disk holding {@code directory}; null if unavailable. */
   private static @Nullable Path disk(Path directory) {
     try {
       Path device = Path.of(Files.getFileStore(directory).name()).getFileName();
@@ -92,7 +90,7 @@ record Usage(Duration servers, Duration client, long written, long resident) {
     }
   }
 
-  /** The seventh number is that of sectors written (Linux, {@code Documentation/block/stat.rst}). */
+  /** The seventh field is sectors written (Linux, {@code Documentation/block/stat.rst}). */
   private static long written(Path disk) {
     try {
       return Long.parseLong(Files.readString(disk).strip().split(" +")[6]) * BYTES_PER_SECTOR;

@@ -27,7 +27,7 @@ final class WarmUp {
   private int count;
   private double compiling;
 
-  /** Done after {@code max} stretches in any case. */
+  /** Ends after at most {@code max} periods. */
   WarmUp(int max) {
     this.max = max;
   }
@@ -59,7 +59,7 @@ final class WarmUp {
     return Objects.requireNonNull(all);
   }
 
-  /** The same for a subject, which is opened for it. */
+  /** Opens a subject and warms it up. */
   static Round run(Subject subject, int callers, Duration stretch, int max, Consumer<String> say)
       throws BenchException, InterruptedException {
     try (Subject.Open _ = subject.open()) {
@@ -71,7 +71,7 @@ final class WarmUp {
     return Compilers.of(Stream.concat(servers.get(), Stream.of(ProcessHandle.current())));
   }
 
-  /** Of all processors. */
+  /** The share of all CPUs. */
   private static double share(Duration taken, Duration stretch) {
     return (double) taken.toNanos() / stretch.toNanos() / Runtime.getRuntime().availableProcessors();
   }
@@ -86,12 +86,12 @@ final class WarmUp {
     compiling = share;
     boolean grew = rate > best * GROWTH;
     flat = grew ? 0 : flat + 1;
-    // Small steps count together.
+    // Small gains accumulate.
     best = grew ? rate : best;
     count++;
   }
 
-  /** Whether to measure now. */
+  /** Whether warm-up is over. */
   boolean isDone() {
     return flat >= WITHOUT_GROWTH && compiling < QUIET || count >= max;
   }

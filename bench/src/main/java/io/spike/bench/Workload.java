@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
 /** The setup and operations of one scenario on one cluster. Thread-safe once prepared. */
 final class Workload implements AutoCloseable {
 
-  /** Key in reports of those whom no policy concerns. */
+  /** Report key for clients that bypass policies. */
   static final String SUPERUSER = "superuser";
 
   private static final int PREPARERS = 64;
@@ -41,7 +41,7 @@ final class Workload implements AutoCloseable {
   private static final Duration REST = Duration.ofSeconds(30);
   private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(10);
   private static final String WORKLOAD = "workload/bench-";
-  /** One put for nine gets. */
+  /** One write per nine reads. */
   private static final int MIX = 10;
 
   /**
@@ -59,7 +59,7 @@ final class Workload implements AutoCloseable {
   record Plan(Scenario scenario, Target target, List<Target> also, int connections, boolean connectionEach,
       boolean ourClient, int valueBytes, int secrets, int policies) {
 
-    /** As it stands above the figures. */
+    /** The report heading. */
     String title() {
       StringBuilder text = new StringBuilder(scenario.command()).append(" of ").append(valueBytes)
           .append("-byte values");
@@ -192,7 +192,7 @@ final class Workload implements AutoCloseable {
     return () -> secrets.read(access);
   }
 
-  /** Nine of the one for each of the other. */
+  /** Nine reads per write. */
   static Load.Operation mixed(Load.Operation read, Load.Operation write) {
     return () -> (ThreadLocalRandom.current().nextInt(MIX) == 0 ? write : read).run();
   }
@@ -244,7 +244,7 @@ final class Workload implements AutoCloseable {
             () -> new BenchException("--policies requires a development cluster, which can issue any identity"));
   }
 
-  /** A workload that the middle policy names. */
+  /** A workload that matches the middle policy. */
   private ClientSettings workload(Cluster cluster) throws BenchException {
     DevFile dev = dev(cluster);
     try {

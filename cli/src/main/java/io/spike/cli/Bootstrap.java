@@ -10,7 +10,7 @@ final class Bootstrap implements Verb {
 
   private static final String FORCE = "--force";
   private static final String TIMEOUT_VARIABLE = "SPIKE_BOOTSTRAP_INIT_VERIFICATION_TIMEOUT";
-  /** SPIKE's limit of the whole; 0 is none. */
+  /** SPIKE's overall timeout; 0 means no limit. */
   private static final String LIMIT_VARIABLE = "SPIKE_BOOTSTRAP_TIMEOUT";
   private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(30);
   private static final Duration DEFAULT_IDENTITY_TIMEOUT = Duration.ofSeconds(30);

@@ -13,7 +13,7 @@ public final class CallersEnvironment {
 
   private CallersEnvironment() {}
 
-  /** Makes of our environment the one that the caller has. */
+  /** Restores the caller's original variables in {@code environment}. */
   public static void giveBack(Map<String, String> environment) {
     List<String> names = new ArrayList<>(ForeignAgents.VARIABLES);
     names.add("LC_ALL");

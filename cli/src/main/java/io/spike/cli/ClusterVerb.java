@@ -13,7 +13,7 @@ public abstract class ClusterVerb implements Verb {
 
   private final boolean write;
 
-  /** With whether it is to change something. */
+  /** @param write whether the command changes state */
   protected ClusterVerb(boolean write) {
     this.write = write;
   }
@@ -22,11 +22,11 @@ public abstract class ClusterVerb implements Verb {
   @FunctionalInterface
   public interface Call {
 
-    /** Gives one of {@link ExitCode}; failures of the client become sentences by themselves. */
+    /** Returns an {@link ExitCode}; client exceptions are reported automatically. */
     int run(SpikeClient client) throws CommandException;
   }
 
-  /** Its options besides {@link GlobalOptions}, and its help. */
+  /** Declares the help and the flags other than {@link GlobalOptions}. */
   protected abstract Command declare();
 
   /** Reads and validates the command line and, if needed, standard input. */
@@ -37,7 +37,7 @@ public abstract class ClusterVerb implements Verb {
     return common;
   }
 
-  /** Whether it may take longer than an identity is valid, such as until it is interrupted. */
+  /** Whether the command may outlive its SVID, for example by running until interrupted. */
   protected boolean isLong(Parsed parsed) {
     return false;
   }

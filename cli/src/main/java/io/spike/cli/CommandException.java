@@ -10,12 +10,11 @@ public final class CommandException extends Exception {
 
   private final int exitCode;
 
-  /** With one of {@link ExitCode} and the sentence. */
   public CommandException(int exitCode, String message) {
     this(exitCode, message, List.of());
   }
 
-  /** With details, which are printed below the sentence, one per line. */
+  /** The details are printed below the message, one per line. */
   public CommandException(int exitCode, String message, List<String> details) {
     super(render(message, details), null, false, false);
     this.exitCode = exitCode;
@@ -34,7 +33,6 @@ public final class CommandException extends Exception {
     return new CommandException(ExitCode.USAGE, message);
   }
 
-  /** One of {@link ExitCode}. */
   public int exitCode() {
     return exitCode;
   }

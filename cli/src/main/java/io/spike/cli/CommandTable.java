@@ -20,7 +20,6 @@ public final class CommandTable {
 
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
-  /** Registers a command. */
   public CommandTable add(String name, Supplier<Verb> verb) {
     return put(name, new Leaf(verb));
   }

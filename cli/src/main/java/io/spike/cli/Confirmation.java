@@ -13,7 +13,6 @@ public final class Confirmation {
 
   private Confirmation() {}
 
-  /** Declares {@code --yes}. */
   public static Command addTo(Command command) {
     return command.with(Flag.toggle("skip the confirmation prompt", YES));
   }

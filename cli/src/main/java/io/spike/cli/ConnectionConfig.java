@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * cluster in {@code .spike} here or in a parent directory (only if {@code SPIFFE_ENDPOINT_SOCKET} is unset), SPIKE's
  * defaults.
  *
- * @param socket the Workload API endpoint
  * @param roles maps SPIFFE IDs to roles
  * @param addresses of Nexus nodes
  */
@@ -26,11 +25,7 @@ record ConnectionConfig(String socket, Roles roles, List<URI> addresses) {
   private static final String DEFAULT_SOCKET = "unix:///tmp/spire-agent/public/api.sock";
   private static final String DEFAULT_ADDRESS = "https://localhost:8553";
 
-  /**
-   * Resolves the configuration.
-   *
-   * @param addresses from the command line; may be empty
-   */
+  /** Resolves the configuration; {@code addresses} are from the command line and may be empty. */
   static ConnectionConfig of(Console console, List<String> addresses) throws CommandException {
     String socket = console.variable(SOCKET);
     DevFile cluster = socket.isEmpty() ? developmentCluster(console) : null;
@@ -48,7 +43,7 @@ record ConnectionConfig(String socket, Roles roles, List<URI> addresses) {
     }
   }
 
-  /** Who is who there, without a word about which cluster that is. */
+  /** Resolves the roles without printing which cluster is used. */
   static Roles rolesFor(Console console) throws CommandException {
     try {
       return roles(console, console.variable(SOCKET).isEmpty() ? developmentCluster(console) : null);

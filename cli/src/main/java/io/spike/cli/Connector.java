@@ -8,7 +8,7 @@ public interface Connector {
   /** Opens a client, which the caller closes. */
   SpikeClient connect(Console console, GlobalOptions options) throws CommandException;
 
-  /** The same for a command that may outlast its identity: the client goes on with each one that follows. */
+  /** Opens a client that follows SVID rotation, for a command that may outlive its SVID. */
   default SpikeClient connectForLong(Console console, GlobalOptions options) throws CommandException {
     return connect(console, options);
   }

@@ -19,13 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A command's process environment. Data goes to {@code out}, everything else to {@code err}.
  *
- * @param in standard input
  * @param out standard output, buffered, UTF-8
  * @param err standard error, UTF-8
- * @param environment the environment variables
- * @param directory the working directory
  * @param terminal whether standard error is a terminal; hints are printed only then
- * @param connector opens clients
  */
 public record Console(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment,
     Path directory, boolean terminal, Connector connector) {
@@ -41,7 +37,6 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
     err = EscapingStream.around(err);
   }
 
-  /** The process's own. */
   static Console ofProcess() {
     PrintStream out = new PrintStream(
         new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER), false,
@@ -71,9 +66,9 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
   }
 
   /**
-   * A line that a person types without seeing it, for the caller to wipe; empty when standard input is no terminal.
+   * Reads a line without echo, which the caller wipes; empty if standard input is not a terminal.
    *
-   * @throws CommandException when it could not be hidden, or not be read whole
+   * @throws CommandException if echo cannot be disabled or the line is truncated
    */
   public Optional<char[]> hidden(String prompt) throws CommandException {
     if (!isTyped())
@@ -126,7 +121,6 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
         .usage("the terminal truncates lines at " + TERMINAL_LINE + " bytes; read the input from a file or a pipe.");
   }
 
-  /** Whether standard input is a terminal. */
   public boolean isTyped() {
     return in == System.in && isTerminal(0);
   }

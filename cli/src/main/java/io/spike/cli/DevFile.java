@@ -23,7 +23,6 @@ import tools.jackson.core.json.JsonFactory;
  * {@code dev.json}: the endpoints of a running development cluster. It exists from {@code ready} until {@code spike
  * dev} exits; {@link #isLive} detects one left by kill -9. Contains no secrets.
  *
- * @param pid the process ID of {@code spike dev}
  * @param socket the Workload API endpoint, {@code unix:///absolute/path}
  * @param addresses base URLs of all Nexus nodes, ordered by name
  * @param trustRoot the trust domain of every identity
@@ -34,15 +33,13 @@ import tools.jackson.core.json.JsonFactory;
 public record DevFile(long pid, String socket, List<String> addresses, String trustRoot, Path bundle, Path control,
     String vault) {
 
-  /** The file's name in the data directory. */
   public static final String NAME = "dev.json";
-  /** The data directory where none is named. */
+  /** The default data directory. */
   public static final String DEFAULT_DIRECTORY = ".spike";
 
   private static final int ROOT = 0;
   private static final JsonFactory JSON = new JsonFactory();
 
-  /** Copies the list. */
   public DevFile {
     addresses = List.copyOf(addresses);
   }
@@ -66,7 +63,7 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
     return running(data, user(Path.of("/proc/self")));
   }
 
-  /** The same for the user of this number. */
+  /** As {@link #running(Path)}, for this UID. */
   public static Optional<DevFile> running(Path data, int caller) throws IOException {
     Path file = data.resolve(NAME);
     if (!Files.isRegularFile(file))
@@ -92,7 +89,7 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
     return (int) Files.getAttribute(file, "unix:uid", options);
   }
 
-  /** Reads a file; throws {@link IOException} with one sentence where it is not one of ours. */
+  /** Reads a file; throws {@link IOException} if it was not written by {@code spike dev}. */
   public static DevFile read(Path file) throws IOException {
     try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), Files.readString(file))) {
       return read(in);

@@ -14,7 +14,6 @@ import java.util.Objects;
  */
 public record EntryPosition(long epoch, long sequence) {
 
-  /** No entry was named. */
   public static final EntryPosition NONE = new EntryPosition(0, 0);
 
   /** Parses the value of the flag or argument {@code name}. */

@@ -3,13 +3,11 @@ package io.spike.cli;
 /** The exit codes of {@code spike}. Unlike these, SPIKE's Go CLI exits with 0 after most errors. */
 public final class ExitCode {
 
-  /** Done. */
   public static final int OK = 0;
-  /** A mistake in the command line or the environment, or a request that the server calls malformed. */
+  /** A mistake in the command line or the environment, or a request that the server rejects as malformed. */
   public static final int USAGE = 1;
   /** The network, the Workload API or the server failed. */
   public static final int UNAVAILABLE = 2;
-  /** Permission denied. */
   public static final int DENIED = 3;
   /** No such secret, version or key. */
   public static final int NOT_FOUND = 4;
@@ -17,14 +15,12 @@ public final class ExitCode {
   public static final int CONFLICT = 5;
   /** Sealed, not initialized or without a leader. */
   public static final int NOT_READY = 6;
-  /** A quota is exhausted. */
   public static final int QUOTA = 7;
-  /** A verification failed. */
   public static final int VERIFICATION_FAILED = 8;
-  /** An audit result was printed, but leaves something out. */
+  /** An audit result was printed, but is incomplete. */
   public static final int INCOMPLETE = 9;
 
-  /** A rehearsal found that something would change, or a check that something is not as it should be. */
+  /** A simulation found changes, or a check found violations. */
   public static final int CHANGES = 10;
 
   private ExitCode() {}

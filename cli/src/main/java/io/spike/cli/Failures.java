@@ -8,11 +8,7 @@ public final class Failures {
 
   private Failures() {}
 
-  /**
-   * See the class.
-   *
-   * @param write whether the call was to change something, so that an unknown outcome matters
-   */
+  /** {@code write} says whether the call was to change something, so that an unknown outcome matters. */
   public static CommandException of(SpikeException e, boolean write) {
     String unknown = write && e.outcomeUnknown()
         ? "; the write may have been applied: retry it safely with --request-id " + ShellWord.of(e.requestId())
@@ -34,7 +30,7 @@ public final class Failures {
     };
   }
 
-  /** Who lost a check-and-set goes on from the number that is current. */
+  /** Includes the current version, for retrying a check-and-set. */
   private static String conflict(SpikeException e, String detail) {
     OptionalLong current = e.currentVersion();
     if (current.isEmpty())

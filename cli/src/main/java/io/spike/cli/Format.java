@@ -8,18 +8,12 @@ import java.util.stream.Collectors;
 
 /** The output formats, named as in SPIKE. */
 public enum Format {
-  /** For people. */
-  HUMAN,
-  /** For scripts. */
-  JSON,
-  /** For scripts that prefer it. */
-  YAML,
+  HUMAN, JSON, YAML,
   /** For spreadsheets; only commands that print rows offer it, as {@code --csv}. */
   CSV;
 
   private static final String OPTION = "--format";
 
-  /** Declares {@code -f}. */
   public static Command addTo(Command command) {
     return addTo(command, "-f", OPTION);
   }

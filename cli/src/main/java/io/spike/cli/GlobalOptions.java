@@ -21,26 +21,23 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
 
   static final String ADDR = "--addr";
   static final String TIMEOUT = "--timeout";
-  /** The flag that makes a repetition of a write harmless. */
+  /** The flag that makes a write idempotent. */
   public static final String REQUEST_ID = "--request-id";
 
-  /** SPIKE's name. */
+  /** The same variable as in SPIKE. */
   private static final String TIMEOUT_VARIABLE = "SPIKE_HTTP_CLIENT_TIMEOUT";
   private static final String ZONE_VARIABLE = "SPIKE_ZONE";
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
 
-  /** Copies the list. */
   public GlobalOptions {
     addresses = List.copyOf(addresses);
   }
 
-  /** Declares all of them. */
   static Command addTo(Command command) {
     return addTimeout(addAddresses(command), "15s")
         .with(Flag.value("ID", "idempotency key: a write retried with the same ID is applied only once", REQUEST_ID));
   }
 
-  /** Declares only {@code --addr}. */
   static Command addAddresses(Command command) {
     return command
         .with(Flag.value("URL", "address of any Nexus node; repeatable (env: SPIKE_ADDR, SPIKE_NEXUS_API_URL)", ADDR)

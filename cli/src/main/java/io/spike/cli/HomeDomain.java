@@ -5,7 +5,7 @@ public final class HomeDomain {
 
   private HomeDomain() {}
 
-  /** As the environment has it, or the development cluster that is used. */
+  /** Reads it from the environment or the development cluster in use. */
   public static String of(Console console) throws CommandException {
     return ConnectionConfig.rolesFor(console).trustDomain();
   }

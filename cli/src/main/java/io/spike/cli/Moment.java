@@ -50,7 +50,7 @@ final class Moment {
     return time.matches() ? parsed(time) : end(text, clock);
   }
 
-  /** The last instant of it. */
+  /** The last instant of the period. */
   static Instant end(String text, InstantSource clock) {
     if (parse(text, clock) instanceof AsOf.When(Instant instant))
       return instant;
@@ -68,7 +68,7 @@ final class Moment {
       return now.minus(Duration.of(Long.parseLong(ago.group(1)), unit(ago.group(2))));
     if (DATE.matcher(text).matches()) {
       Instant end = LocalDate.parse(text).plusDays(1).atStartOfDay().toInstant(ZoneOffset.UTC).minusNanos(1);
-      // Today has not ended, and the future is refused.
+      // Today has not ended, and future times are rejected.
       return end.isAfter(now) && end.minus(1, ChronoUnit.DAYS).isBefore(now) ? now : end;
     }
     Matcher time = TIME.matcher(text);

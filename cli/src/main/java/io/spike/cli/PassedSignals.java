@@ -16,7 +16,7 @@ public final class PassedSignals {
 
   private PassedSignals() {}
 
-  /** Runs a command, which gets the signals of this process from its first moment until its end; gives its exit status. */
+  /** Runs a command, forwarding signals to it for its whole lifetime; returns its exit status. */
   public static int run(ProcessBuilder command) throws IOException, InterruptedException {
     CompletableFuture<Process> started = new CompletableFuture<>();
     Map<Signal, SignalHandler> before = new HashMap<>();

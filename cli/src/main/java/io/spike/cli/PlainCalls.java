@@ -9,11 +9,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 
-/**
- * An mTLS HTTP client for one node, for APIs that the Java client does not cover. The caller closes it.
- *
- * @param address of the node
- */
+/** An mTLS HTTP client for one node, for APIs that the Java client does not cover. The caller closes it. */
 public record PlainCalls(HttpClient client, URI address, SvidSource identity) implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);

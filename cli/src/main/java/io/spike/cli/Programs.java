@@ -47,7 +47,7 @@ final class Programs {
     return null;
   }
 
-  /** Whether the first argument names one. */
+  /** Whether the first argument is a program. */
   static boolean named(String[] arguments) {
     return arguments.length > 0 && find(arguments[0]) != null;
   }

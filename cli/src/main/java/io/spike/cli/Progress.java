@@ -61,7 +61,6 @@ public final class Progress implements AutoCloseable {
     return start(console, activity, "", size).counting(in);
   }
 
-  /** Adds to the count. */
   public void advance(long amount) {
     done.addAndGet(amount);
   }
@@ -92,7 +91,6 @@ public final class Progress implements AutoCloseable {
     };
   }
 
-  /** Counts the bytes that are written. */
   public OutputStream counting(OutputStream target) {
     return new FilterOutputStream(target) {
 
@@ -120,7 +118,7 @@ public final class Progress implements AutoCloseable {
     }
   }
 
-  /** False if nothing is shown any more. */
+  /** Returns false once the line is no longer shown. */
   synchronized boolean draw() {
     if (shown)
       err.status(

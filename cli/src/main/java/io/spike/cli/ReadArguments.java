@@ -12,7 +12,7 @@ import java.util.function.Function;
 /** The flags of read commands: consistency and point in time. */
 public final class ReadArguments {
 
-  /** The variable that stands for {@code --as-of}, and for a refusal of all that writes: {@code spike audit replay} sets it. */
+  /** Set by {@code spike audit replay}: acts as {@code --as-of} and makes commands reject all writes. */
   public static final String MOMENT = "SPIKE_AS_OF";
 
   private static final String AS_OF = "--as-of";
@@ -20,7 +20,6 @@ public final class ReadArguments {
 
   private ReadArguments() {}
 
-  /** Declares {@code --as-of} and {@code --consistency}. */
   public static Command addTo(Command command) {
     return command
         .with(
@@ -42,12 +41,12 @@ public final class ReadArguments {
     return options;
   }
 
-  /** The moment that a flag names, in any of the forms of {@code --as-of}. */
+  /** Parses a flag as a point in time, in any {@code --as-of} format. */
   public static AsOf moment(Parsed parsed, String flag) throws CommandException {
     return parse(parsed, flag, text -> Moment.parse(text, InstantSource.system()));
   }
 
-  /** The same where something begins: a time or a date means its first instant instead of its last. */
+  /** Parses the start of a range: a time or date means its first instant instead of its last. */
   public static AsOf beginning(Parsed parsed, String flag) throws CommandException {
     AsOf moment = moment(parsed, flag);
     return moment instanceof AsOf.At

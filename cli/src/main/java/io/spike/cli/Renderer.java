@@ -60,7 +60,6 @@ public final class Renderer {
     this(out, format, Style.DEFAULT);
   }
 
-  /** Uses the given style. */
   public Renderer(PrintStream out, Format format, Style style) {
     this.out = out;
     this.format = format;
@@ -127,7 +126,6 @@ public final class Renderer {
     return value == null ? "" : value instanceof Instant time ? GoTime.format(time) : value.toString();
   }
 
-  /** Returns a document as compact JSON. */
   public static byte[] json(Object document) {
     return write(new JsonOutput(), document).finish();
   }

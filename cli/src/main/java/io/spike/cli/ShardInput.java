@@ -11,12 +11,12 @@ import java.util.Optional;
 /** Reads shards from a hidden prompt or standard input, never from the command line. */
 public final class ShardInput {
 
-  /** Of so many shards, each a line. */
+  /** Enough for 255 shards, one per line. */
   private static final int LONGEST = 255 * 100;
 
   private ShardInput() {}
 
-  /** One shard, for the caller to close. */
+  /** Reads one shard, which the caller closes. */
   public static RestoreRequest one(Console console, String prompt) throws CommandException {
     Optional<char[]> typed = console.hidden(prompt);
     return typed.isPresent() ? parsed(typed.get()) : parsed(text(console));
@@ -38,7 +38,7 @@ public final class ShardInput {
     return parsed(text);
   }
 
-  /** All shards on standard input, with white space between them; for the caller to close. */
+  /** Reads all whitespace-separated shards from standard input; the caller closes them. */
   public static List<RestoreRequest> all(Console console) throws CommandException {
     byte[] text = text(console);
     List<RestoreRequest> shards = new ArrayList<>();

@@ -7,7 +7,7 @@ public final class ShellWord {
 
   private ShellWord() {}
 
-  /** The text itself if no shell gives any of its characters a meaning, otherwise {@link #quoted}. */
+  /** The text unchanged if it has no shell metacharacters, otherwise {@link #quoted}. */
   public static String of(String text) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
@@ -17,7 +17,6 @@ public final class ShellWord {
     return text.isEmpty() ? "''" : text;
   }
 
-  /** The text in single quotes. */
   public static String quoted(String text) {
     return "'" + text.replace("'", "'\\''") + "'";
   }

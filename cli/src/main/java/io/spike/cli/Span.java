@@ -8,24 +8,17 @@ import java.time.InstantSource;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The time range of an audit query.
- *
- * @param since inclusive start; null for unbounded
- * @param until exclusive end; null for now
- */
+/** An audit query's time range: from {@code since} (null: unbounded) to before {@code until} (null: now). */
 public record Span(@Nullable Instant since, @Nullable Instant until) {
 
   private static final String SINCE = "--since";
   private static final String UNTIL = "--until";
 
-  /** Declares {@code --since} and {@code --until}. */
   public static Command addTo(Command command) {
     return addSinceTo(command)
         .with(Flag.value("TIME", "end of the time range (default: now)", UNTIL));
   }
 
-  /** Declares only {@code --since}. */
   public static Command addSinceTo(Command command) {
     return command.with(Flag.value("TIME", "start of the time range: a timestamp, a date or a time ago (2h)", SINCE));
   }

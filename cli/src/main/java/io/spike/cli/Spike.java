@@ -15,7 +15,7 @@ public final class Spike {
 
   private Spike() {}
 
-  /** Runs one command and ends the process with its {@link ExitCode}. */
+  /** Runs one command and exits with its {@link ExitCode}. */
   public static void main(String[] arguments) {
     DnsCache.limit();
     // Some commands run with Logback on the class path, which would print debug lines to standard output.
@@ -40,7 +40,6 @@ public final class Spike {
     return run(arguments, console);
   }
 
-  /** Runs one command; gives its exit code. */
   static int run(String[] arguments, Console console) {
     try {
       if (Programs.named(arguments)) {

@@ -12,12 +12,12 @@ public final class Table {
 
   private final List<String[]> rows = new ArrayList<>();
 
-  /** With one cell for each column. */
+  /** Takes one header cell per column. */
   public Table(String... header) {
     rows.add(header);
   }
 
-  /** As many cells as the header has. */
+  /** Takes one cell per column. */
   public void row(String... cells) {
     String[] escaped = new String[cells.length];
     for (int i = 0; i < cells.length; i++) {
@@ -26,7 +26,6 @@ public final class Table {
     rows.add(escaped);
   }
 
-  /** Writes all of it. */
   public void print(PrintStream out) {
     out.print(this);
   }

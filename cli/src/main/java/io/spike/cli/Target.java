@@ -35,7 +35,7 @@ public final class Target extends OutputStream {
     this.console = console;
   }
 
-  /** The file of that name, standard output for none. */
+  /** The named file, or standard output if the name is empty. */
   public static Target of(String name, Console console) {
     return new Target(name, console);
   }
@@ -71,7 +71,7 @@ public final class Target extends OutputStream {
     }
   }
 
-  /** All is written: the file is there from now on. */
+  /** Completes the output and moves the file into place. */
   public void finish() throws IOException {
     write(new byte[0], 0, 0);
     if (channel == null || file == null)
@@ -89,7 +89,7 @@ public final class Target extends OutputStream {
   private SeekableByteChannel opened() throws IOException {
     if (channel == null) {
       file = console.directory().resolve(name);
-      // A device or a pipe is written as it is.
+      // Write directly to a device or pipe.
       boolean direct = Files.exists(file) && !Files.isRegularFile(file);
       if (direct) {
         channel = Files.newByteChannel(file, Set.of(StandardOpenOption.WRITE));

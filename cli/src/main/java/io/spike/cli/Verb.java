@@ -9,12 +9,6 @@ public interface Verb {
   /** Its options and help. Positional arguments are checked by {@link #run}. */
   Command command();
 
-  /**
-   * Runs the command.
-   *
-   * @param parsed the command line after the command's name
-   * @return an {@link ExitCode}
-   * @throws CommandException to fail with a message
-   */
+  /** Returns an {@link ExitCode}; {@code parsed} is the command line after the command's name. */
   int run(Parsed parsed, Console console) throws CommandException;
 }

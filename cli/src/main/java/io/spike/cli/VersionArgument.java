@@ -11,7 +11,6 @@ public final class VersionArgument {
 
   private VersionArgument() {}
 
-  /** Declares {@code -v}. */
   public static Command addTo(Command command) {
     return command.with(Flag.value("N", "version to read (default: the current version)", "-v", VERSION));
   }

@@ -33,7 +33,7 @@ final class WorkloadConnector implements Connector {
     ConnectionConfig around = ConnectionConfig.of(console, options.addresses());
     try {
       SpiffeId chosen = identity(around.socket(), options.timeout(), around.roles()).id();
-      // It ends with the process.
+      // Stays open until the process exits.
       SvidSource source = WorkloadSvidSource.open(around.socket(), options.timeout(), chosen::equals);
       return SpikeClient.open(ClientSettings.of(around.addresses().stream().map(URI::toString).toList(), source,
           new IsNexus(around.roles())).withZone(options.zone()));

@@ -17,11 +17,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /** Reads the mappings in a YAML or JSON text. Errors name the line and never quote it. */
 public final class YamlFile {
 
-  /**
-   * One mapping.
-   *
-   * @param place the file and the line where it starts, for error messages
-   */
+  /** One mapping; {@code place} is the file and the line where it starts, for error messages. */
   public record Mapping(String place, Map<?, ?> fields) {}
 
   private YamlFile() {}

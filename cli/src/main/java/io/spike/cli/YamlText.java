@@ -101,7 +101,7 @@ final class YamlText {
     return printable && !value.isEmpty() ? "'" + value.replace("'", "''") + "'" : doubleQuoted(value);
   }
 
-  /** Several lines of printable text that a literal block keeps as they are. */
+  /** Whether this is multi-line printable text that a literal block preserves. */
   private static boolean isBlock(String value) {
     return value.indexOf('\n') > 0 && value.charAt(0) != ' '
         && value.chars().allMatch(c -> c == '\n' || c >= 0x20 && c < 0x7f) && !value.contains(" \n");

@@ -44,9 +44,9 @@ final class AotTraining {
    *
    * @param java the JVM that will use it
    * @param flags its argument file
-   * @param classPath exactly as the launcher gives it
-   * @param cache where it goes
-   * @throws IOException with one sentence when the training run fails; no cache is there then
+   * @param classPath exactly as the launcher passes it
+   * @param cache the output file
+   * @throws IOException if the training run fails, leaving no cache
    */
   static void run(Path java, Path flags, String classPath, Path cache) throws IOException, InterruptedException {
     Files.deleteIfExists(cache);

@@ -23,8 +23,8 @@ final class Child {
   /** Keepers do too little work for full JIT compilation to pay off. */
   private static final String QUICK = "-XX:TieredStopAtLevel=1";
   /**
-   * With how large a young generation a node begins, all of which it touches before the first collection. The JVM would take a share
-   * of the machine's memory, and takes up to a third of the heap after the first full collection, which only a node with much to do sees.
+   * A node's initial young generation, all of it touched before the first GC. The JVM's default is a share of the
+   * machine's memory. It grows up to a third of the heap after the first full GC, which only busy nodes reach.
    */
   private static final int YOUNG_MEGABYTES = 48;
 
@@ -35,10 +35,7 @@ final class Child {
    * @param mainClass run through {@link ChildMain}
    * @param environment added to the user's environment, minus its SPIKE and SPIFFE variables
    * @param heapMegabytes the maximum heap
-   * @param address its URL
    * @param data its data directory; null for a stateless process
-   * @param log receives its log
-   * @param audit receives its audit stream
    * @param listens whether it accepts requests yet
    */
   record Plan(String name, String mainClass, Map<String, String> environment, int heapMegabytes, String address,
@@ -50,11 +47,7 @@ final class Child {
     /** The process has just been created and needs an identity. */
     void started(Child child, long pid);
 
-    /**
-     * The process has exited.
-     *
-     * @param asked whether the exit was requested
-     */
+    /** The process has exited; {@code asked} says whether that was requested. */
     void ended(Child child, long pid, int status, boolean asked);
   }
 
@@ -63,7 +56,7 @@ final class Child {
   private @Nullable Process process;
   private boolean wanted;
 
-  /** Starts nothing yet. */
+  /** Does not start it. */
   Child(Plan plan, Listener listener) {
     this.plan = plan;
     this.listener = listener;
@@ -73,7 +66,7 @@ final class Child {
     return plan;
   }
 
-  /** Starts the process unless it runs; does not wait until it listens. */
+  /** Starts the process if needed, without waiting for it to listen. */
   synchronized void start() throws DevException {
     if (isRunning())
       return;
@@ -101,7 +94,6 @@ final class Child {
       start();
   }
 
-  /** Whether it is meant to run. */
   synchronized boolean isWanted() {
     return wanted;
   }
@@ -109,7 +101,7 @@ final class Child {
   /** Sends SIGTERM without waiting. A node transfers leadership and flushes. */
   synchronized void requestStop() {
     wanted = false;
-    // Process.destroy() would close its standard input as well, by which it takes us for dead.
+    // Process.destroy() would also close its standard input, which signals that the parent died.
     if (process != null)
       process.toHandle().destroy();
   }
@@ -121,7 +113,7 @@ final class Child {
       process.destroy();
   }
 
-  /** Waits for the end; after a time of grace it is made to end. */
+  /** Waits for exit; kills the process after a grace period. */
   void awaitStopped() throws DevException {
     Process stopping = current();
     if (stopping == null)
@@ -137,7 +129,7 @@ final class Child {
     }
   }
 
-  /** kill -9, and waits until it is gone. */
+  /** Sends SIGKILL and waits for exit. */
   void kill() throws DevException {
     synchronized (this) {
       wanted = false;
@@ -147,7 +139,7 @@ final class Child {
     awaitStopped();
   }
 
-  /** The process id, 0 when it does not run. */
+  /** The PID; 0 if not running. */
   synchronized long pid() {
     return process != null && process.isAlive() ? process.pid() : 0;
   }

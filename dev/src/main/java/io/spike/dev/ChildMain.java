@@ -12,18 +12,14 @@ import sun.misc.Signal;
  */
 public final class ChildMain {
 
-  /** Exit status of a process whose parent went away. */
+  /** Exit status after the parent has exited. */
   static final int ORPHANED = 70;
 
   private ChildMain() {}
 
-  /**
-   * Runs a main class.
-   *
-   * @param args its name, then its arguments
-   */
+  /** Runs the main class that the first argument names, with the remaining arguments. */
   public static void main(String[] args) throws Throwable {
-    // From a terminal these reach every process of the cluster, and Keepers must be there until their shards are written down.
+    // A terminal sends these to every process, but Keepers must run until their shards are saved.
     for (String name : List.of("INT", "HUP")) {
       Signal.handle(new Signal(name), _ -> {});
     }
@@ -40,7 +36,7 @@ public final class ChildMain {
     int status = ORPHANED;
     try {
       while (System.in.read() >= 0) {
-        // Nothing is ever sent; only the end matters.
+        // Nothing is ever sent; only EOF matters.
       }
     } catch (IOException e) {
       status = ORPHANED + 1;

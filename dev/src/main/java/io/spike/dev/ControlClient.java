@@ -21,7 +21,7 @@ public final class ControlClient implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** The cluster that runs on {@code directory}; throws when none does. */
+  /** The cluster running in {@code directory}; throws if none is. */
   static DevFile running(Path directory) throws IOException, DevException {
     return DevFile.running(directory)
         .orElseThrow(() -> new DevException("no development cluster is running in "
@@ -35,7 +35,6 @@ public final class ControlClient implements AutoCloseable {
     }
   }
 
-  /** Opens a line to it. */
   public static ControlClient connect(DevFile cluster) throws IOException, DevException {
     try {
       return new ControlClient(SocketChannel.open(UnixDomainSocketAddress.of(cluster.control())));
@@ -60,7 +59,6 @@ public final class ControlClient implements AutoCloseable {
     throw new DevException("'spike dev' exited before completing its response");
   }
 
-  /** Hangs up. */
   @Override
   public void close() throws IOException {
     channel.close();

@@ -25,7 +25,7 @@ final class ControlServer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ControlServer.class);
 
-  /** Carries out the requests. Called by many threads. */
+  /** Handles requests. Called by many threads. */
   interface Handler {
 
     /**

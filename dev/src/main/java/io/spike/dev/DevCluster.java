@@ -31,19 +31,18 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class DevCluster implements AutoCloseable {
 
-  /** Seconds as a rule; on a busy machine processes that start at once take much longer. */
+  /** Usually seconds, but concurrent starts take much longer on a busy machine. */
   private static final Duration START_LIMIT = Duration.ofMinutes(2);
   private static final Duration READY_LIMIT = Duration.ofSeconds(90);
   private static final Duration MEMBERS_LIMIT = Duration.ofSeconds(30);
   private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
-  /** A rotation of the root key is over within about a second of the Keepers' new shards. */
+  /** A root key rotation completes about a second after the Keepers get new shards. */
   private static final Duration RECOVERY_CHECK = Duration.ofMillis(500);
   private static final int KEEPER_HEAP = 64;
 
   /**
    * The cluster's settings.
    *
-   * @param data the data directory
    * @param port the lowest port, used at the first start
    * @param nodes Nexus nodes; 0 for the existing number, or three
    * @param keepers Keepers; 0 for the existing number, or three
@@ -51,7 +50,6 @@ final class DevCluster implements AutoCloseable {
    * @param fresh whether to delete an existing cluster
    * @param empty whether to skip bootstrap, for restoring a backup
    * @param trustRoot the prefix of the processes' SPIFFE IDs
-   * @param svidTtl lifetime of SVIDs
    * @param heapMegabytes maximum heap of each Nexus node
    * @param variables additional environment of each Nexus node
    */
@@ -61,7 +59,6 @@ final class DevCluster implements AutoCloseable {
       int heapMegabytes,
       Map<String, String> variables) {
 
-    /** Copies the map. */
     Settings {
       variables = Map.copyOf(variables);
     }
@@ -145,7 +142,7 @@ final class DevCluster implements AutoCloseable {
     return all;
   }
 
-  /** The process of that name; {@code leader} is the Nexus node that leads now, or is elected within ten seconds. */
+  /** The named process; {@code leader} means the Nexus leader, waiting up to ten seconds for an election. */
   Child child(String name) throws DevException {
     if (name.equals("leader"))
       return awaitLeader();
@@ -168,7 +165,7 @@ final class DevCluster implements AutoCloseable {
         .findAny().map(node -> HealthProbe.ask(node.healthPort()));
   }
 
-  /** Starts a process and waits until it takes requests; throws when another one has its ports. */
+  /** Starts a process and waits until it accepts requests; throws if its ports are in use. */
   void start(Child child) throws DevException {
     spawn(child);
     awaitListening(child);
@@ -188,7 +185,7 @@ final class DevCluster implements AutoCloseable {
     child.startAgain();
   }
 
-  /** One at a time: a port that is being looked at is taken for everybody else. */
+  /** One at a time: a port being probed appears in use to everyone else. */
   private void claimPorts(Child child) throws DevException {
     try (Ports ports = new Ports()) {
       layout.claim(child.plan().name(), ports);
@@ -203,7 +200,6 @@ final class DevCluster implements AutoCloseable {
     return identities;
   }
 
-  /** Ends all processes. */
   @Override
   public void close() throws DevException {
     timer.shutdownNow();
@@ -230,7 +226,7 @@ final class DevCluster implements AutoCloseable {
     }
   }
 
-  /** Picks a port after the first node's, where no other cluster is looking at the same time. */
+  /** Picks a port after the first node's, which no other cluster probes concurrently. */
   private static int vaultPort(Layout layout) throws DevException {
     try (Ports ports = new Ports()) {
       return ports.next(layout.nodes().getFirst().healthPort() + 1);
@@ -295,7 +291,7 @@ final class DevCluster implements AutoCloseable {
         .map(node -> node.plan().name()).toList();
   }
 
-  /** How others find the cluster. */
+  /** Writes the discovery file. */
   private void writeFile() throws IOException {
     new DevFile(ProcessHandle.current().pid(), identities.endpoint(), addresses(), identities.trustRoot(),
         directory.bundle(), directory.socket("control.sock"), "https://localhost:" + vaultPort)

@@ -15,16 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/**
- * {@code spike dev}: runs a local cluster in the foreground.
- *
- * @param name the command's name
- */
+/** {@code spike dev}: runs a local cluster in the foreground. */
 record DevCommand(String name) implements DevVerb {
 
   private static final int MAX_NODES = 9;
   private static final int LOWEST_PORT = 1024;
-  /** MiB; less and a node hardly starts. */
+  /** In MiB; a node barely starts with less. */
   private static final int MIN_HEAP = 64;
   /** Nine nodes fit above it. */
   private static final int HIGHEST_PORT = 64_000;
@@ -87,7 +83,7 @@ record DevCommand(String name) implements DevVerb {
     return ExitCode.OK;
   }
 
-  /** The processes that would be started refuse them as well. */
+  /** The child processes would reject them too. */
   private static void refuseAgents() throws DevException {
     try {
       ForeignAgents.refuse(System.getenv());

@@ -33,11 +33,7 @@ final class DevDirectory implements AutoCloseable {
     this.lockFile = lockFile;
   }
 
-  /**
-   * Creates, validates and locks the directory.
-   *
-   * @param fresh whether to delete an existing cluster
-   */
+  /** Creates, validates and locks the directory; {@code fresh} deletes an existing cluster. */
   static DevDirectory open(Path directory, boolean fresh) throws IOException, DevException {
     Path root = directory.toAbsolutePath().normalize();
     if (Files.exists(root) && !Files.isDirectory(root))
@@ -54,17 +50,16 @@ final class DevDirectory implements AutoCloseable {
     return new DevDirectory(root, lockFile);
   }
 
-  /** Whether an earlier start chose a layout here. */
+  /** Whether an earlier run saved a layout here. */
   boolean isUsed() {
     return isOurs(root);
   }
 
-  /** The directory itself, absolute. */
+  /** The absolute path. */
   Path root() {
     return root;
   }
 
-  /** The path of the {@link DevFile}. */
   Path devFile() {
     return root.resolve(DevFile.NAME);
   }
@@ -74,12 +69,10 @@ final class DevDirectory implements AutoCloseable {
     return root.resolve("ca.pem");
   }
 
-  /** A Nexus node's data directory. */
   Path dataOf(String name) {
     return root.resolve(name);
   }
 
-  /** A process's log file. */
   Path logOf(String name) {
     return logs().resolve(name + ".log");
   }
@@ -89,17 +82,16 @@ final class DevDirectory implements AutoCloseable {
     return logs().resolve(name + ".audit.jsonl");
   }
 
-  /** Where all logs are. */
   Path logs() {
     return root.resolve("logs");
   }
 
-  /** The shards that bring a stopped development cluster back. */
+  /** The shards that unseal a restarted development cluster. */
   Path recovery() {
     return root.resolve("dev-recovery");
   }
 
-  /** A socket; in a directory below {@code /tmp} where the path would be too long for the kernel. */
+  /** A socket path; under {@code /tmp} if it would exceed the kernel's length limit. */
   Path socket(String name) throws IOException {
     if (root.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_SOCKET_PARENT)
       return root.resolve(name);
@@ -108,7 +100,7 @@ final class DevDirectory implements AutoCloseable {
     return sockets.resolve(name);
   }
 
-  /** Lets the directory go. */
+  /** Releases the lock. */
   @Override
   public void close() throws IOException {
     if (sockets != null)
@@ -136,7 +128,7 @@ final class DevDirectory implements AutoCloseable {
     return channel;
   }
 
-  /** The mark that the directory is ours goes last, so that an interrupted wipe can be repeated. */
+  /** Deletes the marker file last, so that an interrupted wipe can be repeated. */
   private static void wipe(Path root) throws IOException {
     try (Stream<Path> files = Files.list(root)) {
       for (Path file : files.filter(each -> !each.endsWith(LOCK) && !each.endsWith(Layout.FILE)).toList()) {

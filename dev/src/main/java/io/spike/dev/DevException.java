@@ -5,12 +5,11 @@ public final class DevException extends Exception {
 
   private static final long serialVersionUID = 1;
 
-  /** One sentence that names the offender. */
+  /** The message names the cause. */
   public DevException(String message) {
     super(message);
   }
 
-  /** Creates the exception with a message and its cause. */
   public DevException(String message, Throwable cause) {
     super(message, cause);
   }

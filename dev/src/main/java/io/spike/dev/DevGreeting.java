@@ -10,7 +10,7 @@ final class DevGreeting {
 
   private DevGreeting() {}
 
-  /** Prints {@code ready} and a few lines of how to go on. */
+  /** Prints {@code ready} and the next steps. */
   static void print(PrintWriter out, Path data, Layout layout) {
     boolean usual = data.equals(Path.of(DevFile.DEFAULT_DIRECTORY).toAbsolutePath().normalize());
     String option = usual ? "" : " --data " + ShellWord.of(data.toString());

@@ -46,7 +46,7 @@ final class DevIdentities implements AutoCloseable {
     this.main = main;
   }
 
-  /** Opens the main socket and writes the bundle of a new authority. */
+  /** Opens the main socket and writes a new CA's bundle. */
   static DevIdentities start(DevDirectory directory, TrustRoot root, Duration svidTtl) throws IOException {
     DevAuthority authority = DevAuthority.create(root.trustDomain(), svidTtl);
     Registrations registrations = Registrations.everyone(root.id("/spike/pilot/role/superuser"));
@@ -56,7 +56,7 @@ final class DevIdentities implements AutoCloseable {
     return new DevIdentities(directory, root, authority, api, registrations, main);
   }
 
-  /** The main socket, as {@code SPIFFE_ENDPOINT_SOCKET} wants it. */
+  /** The main socket, in {@code SPIFFE_ENDPOINT_SOCKET} format. */
   String endpoint() {
     return main.endpoint();
   }
@@ -71,7 +71,7 @@ final class DevIdentities implements AutoCloseable {
     return root.id(path);
   }
 
-  /** A process of the cluster is {@code id} from now on. */
+  /** Assigns {@code id} to a cluster process. */
   void assign(long pid, SpiffeId id) {
     try {
       registrations.registerPid(pid, id);
@@ -80,12 +80,12 @@ final class DevIdentities implements AutoCloseable {
     }
   }
 
-  /** A process is gone. */
+  /** Forgets an exited process. */
   void withdraw(long pid) {
     registrations.unregisterPid(pid);
   }
 
-  /** Everybody gets a fresh certificate now. */
+  /** Reissues all certificates now. */
   void renew() {
     authority.rotateSvids();
   }
@@ -95,7 +95,7 @@ final class DevIdentities implements AutoCloseable {
     return authority.svidSource(id(path));
   }
 
-  /** Opens a socket that hands out {@code id}; close it after use. */
+  /** Opens a socket that issues {@code id}; close it after use. */
   DevSocket serve(SpiffeId id) throws DevException {
     if (!id.trustDomain().equals(root.trustDomain()))
       throw new DevException(id + " is not in the trust domain " + root.trustDomain());

@@ -26,11 +26,7 @@ public final class DevMain {
 
   private DevMain() {}
 
-  /**
-   * Runs {@code spike dev} or a subcommand, and exits the process on failure.
-   *
-   * @param arguments those after {@code dev}
-   */
+  /** Takes the arguments after {@code dev}; exits the process on failure. */
   public static void main(String[] arguments) {
     // Before the first logger: Logback reads its configuration once.
     System.setProperty("logback.configurationFile", Spike.LOGGING);
@@ -55,7 +51,6 @@ public final class DevMain {
     return command.with(Flag.toggle("show this help", "-h", HELP));
   }
 
-  /** Runs one command; gives its exit code. */
   static int run(String[] arguments, PrintWriter out, PrintWriter err) {
     DevVerb start = new DevCommand("spike dev");
     try {

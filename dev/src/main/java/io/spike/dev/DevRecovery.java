@@ -33,7 +33,7 @@ final class DevRecovery implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(DevRecovery.class);
 
-  /** A Keeper that has only just begun to listen is slow on a busy machine. */
+  /** A newly started Keeper is slow on a busy machine. */
   private static final Duration GIVE_BACK_LIMIT = Duration.ofSeconds(60);
 
   private final Path file;
@@ -46,7 +46,7 @@ final class DevRecovery implements AutoCloseable {
   private final SortedMap<Integer, byte[]> lines = new TreeMap<>();
   private byte @Nullable [] stored;
 
-  /** {@code file} holds one shard a line, in the form of SPIKE's recovery files. */
+  /** {@code file} holds one shard per line, in SPIKE's recovery file format. */
   DevRecovery(Path file, Layout layout, DevIdentities identities) {
     this.file = file;
     this.layout = layout;
@@ -61,7 +61,7 @@ final class DevRecovery implements AutoCloseable {
     return Files.isRegularFile(file);
   }
 
-  /** Gives each Keeper its shard back, as Bootstrap does. The Keepers listen and are empty. */
+  /** Sends each Keeper its shard, as Bootstrap does. They must be listening and empty. */
   synchronized void giveBack() throws IOException, DevException {
     byte[] text = Files.readAllBytes(file);
     List<Shard> shards = parse(text);
@@ -102,10 +102,7 @@ final class DevRecovery implements AutoCloseable {
     return answers == layout.keepers().size();
   }
 
-  /**
-   * The same before a Keeper or the whole cluster ends, where there is a file: another root key may have become the only one since it
-   * was written.
-   */
+  /** Refreshes the file, if any, before a Keeper or the cluster stops: the root key may have been rotated. */
   synchronized void refreshBeforeAnEnd() throws DevException {
     try {
       if (exists())
@@ -123,7 +120,7 @@ final class DevRecovery implements AutoCloseable {
     Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** How many Keepers gave their shard. */
+  /** The number of Keepers that returned a shard. */
   private int ask() {
     int answers = 0;
     try {
@@ -160,7 +157,7 @@ final class DevRecovery implements AutoCloseable {
     return line;
   }
 
-  /** Ends the connections to the Keepers; the file stays. */
+  /** Closes the Keeper connections; keeps the file. */
   @Override
   public void close() {
     keepers.close();

@@ -15,18 +15,15 @@ interface DevVerb {
   /** Selects the cluster; accepted before or after the subcommand. */
   Flag DATA = Flag.value("DIR", "the cluster's data directory", "--data").withDefault(DevFile.DEFAULT_DIRECTORY);
 
-  /** Its name, flags and help. */
   Command command();
 
-  /** Does it; gives the exit code. */
+  /** Returns the exit code. */
   int run(Parsed given, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException;
 
-  /** The data directory that is meant. */
   static Path data(Parsed given) {
     return Path.of(given.value("--data", ""));
   }
 
-  /** The running cluster that is meant. */
   static DevFile running(Parsed given) throws IOException, DevException {
     return ControlClient.running(data(given));
   }

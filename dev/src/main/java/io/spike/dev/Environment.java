@@ -16,21 +16,19 @@ final class Environment {
 
   private Environment() {}
 
-  /** One trust root for all roles; the map is the caller's. */
+  /** One trust root for all roles; the caller owns the map. */
   static Map<String, String> trustRoots(String trustRoot) {
     Map<String, String> variables = new TreeMap<>();
     TRUST_ROOTS.forEach(name -> variables.put(name, trustRoot));
     return variables;
   }
 
-  /** Of one Keeper. */
   static Map<String, String> keeper(Layout.Keeper keeper, String socket, String trustRoot) {
     Map<String, String> variables = common(socket, trustRoot);
     variables.put("SPIKE_KEEPER_TLS_PORT", "127.0.0.1:" + keeper.port());
     return variables;
   }
 
-  /** Of one Nexus node. */
   static Map<String, String> nexus(Layout layout, Layout.Nexus node, Path data, String socket, String trustRoot) {
     Map<String, String> variables = common(socket, trustRoot);
     variables.putAll(shareSet(layout));
@@ -40,12 +38,12 @@ final class Environment {
     variables.put("SPIKE_NEXUS_NODE", node.name());
     variables.put("SPIKE_NEXUS_MEMBERS", layout.members());
     variables.put("SPIKE_NEXUS_CLUSTER", layout.group().toString());
-    // Its lines are kept in the data directory, which holds no name of a secret.
+    // The audit stream is stored in the data directory, which must not contain secret names.
     variables.put("SPIKE_NEXUS_AUDIT_RESOURCES", "false");
     return variables;
   }
 
-  /** Of the node that lets clients of Vault in, which show no certificate. */
+  /** For the node that accepts Vault clients, which present no certificate. */
   static Map<String, String> vault(int port) {
     return Map.of("SPIKE_NEXUS_VAULT_PORT", "127.0.0.1:" + port, "SPIKE_NEXUS_TOKEN_TTL", "24h");
   }

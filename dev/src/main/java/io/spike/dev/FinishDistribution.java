@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FinishDistribution {
 
-  /** The jars of the lean class path, by the beginning of their names, in class path order. */
+  /** Name prefixes of the jars on the lean class path, in order. */
   private static final List<String> LEAN = List.of("spike-cli-", "spike-client-", "spike-identity-", "spike-api-",
       "jackson-core-", "slf4j-api-", "snakeyaml-engine-",
       // Help and completion include the subcommands of spike dev.
@@ -29,10 +29,9 @@ public final class FinishDistribution {
   private FinishDistribution() {}
 
   /**
-   * Finishes one distribution. Without an AOT cache commands are slower and otherwise the same, so a failed training run
-   * is a warning.
+   * A failed training run is only a warning, because commands work without an AOT cache, just more slowly.
    *
-   * @param args the directory of the distribution, with its {@code lib} complete; then {@code --no-caches} where none are wanted
+   * @param args the distribution directory, with a complete {@code lib}; then {@code --no-caches} to skip the caches
    */
   public static void main(String[] args) throws IOException, InterruptedException {
     System.setProperty("logback.configurationFile", Spike.LOGGING);
@@ -45,7 +44,7 @@ public final class FinishDistribution {
     if (!List.of(args).contains(NO_CACHES))
       train(java, dist, classPath(jars.stream()), log);
     Files.writeString(dist.resolve("built"), "");
-    // The Workload API's threads would hold the build up for seconds.
+    // The Workload API's threads would delay the build by seconds.
     System.exit(0);
   }
 

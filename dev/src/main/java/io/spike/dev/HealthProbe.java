@@ -28,7 +28,7 @@ final class HealthProbe {
       return leads() || status == 429;
     }
 
-    /** Whether a write through this node would go through now. */
+    /** Whether a write to this node would succeed now. */
     boolean leads() {
       return status == 200;
     }
@@ -42,7 +42,7 @@ final class HealthProbe {
     try {
       URI place = URI.create("http://127.0.0.1:" + port + Routes.HEALTH);
       connection = (HttpURLConnection) place.toURL().openConnection(Proxy.NO_PROXY);
-      // A connection kept for the next time would hold up a node that stops.
+      // A keep-alive connection would delay a node's shutdown.
       connection.setRequestProperty("Connection", "close");
       connection.setConnectTimeout(TIMEOUT_MILLIS);
       connection.setReadTimeout(TIMEOUT_MILLIS);

@@ -17,32 +17,29 @@ import java.util.stream.Collectors;
  * The members of a development cluster and their ports on 127.0.0.1. Fixed at the first start, because the Raft log
  * contains the members' addresses. Immutable.
  *
- * @param group the Raft group
- * @param nodes the Nexus nodes
  * @param keepers the Keepers, in shard order
  */
 record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
 
-  /** The file in the data directory that makes it ours. */
+  /** The file that marks a data directory as ours. */
   static final String FILE = "cluster.properties";
 
-  /** SPIKE's port of a Keeper. */
+  /** SPIKE's default Keeper port. */
   static final int FIRST_PORT = 8443;
-  /** From a Keeper's port to that of the node of its number, SPIKE's 8553. */
+  /** Offset from a Keeper's port to the matching node's, SPIKE's 8553. */
   private static final int TO_NEXUS = 110;
-  /** After kill -9 of {@code spike dev} its processes need a moment to end. */
+  /** After {@code spike dev} is killed, its processes need a moment to exit. */
   private static final Duration LETTING_GO = Duration.ofSeconds(2);
   private static final int STRIDE = 100;
 
-  /** Where one Nexus node listens: the API, its Raft peers, and health without TLS. */
+  /** A Nexus node's ports: API, Raft, and health without TLS. */
   record Nexus(String name, int apiPort, int raftPort, int healthPort) {
 
-    /** Base URL of the API. */
     String address() {
       return "https://127.0.0.1:" + apiPort;
     }
 
-    /** As {@code SPIKE_NEXUS_MEMBERS} wants it. */
+    /** In {@code SPIKE_NEXUS_MEMBERS} format. */
     String member() {
       return name + "@127.0.0.1:" + raftPort + "=" + address();
     }
@@ -51,19 +48,17 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
   /** Where one Keeper listens. */
   record Keeper(String name, int port) {
 
-    /** Base URL. */
     String address() {
       return "https://127.0.0.1:" + port;
     }
   }
 
-  /** Copies the lists. */
   Layout {
     nodes = List.copyOf(nodes);
     keepers = List.copyOf(keepers);
   }
 
-  /** Chooses ports from {@code first} up as SPIKE's lie from 8443 up, or the next free ones; {@code ports} holds them. */
+  /** Lays out ports from {@code first} as SPIKE does from 8443, skipping used ones; {@code ports} reserves them. */
   static Layout choose(int first, int nodeCount, int keeperCount, Ports ports) throws DevException {
     List<Keeper> keepers = new ArrayList<>();
     for (int i = 0; i < keeperCount; i++) {
@@ -78,7 +73,7 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
     return new Layout(UUID.randomUUID(), nodes, keepers);
   }
 
-  /** With one more Nexus node, on the ports that a larger cluster would have given it, or the next free ones. */
+  /** A copy with one more Nexus node, on the ports it would have in a larger cluster, or the next free ones. */
   Layout withNode(Ports ports) throws DevException {
     Nexus last = nodes.getLast();
     int api = ports.next(last.apiPort + STRIDE);
@@ -88,7 +83,7 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
     return new Layout(group, more, keepers);
   }
 
-  /** Takes the ports of a layout chosen earlier; throws when another process has one of them and keeps it. */
+  /** Reserves an existing layout's ports; throws if another process does not release one. */
   void claim(Ports ports) throws DevException {
     for (Keeper keeper : keepers) {
       claim(keeper.name, ports);
@@ -98,7 +93,6 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
     }
   }
 
-  /** Claims the ports of one process. */
   void claim(String name, Ports ports) throws DevException {
     for (Keeper keeper : keepers) {
       if (keeper.name.equals(name))
@@ -113,17 +107,17 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
     }
   }
 
-  /** All members as {@code SPIKE_NEXUS_MEMBERS} wants them. */
+  /** All members in {@code SPIKE_NEXUS_MEMBERS} format. */
   String members() {
     return nodes.stream().map(Nexus::member).collect(Collectors.joining(","));
   }
 
-  /** The Keepers' addresses as {@code SPIKE_NEXUS_KEEPER_PEERS} wants them. */
+  /** The Keepers' addresses in {@code SPIKE_NEXUS_KEEPER_PEERS} format. */
   String keeperPeers() {
     return keepers.stream().map(Keeper::address).collect(Collectors.joining(","));
   }
 
-  /** How many shards open the cluster: a majority of the Keepers. */
+  /** Shards needed to unseal: a majority of the Keepers. */
   int threshold() {
     return keepers.size() / 2 + 1;
   }

@@ -28,7 +28,7 @@ final class Ports implements AutoCloseable {
 
   private final List<ServerSocket> held = new ArrayList<>();
 
-  /** Takes {@code preferred}, or the next free one above it. */
+  /** Reserves {@code preferred}, or the next free port. */
   int next(int preferred) throws DevException {
     for (int port = preferred; port <= HIGHEST; port++) {
       if (take(port))
@@ -58,7 +58,7 @@ final class Ports implements AutoCloseable {
     }
   }
 
-  /** The same, but waits for a process that is about to end to let go of it. */
+  /** Reserves this port, waiting for an exiting process to release it. */
   boolean take(int port, Duration timeout) throws DevException {
     long end = System.nanoTime() + timeout.toNanos();
     while (!take(port)) {
@@ -91,7 +91,6 @@ final class Ports implements AutoCloseable {
     }
   }
 
-  /** Lets all go. */
   @Override
   public void close() throws DevException {
     for (ServerSocket socket : held) {

@@ -18,7 +18,7 @@ final class Restarts {
   /** A run longer than this resets the backoff. */
   private static final Duration SOON = Duration.ofMinutes(2);
 
-  /** Starts a process unless it runs or is not wanted any more. */
+  /** Starts a process unless it is running or was stopped. */
   interface Starter {
     /** Does not wait until it listens. */
     void startAgain(Child child) throws DevException;
@@ -45,7 +45,6 @@ final class Restarts {
     this.tell = tell;
   }
 
-  /** A process runs. */
   synchronized void started(Child child) {
     Past past = pasts.get(child);
     pasts.put(child, new Past(past == null ? 0 : past.restarts, nanos.getAsLong()));

@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ServerTraining {
 
-  /** The cache's name in the distribution. */
   static final String CACHE = "server.aot";
   /** The node that records the training run. */
   static final String NODE = "nexus-1";
@@ -38,7 +37,7 @@ final class ServerTraining {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration IDENTITY_LIMIT = Duration.ofSeconds(10);
-  /** Below those that Linux gives to outgoing connections, any of which could have it. */
+  /** Below Linux's ephemeral ports, which any outgoing connection could use. */
   private static final String PORT = "22000";
   private static final int REQUESTS = 50;
   private static final Logger LOG = LoggerFactory.getLogger(ServerTraining.class);
@@ -49,8 +48,8 @@ final class ServerTraining {
    * Writes the cache.
    *
    * @param java the JVM that will use it
-   * @param dist the distribution, with its {@code lib} complete
-   * @throws IOException with one sentence when the training run fails; no cache is there then
+   * @param dist the distribution, with a complete {@code lib}
+   * @throws IOException if the training run fails, leaving no cache
    */
   static void run(Path java, Path dist) throws IOException, InterruptedException {
     Path cache = dist.resolve(CACHE);

@@ -18,7 +18,7 @@ final class Shutdown {
   private final CountDownLatch asked = new CountDownLatch(1);
   private final CountDownLatch done = new CountDownLatch(1);
 
-  /** Thrown from {@link #await} when the process is to end. */
+  /** Thrown from {@link #await} on shutdown. */
   static final class Asked extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -29,7 +29,7 @@ final class Shutdown {
 
   private Shutdown() {}
 
-  /** Begins to listen for signals. */
+  /** Starts listening for signals. */
   static Shutdown install() {
     Shutdown shutdown = new Shutdown();
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("shutdown").unstarted(shutdown::unwind));
@@ -47,7 +47,7 @@ final class Shutdown {
     }
   }
 
-  /** Waits until {@code condition} holds; after {@code limit} throws a {@link DevException} with the complaint. */
+  /** Waits until {@code condition} holds; after {@code limit}, throws {@link DevException} with the message. */
   void await(BooleanSupplier condition, Duration limit, Supplier<String> complaint) throws DevException {
     long deadline = System.nanoTime() + limit.toNanos();
     while (!condition.getAsBoolean()) {
@@ -57,12 +57,11 @@ final class Shutdown {
     }
   }
 
-  /** Whether the process is to end. */
   boolean isAsked() {
     return asked.getCount() == 0;
   }
 
-  /** All is put away; the JVM may go. */
+  /** Signals that cleanup is complete. */
   void done() {
     done.countDown();
   }

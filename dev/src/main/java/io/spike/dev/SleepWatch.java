@@ -17,7 +17,7 @@ final class SleepWatch {
   private final LongSupplier nanos;
   private long before;
 
-  /** @param nanos a clock like {@link System#nanoTime}, which stands still meanwhile */
+  /** @param nanos a clock like {@link System#nanoTime}, which stops during suspend */
   SleepWatch(InstantSource clock, LongSupplier nanos) {
     this.clock = clock;
     this.nanos = nanos;

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 /** The environment for Vault clients, including a new token that is valid for a day. */
 final class VaultLogin {
 
-  /** A busy machine takes its time, and without a token no client can do anything. */
+  /** Generous, because a busy machine is slow and clients need the token. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private VaultLogin() {}

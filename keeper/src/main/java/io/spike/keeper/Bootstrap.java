@@ -55,7 +55,6 @@ public final class Bootstrap {
   public record Settings(List<URI> keepers, List<URI> nexus, int shares, int threshold, boolean force,
       Duration timeout) {
 
-    /** Copies the lists. */
     public Settings {
       keepers = List.copyOf(keepers);
       nexus = List.copyOf(nexus);

@@ -93,11 +93,7 @@ final class HeldShards implements AutoCloseable {
     return named == null ? byEpoch.get(UNNAMED) : named;
   }
 
-  /**
-   * A heap copy that the caller wipes; null if there is none.
-   *
-   * @param epoch {@link #UNNAMED} for the newest
-   */
+  /** A heap copy that the caller wipes; null if there is none. Epoch {@link #UNNAMED} means the newest. */
   synchronized byte @Nullable [] copy(int epoch) {
     Map.Entry<Integer, SecretBytes> newest = byEpoch.lastEntry();
     SecretBytes held = epoch != UNNAMED ? copyOf(epoch) : newest == null ? null : newest.getValue();

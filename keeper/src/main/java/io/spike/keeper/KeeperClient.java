@@ -59,12 +59,10 @@ public final class KeeperClient implements AutoCloseable {
     this.http = new PeerHttp(source, roles::isKeeper, timeout);
   }
 
-  /** Uses the default timeout. */
   public KeeperClient(SvidSource source, Roles roles, List<URI> keepers) {
     this(source, roles, keepers, DEFAULT_TIMEOUT);
   }
 
-  /** How many Keepers there are. */
   public int size() {
     return keepers.size();
   }
@@ -115,11 +113,7 @@ public final class KeeperClient implements AutoCloseable {
     }
   }
 
-  /**
-   * Fetches the newest shard of Keeper {@code index}, which the caller closes; empty if it has none. Nexus only.
-   *
-   * @throws KeeperException if the request fails
-   */
+  /** Fetches the newest shard of Keeper {@code index}, which the caller closes; empty if it has none. Nexus only. */
   public Optional<SecretBytes> shard(int index) throws KeeperException, InterruptedException {
     return shard(index, HeldShards.UNNAMED);
   }
@@ -127,8 +121,6 @@ public final class KeeperClient implements AutoCloseable {
   /**
    * Fetches the shard of a root epoch, 0 for the newest. A Keeper that was given no epochs returns the shard that it
    * has.
-   *
-   * @throws KeeperException if the request fails
    */
   public Optional<SecretBytes> shard(int index, int rootEpoch) throws KeeperException, InterruptedException {
     var request = request(index, Routes.KEEPER_SHARD, EmptyCodecs.request());

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a Keeper process. Immutable.
  *
- * @param common the settings shared by all servers
  * @param listen where the two routes are served
  * @param health where {@code GET /health} is served over plain HTTP; null to disable
  * @param encrypter persists shards across a power loss; null for memory only
@@ -48,7 +47,6 @@ public record KeeperSettings(ServerSettings common, InetSocketAddress listen, @N
     return new Encrypter(Path.of(program), Path.of(file));
   }
 
-  /** All Keeper settings. */
   public static final Sources.Known KNOWN = new Sources.Known(ServerSetting.commonAnd(LISTEN, HEALTH, SEALER, SEALED),
       "SPIKE_KEEPER_", List.of());
 

@@ -54,7 +54,6 @@ public final class ShareSet implements AutoCloseable {
     return threshold;
   }
 
-  /** How many shards there are. */
   public int shares() {
     return shares;
   }

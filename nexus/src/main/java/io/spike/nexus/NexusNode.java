@@ -119,7 +119,6 @@ public final class NexusNode implements AutoCloseable {
     return start(config, identity, told, settings -> settings);
   }
 
-  /** As {@link #start(NexusConfig, SvidSource, AuditStream)}, with other Raft settings. */
   static NexusNode start(NexusConfig config, SvidSource identity, AuditStream told,
       UnaryOperator<RaftSettings> adjusted) throws IOException {
     StartedComponents parts = new StartedComponents();

@@ -46,7 +46,6 @@ public final class RaftFiles {
     return install.dropRemains() && snapshots.renew();
   }
 
-  /** Deletes quarantined files. */
   public void deleteQuarantined() throws IOException {
     new Quarantine(settings).delete();
   }

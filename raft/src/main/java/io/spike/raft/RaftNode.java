@@ -146,7 +146,6 @@ public final class RaftNode implements AutoCloseable {
   /**
    * Starts a node: checks the directory, recovers the log and listens. Returns without waiting for a leader.
    *
-   * @param settings the node's settings
    * @param replica driven from now on and closed with this node; left open if this method fails
    * @param identity for mTLS with peers in both directions; rotation is picked up
    * @param peers which SPIFFE IDs are nodes of this cluster
@@ -497,7 +496,6 @@ public final class RaftNode implements AutoCloseable {
    * Exits the process because the store is corrupt, and makes the next start rebuild it. May be called from any thread,
    * more than once, even during startup.
    *
-   * @param settings the node's settings
    * @param damage one sentence that names the store
    */
   public static void storeDamaged(RaftSettings settings, DamagedException damage) {
@@ -509,7 +507,6 @@ public final class RaftNode implements AutoCloseable {
     return RatisMeters.of(self);
   }
 
-  /** This node's Raft log and snapshot files. */
   public RaftFiles files() {
     return files;
   }

@@ -52,7 +52,6 @@ public final class Recovery {
   /**
    * Does nothing yet.
    *
-   * @param settings the node's settings
    * @param identity for mTLS with the peers, which provide consent and snapshots
    * @param peers which SPIFFE IDs are nodes of this cluster
    */

@@ -52,7 +52,6 @@ public final class Accesses {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record EncryptedRecord(int tenant, byte[] encrypted) {
 
-    /** Shows only the tenant. */
     @Override
     public String toString() {
       return "EncryptedRecord[" + Integer.toUnsignedString(tenant) + "]";
@@ -113,7 +112,6 @@ public final class Accesses {
     return Hpke.encrypt(cluster.sealPublicKey(), info(cluster.clusterId()), content);
   }
 
-  /** Reverses {@link #encryptToSealTimeKey}. */
   public byte[] decryptBySealTimeKey(byte[] encrypted) throws UnopenableException {
     Unsealed open = unsealed.get();
     try (SecretBytes key = open.keys().sealTimeKey()) {

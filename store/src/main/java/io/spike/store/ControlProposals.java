@@ -48,11 +48,7 @@ public final class ControlProposals {
     return encrypted(caller, new ClusterEvent.ShardsDistributed(rootEpoch));
   }
 
-  /**
-   * Raises the log's feature level by one.
-   *
-   * @param caller this node, with the reason as policy
-   */
+  /** Raises the log's feature level by one; {@code caller} is this node, with the reason as policy. */
   public byte[] featureLevel(Caller caller) {
     return encrypted(caller, new ClusterEvent.FeatureLevelRaised(cluster().featureLevel() + 1));
   }
@@ -123,11 +119,7 @@ public final class ControlProposals {
         new NodeEvent.NodeErased(node, upTo));
   }
 
-  /**
-   * Records the state root, which makes all nodes compare their state. Works while sealed.
-   *
-   * @param scrub rows to compare byte by byte as well
-   */
+  /** Makes all nodes compare their state, and the rows of {@code scrub} byte by byte. Works while sealed. */
   public byte[] stateRoot(Optional<ScrubRange> scrub) {
     return ControlEncrypter.keyless(cluster().rootEpoch(), StateRootHead.STREAM, new LogCommand.RecordStateRoot(scrub));
   }

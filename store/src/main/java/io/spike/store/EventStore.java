@@ -99,7 +99,6 @@ public final class EventStore implements AutoCloseable {
     return open(directory, DiskWatch.NONE);
   }
 
-  /** As {@link #open(Path)}; {@code watch} sees every change of its files. */
   public static EventStore open(Path directory, DiskWatch watch) throws IOException {
     return new EventStore(LogStore.open(directory, watch));
   }
@@ -119,17 +118,14 @@ public final class EventStore implements AutoCloseable {
     return projections;
   }
 
-  /** Builds control proposals. */
   public ControlProposals control() {
     return control;
   }
 
-  /** Root key rotation. */
   public RootRotation rootRotation() {
     return rootRotation;
   }
 
-  /** Tenant key rotation. */
   public TenantRotation tenantRotation() {
     return tenantRotation;
   }
@@ -139,7 +135,6 @@ public final class EventStore implements AutoCloseable {
     return tenantErasure;
   }
 
-  /** Tenant-held keys. */
   public TenantHolders tenantHolders() {
     return tenantHolders;
   }
@@ -154,7 +149,6 @@ public final class EventStore implements AutoCloseable {
     return expired;
   }
 
-  /** Metadata records. */
   public StoredMetadata notes() {
     return notes;
   }
@@ -169,17 +163,14 @@ public final class EventStore implements AutoCloseable {
     return scopes;
   }
 
-  /** Access records. */
   public Accesses accesses() {
     return accesses;
   }
 
-  /** Writes and verifies backups. */
   public Backups backups() {
     return backups;
   }
 
-  /** Encrypts and decrypts tenant export chunks. */
   public TenantParts tenantParts() {
     return tenantParts;
   }
@@ -197,12 +188,10 @@ public final class EventStore implements AutoCloseable {
     return auditIndex(directory, AuditIndex.PolicyOwners.RECORDS_TENANT);
   }
 
-  /** The newest view. */
   public LogState state() {
     return log.state();
   }
 
-  /** As {@link LogStore#hasPermissionsOf(LogState)}. */
   public boolean hasPermissionsOf(LogState view) {
     return log.hasPermissionsOf(view);
   }
@@ -326,7 +315,6 @@ public final class EventStore implements AutoCloseable {
     return policies.allowing(caller, path, wanted);
   }
 
-  /** A tenant's active policies. */
   public PolicySet policies(int tenant) {
     return policies.of(tenant);
   }
@@ -414,11 +402,7 @@ public final class EventStore implements AutoCloseable {
     return secrets.isImported(version);
   }
 
-  /**
-   * The value of a version as JSON text (null or an object); the caller wipes it.
-   *
-   * @return empty if the value was removed from the log
-   */
+  /** A version's value as JSON text (null or an object), which the caller wipes; empty if it was removed. */
   public Optional<byte[]> value(Secret.Version version) {
     return secrets.value(version);
   }

@@ -13,11 +13,7 @@ final class KeyRows {
 
   private KeyRows() {}
 
-  /**
-   * Decodes the keys that the entry at {@code sequence} added.
-   *
-   * @throws IllegalStateException if they do not match the entry's commitment
-   */
+  /** Decodes an entry's keys; throws {@link IllegalStateException} if they do not match its commitment. */
   static List<WrappedKey> read(LogStore log, long sequence, byte[] stored) {
     try {
       return WrappedKey.decode(Payload.openClear(Part.KEYS,

@@ -43,12 +43,10 @@ public final class MetadataLimits {
     return log.use(tenant).plus(unsealed.get().metadata().below(tenant, ""));
   }
 
-  /** Whether a request writes the metadata of a secret. */
   public static boolean isMetadata(Mutation mutation) {
     return mutation.command().kind().subject() == Subject.NOTE && path(mutation).isPresent();
   }
 
-  /** The path of the secret that a mutation affects. */
   private static Optional<String> path(Mutation mutation) {
     return switch (mutation.command().kind().subject()) {
       case SECRET -> Optional.of(mutation.path());
@@ -76,11 +74,7 @@ public final class MetadataLimits {
     return false;
   }
 
-  /**
-   * The limit that a proposal would exceed on this node's state; empty if none.
-   *
-   * @param proposal {@code mutations}, encrypted
-   */
+  /** The limit that {@code proposal} (the encrypted mutations) would exceed on this node's state; empty if none. */
   public Optional<Refusal> refusal(int tenant, List<Mutation> mutations, byte[] proposal) {
     Optional<List<Use>> byCommand = UsePreview.of(log,
         ProposalReader.decode(UnsafeByteOperations.unsafeWrap(proposal)).orElseThrow());

@@ -63,7 +63,6 @@ public final class Past {
     return policies.at(tenant, sequence);
   }
 
-  /** The named policy, if it was active. */
   public Optional<ActivePolicy> policy(int tenant, String name) {
     return policies.at(tenant, name, sequence);
   }

@@ -168,11 +168,7 @@ public final class RootRotation {
     return Earlier.NONE;
   }
 
-  /**
-   * The root key of an open epoch; the caller closes it.
-   *
-   * @throws IllegalStateException when no root key of that epoch is open
-   */
+  /** The root key of an epoch, which the caller closes; {@link IllegalStateException} unless the epoch is open. */
   public SecretBytes key(int rootEpoch) {
     try {
       return unsealed.get().keys().roots().of(rootEpoch).key().duplicate();

@@ -17,12 +17,7 @@ public final class StoredMetadata {
   private final LogStore log;
   private final Unsealing unsealing;
 
-  /**
-   * A metadata record.
-   *
-   * @param sequence the entry that holds it
-   * @param text as it was written
-   */
+  /** A metadata record as it was written, with the sequence of the entry that holds it. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Note(long sequence, byte[] text) {}
 

@@ -45,7 +45,6 @@ final class StoredPolicies {
     this.unsealing = unsealing;
   }
 
-  /** As {@link EventStore#allowing}. */
   Optional<ActivePolicy> allowing(String caller, String path, Permission wanted) {
     Unsealed open = unsealing.open();
     int tenant = tenantOf(open, path);
@@ -77,13 +76,11 @@ final class StoredPolicies {
     return TenantPath.find(path).flatMap(place -> open.tenants().number(place.tenant())).orElse(SYSTEM);
   }
 
-  /** A tenant's active policies. */
   PolicySet of(int tenant) {
     Unsealed open = unsealing.open();
     return open.ofTenant(tenant, () -> open.policies().of(tenant));
   }
 
-  /** As {@link EventStore#explain}. */
   Explanation explain(String caller, String path, Permission wanted) {
     int tenant = tenantOf(unsealing.open(), path);
     return Explanation.of(deciding(tenant, isClosed(tenant), this::of), caller, path, wanted);
@@ -110,7 +107,6 @@ final class StoredPolicies {
         .filter(closed -> closed.value() == 1).map(SettingPast::since).orElse(0L);
   }
 
-  /** As {@link EventStore#allowsWithin}. */
   boolean allowsWithin(String caller, String place, Permission wanted) {
     Unsealed open = unsealing.open();
     // The location may be a whole tenant, which is not a valid secret path.
@@ -134,7 +130,6 @@ final class StoredPolicies {
     return false;
   }
 
-  /** As {@link EventStore#endedBy}. */
   Optional<PolicySet> endedBy(Entry entry) {
     return switch (entry.event()) {
       case PolicyEvent _ -> versionBefore(entry.header());
@@ -158,7 +153,6 @@ final class StoredPolicies {
                 .map(policy -> PolicySet.of(name, List.of(policy)))));
   }
 
-  /** As {@link EventStore#lost}. */
   Optional<RevokedPermission> lost(String caller, String path, Permission wanted, long sequence) {
     Unsealed open = unsealing.open();
     int tenant = tenantOf(open, path);
@@ -222,7 +216,6 @@ final class StoredPolicies {
         .flatMap(past -> open.policies().read(past.text(), past.created()));
   }
 
-  /** As {@link EventStore#policyVersion}. */
   Optional<ActivePolicy> version(int tenant, String name, long version, long sequence) {
     Unsealed open = unsealing.open();
     return open.ofTenant(tenant, () -> head(open, tenant, name)
@@ -230,7 +223,6 @@ final class StoredPolicies {
         .flatMap(past -> open.policies().read(past.text(), past.created())));
   }
 
-  /** As {@link EventStore#policyHistory}. */
   Optional<PolicyHistory> history(int tenant, String name, long from, int limit) {
     return head(unsealing.open(), tenant, name)
         .flatMap(head -> PolicyHistory.of(head, from, limit, log::requireEntry));

@@ -33,11 +33,7 @@ public final class StoredScopes {
     this.unsealed = unsealed;
   }
 
-  /**
-   * A scope.
-   *
-   * @param folder relative to the tenant, such as {@code team-a}
-   */
+  /** A scope; {@code folder} is relative to the tenant, such as {@code team-a}. */
   public record Scope(String folder, TenantSettings limits, Use use) {}
 
   /** A tenant's scopes, sorted by folder, including those that no longer have a limit. */

@@ -28,17 +28,14 @@ final class StoredSecrets {
     this.unsealing = unsealing;
   }
 
-  /** As {@link EventStore#secret}. */
   Optional<Secret> secret(int tenant, String path) {
     return log.secret(tenant, Unsealing.keys(unsealing.open(), tenant).stream(Subject.SECRET, path));
   }
 
-  /** As {@link EventStore#isImported}. */
   boolean isImported(Secret.Version version) {
     return log.requireEntry(version.sequence()).header().kind() == EntryKind.SECRET_IMPORTED;
   }
 
-  /** As {@link EventStore#value}. */
   Optional<byte[]> value(Secret.Version version) {
     Unsealed open = unsealing.open();
     Header header = log.requireEntry(version.sequence()).header();
@@ -63,12 +60,10 @@ final class StoredSecrets {
     return names(prefix, secrets -> secrets.find(prefix, upTo));
   }
 
-  /** As {@link EventStore#firstPath}. */
   Optional<String> firstPath(String prefix, String from, long upTo) {
     return names(prefix, secrets -> secrets.first(prefix, from, upTo));
   }
 
-  /** As {@link EventStore#anyPath}. */
   boolean anyPath(String prefix, Predicate<String> condition) {
     return names(prefix, secrets -> secrets.anyMatch(prefix, condition));
   }

@@ -163,7 +163,6 @@ public final class TenantHolders {
             .or(() -> open.keys().holdersKey(number).map(held -> held.key().duplicate()));
   }
 
-  /** Whether this node has the tenant-held key. */
   public boolean isHere(int number) {
     Unsealed open = unsealing.find();
     return open != null && open.keys().holdersKey(number).isPresent();

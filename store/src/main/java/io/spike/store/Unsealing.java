@@ -63,13 +63,11 @@ final class Unsealing implements LogStore.Follower {
     return keys(open.keys(), tenant);
   }
 
-  /** The same, from a key ring. */
   static TenantKeys keys(KeyRing ring, int tenant) {
     return ring.of(tenant)
         .orElseThrow(() -> new SealedException("the keys of tenant " + tenant + " are not loaded"));
   }
 
-  /** As {@link EventStore#unseal}. */
   synchronized boolean unseal(SecretBytes rootKey) {
     LogState start = log.state();
     Optional<RootKeys> opened;

@@ -23,10 +23,9 @@ import java.util.List;
  */
 public final class InProcessStore implements AutoCloseable {
 
-  /** The caller of every mutation. */
   public static final Caller CALLER = new Caller("spiffe://spike.ist/spike/pilot/role/superuser", "superuser",
       "127.0.0.1");
-  /** The leader's clock at the first entries, nanoseconds since 1970. */
+  /** The leader's initial clock, in nanoseconds since 1970. */
   public static final long START = 1_800_000_000_000_000_000L;
   private static final long FIVE_MINUTES = 300_000_000_000L;
 
@@ -41,7 +40,7 @@ public final class InProcessStore implements AutoCloseable {
   /**
    * A new cluster's store.
    *
-   * @param tenants how many there are, the system tenant included, with numbers from 0
+   * @param tenants number of tenants, including the system tenant; numbered from 0
    */
   public static InProcessStore begin(Path directory, int tenants) throws IOException {
     InProcessStore lone = new InProcessStore(EventStore.open(directory));
@@ -57,7 +56,7 @@ public final class InProcessStore implements AutoCloseable {
     return lone;
   }
 
-  /** The same cluster's store once more, as it was when it began. */
+  /** Recreates a cluster's store from its initial entries. */
   public static InProcessStore begin(Path directory, List<byte[]> first) throws IOException {
     InProcessStore lone = new InProcessStore(EventStore.open(directory));
     for (byte[] entry : first) {
@@ -92,12 +91,11 @@ public final class InProcessStore implements AutoCloseable {
     accept(entry);
   }
 
-  /** The store itself, to read. */
   public EventStore store() {
     return store;
   }
 
-  /** The Raft entries that it began with. */
+  /** The initial Raft entries. */
   public List<byte[]> first() {
     return List.copyOf(first);
   }
@@ -111,12 +109,12 @@ public final class InProcessStore implements AutoCloseable {
     return store.encrypt(tenant, CALLER, request, clock + FIVE_MINUTES, store.state(), List.of(mutation));
   }
 
-  /** Applies one Raft entry, as {@link BatchFrame} encodes it; the outcomes of its proposals. */
+  /** Applies one Raft entry in {@link BatchFrame} format; returns its proposals' outcomes. */
   public byte[] apply(byte[] entry) throws IOException {
     return store.replica().apply(new RaftPosition(1, index++), entry);
   }
 
-  /** As {@link #apply}, where nothing may be refused. */
+  /** As {@link #apply}, but every proposal must succeed. */
   public void accept(byte[] entry) throws IOException {
     for (byte[] outcome : BatchFrame.outcomes(apply(entry))) {
       if (!(Outcome.decode(outcome) instanceof Outcome.Accepted)) {

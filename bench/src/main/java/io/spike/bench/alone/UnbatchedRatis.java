@@ -45,8 +45,8 @@ public final class UnbatchedRatis implements AutoCloseable {
   /**
    * Starts the nodes and waits for a leader.
    *
-   * @param directory empty; on the disk that is to be measured
-   * @param ports a free one on loopback for each node
+   * @param directory empty, on the disk under test
+   * @param ports one free loopback port per node
    */
   public static UnbatchedRatis start(Path directory, List<Integer> ports) throws IOException {
     List<Member> members = new ArrayList<>();
@@ -94,11 +94,7 @@ public final class UnbatchedRatis implements AutoCloseable {
     throw new IOException("the baseline elected no leader within " + ELECTION_LIMIT);
   }
 
-  /**
-   * Writes once, in the leader's process, and waits until a majority has it on disk.
-   *
-   * @return whether it was acknowledged
-   */
+  /** Writes in the leader's process and waits until a majority has it on disk; false if it is not acknowledged. */
   public boolean write(byte[] payload) {
     RatisGroup now = leader;
     if (now == null) {

@@ -61,7 +61,7 @@ public final class AuditCommand extends BenchVerb {
   private int identities;
   private int secrets;
 
-  /** Its stores lie in {@code work}. */
+  /** Creates its stores in {@code work}. */
   public AuditCommand(WorkDirectory work) {
     this.work = work;
   }

@@ -81,12 +81,11 @@ public final class BareHttp implements AutoCloseable {
     return line;
   }
 
-  /** How to reach it, and under which identity. */
+  /** The server address and client identity. */
   public ClientSettings settings() {
     return settings;
   }
 
-  /** Its process. */
   public ProcessHandle process() {
     return server.toHandle();
   }

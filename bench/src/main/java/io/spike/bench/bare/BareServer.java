@@ -39,7 +39,7 @@ final class BareServer {
             new Constant(answer(Integer.parseInt(arguments[1]))))) {
       System.out.println(server.port());
       while (System.in.read() >= 0) {
-        // Only the end matters.
+        // Only EOF matters.
       }
     }
     System.exit(0);

@@ -11,16 +11,15 @@ public abstract class BenchVerb {
   private PrintWriter out = new PrintWriter(System.out, true);
   private PrintWriter err = new PrintWriter(System.err, true);
 
-  /** Its name, flags and help. */
   public abstract Command command();
 
   /** Reads the flags; throws with a message that names the invalid one. */
   public abstract void read(Parsed given) throws CommandException;
 
-  /** Measures and prints the figures; gives the exit code. */
+  /** Measures and prints the results; returns the exit code. */
   public abstract int call() throws Exception;
 
-  /** Has it write elsewhere than to standard output and standard error. */
+  /** Redirects standard output and standard error. */
   public final void writeTo(PrintWriter figures, PrintWriter progress) {
     out = figures;
     err = progress;
@@ -34,12 +33,11 @@ public abstract class BenchVerb {
     return number;
   }
 
-  /** Reports progress. */
   protected final void say(String text) {
     err.println("bench: " + text);
   }
 
-  /** For figures. */
+  /** For results. */
   protected final PrintWriter out() {
     return out;
   }

@@ -22,7 +22,7 @@ public final class Etcd implements AutoCloseable {
   private static final Duration LOOK = Duration.ofMillis(100);
   private static final Duration STOP = Duration.ofSeconds(10);
   private static final String PROGRAM = "etcd";
-  /** Otherwise it takes no more puts after 2 GiB. */
+  /** Otherwise etcd rejects writes after 2 GiB. */
   private static final String NO_QUOTA = "--quota-backend-bytes=-1";
 
   private final Path directory;
@@ -36,7 +36,7 @@ public final class Etcd implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(atExit);
   }
 
-  /** The program, where {@code PATH} has it. */
+  /** The etcd binary, if on {@code PATH}. */
   public static Optional<Path> program() {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
         .map(place -> Path.of(place).resolve(PROGRAM)).filter(Files::isExecutable).findFirst();
@@ -87,7 +87,7 @@ public final class Etcd implements AutoCloseable {
     }
   }
 
-  /** A client of the node that leads now; belongs to this cluster. */
+  /** A client for the current leader, owned by this cluster. */
   public EtcdClient leader() throws IOException, InterruptedException {
     long end = System.nanoTime() + START.toNanos();
     while (System.nanoTime() < end) {
@@ -105,12 +105,11 @@ public final class Etcd implements AutoCloseable {
     throw new IOException("etcd has no leader after " + START.toSeconds() + " s; its logs are in " + directory);
   }
 
-  /** Its processes. */
   public Stream<ProcessHandle> processes() {
     return processes.stream().map(Process::toHandle);
   }
 
-  /** Hangs up and ends the processes, by force where they do not end in time: their data is of no worth. */
+  /** Disconnects and stops the processes, killing them after a timeout: their data is disposable. */
   @Override
   public void close() {
     clients.forEach(EtcdClient::close);

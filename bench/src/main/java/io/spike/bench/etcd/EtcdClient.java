@@ -110,7 +110,7 @@ public final class EtcdClient implements AutoCloseable {
         .setType(MethodDescriptor.MethodType.UNARY).setFullMethodName(name).build();
   }
 
-  /** Messages by field numbers, so that no generated code is needed for three of them. */
+  /** Uses raw field numbers, to avoid generating code for three messages. */
   private enum Fields implements MethodDescriptor.Marshaller<UnknownFieldSet> {
     INSTANCE;
 

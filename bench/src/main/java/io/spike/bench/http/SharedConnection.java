@@ -54,13 +54,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedConnection implements AutoCloseable {
 
-  /** As HTTP/2 wants it. */
+  /** HTTP/2 needs lowercase. */
   private static final String ID_HEADER = Headers.REQUEST_ID.toLowerCase(Locale.ROOT);
   private static final String MESSAGE_HEADER = Headers.MESSAGE.toLowerCase(Locale.ROOT);
   private static final int TIMEOUT_SECONDS = 10;
   /** The flow-control window, per stream and per connection; large enough for all callers' responses. */
   private static final int WINDOW = 16 << 20;
-  /** For all connections: none of its work waits for anything. */
+  /** Shared by all connections, since it never blocks. */
   private static final EventLoopGroup LOOP = new NioEventLoopGroup(1, new DefaultThreadFactory("bench-http", true));
 
   /** A request and its response. Only {@code answer} may be used outside the event loop. */
@@ -68,7 +68,7 @@ public final class SharedConnection implements AutoCloseable {
 
     final String target;
     final byte[] body;
-    /** Null where the node did nothing for it. */
+    /** Null if the node did not process it. */
     final CompletableFuture<byte @Nullable []> answer = new CompletableFuture<>();
     final ByteArrayOutputStream content = new ByteArrayOutputStream();
     /** Empty for success. */
@@ -146,7 +146,7 @@ public final class SharedConnection implements AutoCloseable {
     return engine;
   }
 
-  /** Whether it takes no more requests. Those under way go on. */
+  /** Whether new requests are rejected; in-flight ones continue. */
   public boolean isEnding() {
     return ending;
   }
@@ -275,7 +275,7 @@ public final class SharedConnection implements AutoCloseable {
     }
   }
 
-  /** Lets requests under way end first. */
+  /** Lets in-flight requests finish. */
   @Override
   public void close() {
     ending = true;

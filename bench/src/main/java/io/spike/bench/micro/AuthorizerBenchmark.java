@@ -34,7 +34,6 @@ public class AuthorizerBenchmark {
   private Requests requests = new Requests(POLICIES);
   private SpiffeId superuser = new SpiffeId(Roles.DEFAULT_TRUST_ROOT, Role.SUPERUSER.path());
 
-  /** Puts the policies in force. */
   @Setup
   public void begin() {
     policies.set(SYSTEM, PolicyShape.ANCHORED.set(POLICIES));
@@ -43,14 +42,12 @@ public class AuthorizerBenchmark {
     }
   }
 
-  /** Measured. */
   @Benchmark
   public AuthorizationDecision workload() {
     Request request = requests.next();
     return authorize(SpiffeId.parse(request.caller()), request);
   }
 
-  /** Measured. */
   @Benchmark
   public AuthorizationDecision superuser() {
     return authorize(superuser, requests.next());

@@ -24,7 +24,7 @@ public class CodecBenchmark {
   @SuppressWarnings("NullAway.Init") // likewise
   private Proposal proposal;
 
-  /** Has one written. */
+  /** Writes a sample put. */
   @Setup
   public void begin() throws IOException {
     WrittenPut put = WrittenPut.write();
@@ -34,25 +34,21 @@ public class CodecBenchmark {
     proposal = ProposalReader.decode(storedProposal).orElseThrow();
   }
 
-  /** Measured. */
   @Benchmark
   public byte[] encodeEntry() {
     return EntryCodec.encode(entry);
   }
 
-  /** Measured. */
   @Benchmark
   public Entry decodeEntry() {
     return EntryCodec.decode(storedEntry);
   }
 
-  /** Measured. */
   @Benchmark
   public byte[] encodeProposal() {
     return proposal.encode();
   }
 
-  /** Measured. */
   @Benchmark
   public Optional<Proposal> decodeProposal() {
     return ProposalReader.decode(storedProposal);

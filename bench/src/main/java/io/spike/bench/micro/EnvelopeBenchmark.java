@@ -59,14 +59,12 @@ public class EnvelopeBenchmark {
     value = command.part(Part.VALUE).orElseThrow();
   }
 
-  /** Measured. */
   @Benchmark
   public byte[] encrypt() {
     return Encrypter.encrypt(root, root::wrap, keys, LogAtEncryption.EMPTY, InProcessStore.CALLER, "request", bounds,
         mutations);
   }
 
-  /** Measured. */
   @Benchmark
   public byte[] open() throws UnopenableException {
     return Payload.decrypt(keys.payloadKey(Subject.SECRET), context, value.info().commitment(), value.stored());

@@ -25,7 +25,6 @@ public class JsonBenchmark {
   private byte[] question = SecretCodecs.GET_REQUEST.encode(new GetSecretRequest("tenants/acme/" + Samples.path(0), 0));
   private byte[] value = Samples.value();
 
-  /** Measured. */
   @Benchmark
   public byte[] parsePut(Blackhole hole) throws BadMessageException {
     PutSecretRequest sent = SecretCodecs.PUT_REQUEST.decode(body);
@@ -36,13 +35,11 @@ public class JsonBenchmark {
     }
   }
 
-  /** Measured. */
   @Benchmark
   public GetSecretRequest parseGet() throws BadMessageException {
     return SecretCodecs.GET_REQUEST.decode(question);
   }
 
-  /** Measured. */
   @Benchmark
   public byte[] answerGet() {
     return SecretCodecs.encodeGetAnswer(value);

@@ -26,20 +26,18 @@ public class MerkleBenchmark {
   private MerkleTree tree = new MerkleTree((level, _) -> edge[level]);
   private long size;
 
-  /** Has an entry written. */
+  /** Writes a sample entry. */
   @Setup
   public void begin() throws IOException {
     entry = WrittenPut.write().entry();
     leaf = TreeHash.leaf(entry);
   }
 
-  /** Measured. */
   @Benchmark
   public byte[] leaf() {
     return TreeHash.leaf(entry);
   }
 
-  /** Measured. */
   @Benchmark
   public List<Node> append() {
     List<Node> complete = tree.append(size++, leaf);

@@ -47,7 +47,7 @@ public final class MicroCommand extends BenchVerb {
 
   private final WorkDirectory work;
 
-  /** How long a JVM warms a benchmark up and measures it, iterations and the time of each. */
+  /** The number and duration of warm-up and measurement iterations per JVM. */
   private record Effort(int warmUps, TimeValue warmUp, int measurements, TimeValue measurement) {}
 
   private String pattern = "";
@@ -55,7 +55,7 @@ public final class MicroCommand extends BenchVerb {
   private boolean quick;
   private @Nullable Path json;
 
-  /** Has its JVMs keep their files in a directory of {@code work}. */
+  /** Forked JVMs keep their files in a directory from {@code work}. */
   public MicroCommand(WorkDirectory work) {
     this.work = work;
   }

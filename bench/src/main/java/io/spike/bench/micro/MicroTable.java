@@ -10,13 +10,13 @@ import org.openjdk.jmh.results.RunResult;
 /** Formats JMH results as a table. */
 final class MicroTable {
 
-  /** JMH's name of the bytes allocated for an operation. */
+  /** JMH's metric for bytes allocated per operation. */
   private static final String ALLOCATED = "gc.alloc.rate.norm";
   private static final double NANOS_PER_MICRO = 1000;
 
   private MicroTable() {}
 
-  /** One line for each, in the order given; all scores in nanoseconds for an operation. */
+  /** One line per result, in order; scores are in nanoseconds per operation. */
   static String of(Collection<RunResult> results) {
     return results.stream().map(MicroTable::row)
         .collect(Collectors.joining("", row("benchmark", "time per op", "± (99.9 %)", "allocates"), ""));

@@ -22,7 +22,7 @@ public class PolicyBenchmark {
 
   private static final int SYSTEM = 0;
 
-  /** How many are in force. */
+  /** Active policy count. */
   @Param({"10", "10000"})
   public int policies;
 
@@ -33,7 +33,7 @@ public class PolicyBenchmark {
   @SuppressWarnings("NullAway.Init") // likewise
   private Requests requests;
 
-  /** Puts them in force. */
+  /** Loads the policies. */
   @Setup
   public void begin() {
     set = PolicyShape.ANCHORED.set(policies);
@@ -41,14 +41,12 @@ public class PolicyBenchmark {
     requests = new Requests(policies);
   }
 
-  /** Measured. */
   @Benchmark
   public Optional<ActivePolicy> cold() {
     Request request = requests.next();
     return set.allowing(request.caller(), request.path(), Permission.READ);
   }
 
-  /** Measured. */
   @Benchmark
   public Optional<ActivePolicy> remembered() {
     Request request = requests.next();

@@ -24,7 +24,7 @@ public class ProofBenchmark {
   private byte[] root = {};
   private List<byte[]> path = List.of();
 
-  /** Computes the tree and has the leaf proven. */
+  /** Computes the tree and the leaf's proof. */
   @Setup
   public void begin() {
     byte[][] levels = new byte[LEVELS][];
@@ -38,7 +38,6 @@ public class ProofBenchmark {
     path = tree.inclusion(index, size);
   }
 
-  /** Measured. */
   @Benchmark
   public boolean includes() {
     if (!Proofs.includes(root, size, index, leaf, path)) {

@@ -29,7 +29,7 @@ public class PutBenchmark {
 
   private static final int BATCH = 32;
   private static final int BATCHES = 256;
-  /** So many fill the request window; from then on each entry removes as many requests as it brings. */
+  /** Enough to fill the request window; after that, each entry evicts as many requests as it adds. */
   private static final int UNMEASURED = 32;
   private static final long WINDOW = 20L * 60 * 1_000_000_000;
   private static final long BETWEEN_BATCHES = WINDOW / (UNMEASURED - 1);
@@ -59,7 +59,7 @@ public class PutBenchmark {
     fillWindow();
   }
 
-  /** Where all have been put, begins with an empty store. */
+  /** Starts a new store once all entries are applied. */
   @Setup(Level.Invocation)
   public void refill() throws IOException {
     if (next == BATCHES) {
@@ -75,7 +75,6 @@ public class PutBenchmark {
     }
   }
 
-  /** Measured. */
   @Benchmark
   @OperationsPerInvocation(BATCH)
   public byte[] put() throws IOException {

@@ -13,15 +13,10 @@ final class Requests {
   private final List<Request> requests;
   private int next;
 
-  /**
-   * One request.
-   *
-   * @param caller SPIFFE ID
-   * @param path of a secret
-   */
+  /** One request: the caller's SPIFFE ID and the path of a secret. */
   record Request(String caller, String path) {}
 
-  /** Of the workloads that {@code policies} policies are about. */
+  /** For the workloads that {@code policies} policies match. */
   Requests(int policies) {
     Random random = new Random(1);
     requests = IntStream.range(0, NUMBER).mapToObj(i -> {

@@ -53,7 +53,7 @@ public class RouteBenchmark {
   private static final int VERSIONS_KEPT = 10;
   private static final int UNMEASURED = SECRETS * VERSIONS_KEPT;
   private static final long WINDOW = 20L * 60 * 1_000_000_000;
-  /** So many fill the request window; from then on each put removes as many requests as it brings. */
+  /** The unmeasured puts fill the request window; later ones evict as many requests as they add. */
   private static final long BETWEEN_PUTS = WINDOW / UNMEASURED;
   private static final int OK = 200;
 
@@ -65,7 +65,7 @@ public class RouteBenchmark {
   private final List<byte[]> gets = new ArrayList<>();
   private int next;
   private long clock;
-  /** Characters, so that no line is written in vain. */
+  /** Audit characters, so the JIT keeps the output. */
   private long told;
 
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
@@ -75,7 +75,7 @@ public class RouteBenchmark {
   @SuppressWarnings("NullAway.Init") // likewise
   private InProcessApi api;
 
-  /** Encodes the requests, and puts all versions that are kept. */
+  /** Encodes the requests and writes up to the version limit. */
   @Setup
   public void begin() throws IOException, Failure {
     for (int i = 0; i < SECRETS; i++) {
@@ -115,13 +115,11 @@ public class RouteBenchmark {
     }
   }
 
-  /** Measured. */
   @Benchmark
   public byte[] get() throws Failure {
     return answer(GET, gets);
   }
 
-  /** Measured. */
   @Benchmark
   public byte[] put() throws Failure {
     return answer(PUT, puts);
@@ -135,7 +133,6 @@ public class RouteBenchmark {
     return answer.body();
   }
 
-  /** Removes the store. */
   @TearDown
   public void end() throws IOException {
     lone.close();

@@ -35,7 +35,6 @@ final class Samples {
     return "clusters/c1/namespaces/app-" + number % 100 + "/secrets/db-" + number;
   }
 
-  /** A mutation that writes the sample secret with this number. */
   static Mutation put(int number) {
     return Mutation.of(path(number), new SecretCommand.WriteSecret(OptionalLong.empty(), VERSIONS_KEPT), value());
   }

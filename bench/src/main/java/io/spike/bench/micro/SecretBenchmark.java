@@ -44,13 +44,11 @@ public class SecretBenchmark {
     }
   }
 
-  /** Measured. */
   @Benchmark
   public Decision decide() {
     return SecretDecider.write(secret, command);
   }
 
-  /** Measured. */
   @Benchmark
   public Secret evolve() {
     return next(secret, accepted);

@@ -9,15 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A put as the log holds it.
+ * A put as stored in the log.
  *
- * @param proposal as it was encrypted, not copied
- * @param entry as a store wrote it, not copied
+ * @param proposal encrypted, not copied
+ * @param entry as written by a store, not copied
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record WrittenPut(byte[] proposal, byte[] entry) {
 
-  /** Has a store write one. */
   static WrittenPut write() throws IOException {
     Path directory = Files.createTempDirectory("spike-put-");
     try (InProcessStore lone = InProcessStore.begin(directory, 2)) {

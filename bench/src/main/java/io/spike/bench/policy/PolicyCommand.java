@@ -79,7 +79,7 @@ public final class PolicyCommand extends BenchVerb {
         high(hot) / 1e3);
   }
 
-  /** One in two is allowed; each is about a path of its own. */
+  /** Half are allowed; each uses a distinct path. */
   private long[] decide(PolicyShape shape, int size, Random random, PolicySet set) {
     ActivePolicies policies = new ActivePolicies();
     policies.set(SYSTEM, set);

@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 
 /** The pattern styles of the benchmark's policies, and matching callers and paths. */
 public enum PolicyShape {
-  /** Those of one tenant are about the same paths, for callers of their own; anchored. */
+  /** Anchored; a tenant's policies cover the same paths for different callers. */
   ANCHORED("^spiffe://example\\.org/tenant/t%d/workload/w%d$", "^tenants/t%d/.*$"),
-  /** The same without anchors, so that nothing can be looked up by its beginning. */
+  /** The same without anchors, which prevents prefix lookups. */
   UNANCHORED("spiffe://example\\.org/tenant/t%d/workload/w%d", "tenants/t%d/");
 
   private static final int OF_A_TENANT = 10;
@@ -26,7 +26,7 @@ public enum PolicyShape {
     this.path = path;
   }
 
-  /** So many of them, in force in the system tenant. */
+  /** A set of {@code size} system tenant policies. */
   public PolicySet set(int size) {
     return PolicySet.of("", IntStream.range(0, size).mapToObj(this::policy).toList());
   }

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  */
 final class RaftLog {
 
-  /** As if 500 secrets had come in a second, so that the request window fills and empties as it would. */
+  /** Simulates 500 secrets per second, so that the request window fills and drains realistically. */
   private static final long BETWEEN_BATCHES = 64_000_000;
   private static final int BATCH = 32;
   /** Secret {@code i} is in tenant {@code i % TENANTS}. */
@@ -32,7 +32,7 @@ final class RaftLog {
 
   private RaftLog() {}
 
-  /** Takes one Raft entry. */
+  /** Receives one Raft entry. */
   @FunctionalInterface
   interface Entries {
     void take(byte[] batch) throws IOException;
@@ -51,7 +51,7 @@ final class RaftLog {
     }
   }
 
-  /** Reads the log from its begin. */
+  /** Reads the log from the start. */
   static void read(Path file, Entries entries) throws IOException {
     try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 20))) {
       while (true) {
@@ -72,12 +72,12 @@ final class RaftLog {
     return "clusters/" + i % CHUNK + "/namespaces/app-" + i % 1000 + "/secrets/db-" + i;
   }
 
-  /** How many secrets, the first ones, are written once more at the end. */
+  /** The number of leading secrets that are rewritten at the end. */
   static int changed(int secrets) {
     return Math.min(500, secrets / 8);
   }
 
-  /** How much log time passes while so many secrets are written, nanoseconds. */
+  /** The log time taken to write this many secrets, in nanoseconds. */
   static long time(int entries) {
     return entries / BATCH * BETWEEN_BATCHES;
   }
@@ -93,7 +93,7 @@ final class RaftLog {
       this.out = out;
     }
 
-    /** Encrypted on all cores, in the order of their numbers. */
+    /** Encrypts on all cores, preserving numeric order. */
     void secrets(String request, int count, int valueBytes) throws IOException {
       byte[] value = ("{\"v\":\"" + "x".repeat(Math.max(0, valueBytes - 8)) + "\"}").getBytes(
           java.nio.charset.StandardCharsets.US_ASCII);

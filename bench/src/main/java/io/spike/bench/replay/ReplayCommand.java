@@ -81,12 +81,12 @@ public final class ReplayCommand extends BenchVerb {
     return 0;
   }
 
-  /** How long the last call's store took to unseal; empty where none did. */
+  /** The last run's unseal time; empty if there was no unseal. */
   public Optional<Duration> unseal() {
     return Optional.ofNullable(measured.get("unseal-nanos")).map(nanos -> Duration.ofNanos(Long.parseLong(nanos)));
   }
 
-  /** Bytes of memory of the process that held the unsealed store; 0 where there was none. */
+  /** Resident bytes of the process that held the unsealed store; 0 if none. */
   public long resident() {
     return number(measured, "rss-bytes");
   }

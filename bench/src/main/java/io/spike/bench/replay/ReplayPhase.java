@@ -32,7 +32,7 @@ public final class ReplayPhase {
 
   private ReplayPhase() {}
 
-  /** Runs a phase and ends; an exception ends with its trace and status 1, which the parent reports. */
+  /** Runs a phase and exits; an exception prints its trace and exits with 1, which the parent reports. */
   public static void main(String[] args) throws IOException {
     java.util.logging.LogManager.getLogManager().reset();
     Path directory = Path.of(args[1]);
@@ -47,7 +47,7 @@ public final class ReplayPhase {
     }
   }
 
-  /** Replay A: the Raft log through decide, as a node does that starts with an empty store. Then a snapshot. */
+  /** Replay A: the Raft log through decide, as on a node with an empty store. Then takes a snapshot. */
   private static void raft(Path file, Path directory, int heldBack) throws IOException {
     try (LogStore store = LogStore.open(directory.resolve(STORE))) {
       long[] index = {0};
@@ -118,13 +118,13 @@ public final class ReplayPhase {
     }
   }
 
-  /** A value, in some way. */
+  /** A way to read a value. */
   @FunctionalInterface
   private interface Read {
     Optional<byte[]> of(int secret);
   }
 
-  /** Values as of at most a thousand entries ago against those of now: by position, by instant, and written again since. */
+  /** Compares current reads with reads up to 1000 entries back: by position, by time, and of since-changed secrets. */
   private static void reads(EventStore store, int secrets) {
     int recent = Math.min(1000, secrets / 4);
     int changed = RaftLog.changed(secrets);

@@ -47,7 +47,7 @@ public final class InProcessApi {
     return answer;
   }
 
-  /** A request that is there, without headers. */
+  /** A buffered request without headers. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Sent(String path, Map<String, String> query, byte[] body, SpiffeId peer) implements HttpRequest {
 

@@ -16,7 +16,6 @@ import io.spike.client.audit.VerifierKey;
 /** {@code spike audit consistency}: trusts only the log key and the file, not the cluster. */
 public final class AuditConsistency extends ClusterVerb {
 
-  /** Reads. */
   public AuditConsistency() {
     super(false);
   }

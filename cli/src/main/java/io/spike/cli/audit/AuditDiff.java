@@ -31,7 +31,6 @@ public final class AuditDiff extends ClusterVerb {
   private static final String FROM = "--from";
   private static final String TO = "--to";
 
-  /** Reads. */
   public AuditDiff() {
     super(false);
   }
@@ -80,7 +79,7 @@ public final class AuditDiff extends ClusterVerb {
       page.gaps().forEach(gaps);
       if (page.next() == 0)
         return all.values();
-      // The same end for all pages, whatever comes meanwhile.
+      // Pin the end position for all pages, despite new writes.
       request = new DiffRequest(from, page.to().toString(), page.next());
     }
   }

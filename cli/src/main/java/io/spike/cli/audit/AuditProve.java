@@ -22,7 +22,6 @@ public final class AuditProve extends ClusterVerb {
   private static final String OUTPUT = "--output";
   private static final int INDENT = 2;
 
-  /** Reads. */
   public AuditProve() {
     super(false);
   }

@@ -13,7 +13,6 @@ public final class AuditRecording extends ClusterVerb {
 
   private static final List<String> MODES = List.of("folded", "full", "strict");
 
-  /** Writes. */
   public AuditRecording() {
     super(true);
   }

@@ -17,7 +17,6 @@ public final class AuditRetention extends ClusterVerb {
   private static final String ANSWERS = "--answers";
   private static final String DENIALS = "--denials";
 
-  /** Writes. */
   public AuditRetention() {
     super(true);
   }

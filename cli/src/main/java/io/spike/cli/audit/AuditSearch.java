@@ -39,10 +39,9 @@ public final class AuditSearch extends ClusterVerb {
   private static final String NOTHING = "no matching records";
   private static final int LIMIT_DEFAULT = 100;
   private static final int SHOWN = 9;
-  /** After so many it is seen whether anybody still reads them. */
+  /** Records between checks for a closed output pipe. */
   private static final int RECORDS_BETWEEN_LOOKS = 100;
 
-  /** Reads. */
   public AuditSearch() {
     super(false);
   }
@@ -116,7 +115,7 @@ public final class AuditSearch extends ClusterVerb {
           return prove(client, console, format, query, witness, file);
         return group.isEmpty() ? list(client, console, format, query, limit) : count(client, console, format, query);
       } catch (SpikeException e) {
-        // Nothing else can be missing.
+        // Only the tenant can be missing.
         if (e.kind() == SpikeException.Kind.NOT_FOUND)
           throw new CommandException(ExitCode.NOT_FOUND, query.tenant() == null
               ? "Your tenant does not exist yet."

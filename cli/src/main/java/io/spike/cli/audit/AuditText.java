@@ -15,7 +15,7 @@ public final class AuditText extends ClusterVerb {
   private final String name;
   private final String summary;
   private final Function<SpikeClient, String> text;
-  /** Whether it is a head that others may sign, too. */
+  /** Whether this is a checkpoint that can be cosigned. */
   private final boolean signed;
 
   private AuditText(String name, String summary, boolean signed, Function<SpikeClient, String> text) {
@@ -26,13 +26,11 @@ public final class AuditText extends ClusterVerb {
     this.text = text;
   }
 
-  /** {@code spike audit checkpoint}. */
   public static AuditText checkpoint() {
     return new AuditText("checkpoint", "Print the latest signed checkpoint of the log (C2SP tlog-checkpoint).", true,
         SpikeClient::checkpoint);
   }
 
-  /** {@code spike audit key}. */
   public static AuditText key() {
     return new AuditText("key", "Print the log's public key, which 'spike audit verify' needs.", false,
         client -> client.logKey() + "\n");

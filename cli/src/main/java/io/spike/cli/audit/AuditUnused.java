@@ -14,7 +14,6 @@ public final class AuditUnused extends ClusterVerb {
 
   private static final int SHOWN = 4;
 
-  /** Reads. */
   public AuditUnused() {
     super(false);
   }

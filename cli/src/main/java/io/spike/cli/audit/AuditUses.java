@@ -137,7 +137,7 @@ public final class AuditUses extends ClusterVerb {
     return "with the token of " + use.tokenOf() + (carried == null ? "" : "; " + carried);
   }
 
-  /** Why a version has the state of another one. */
+  /** Why a version shares another version's state. */
   private static @Nullable String carried(SecretUse use) {
     SecretUse.Carried carried = use.carried();
     if (carried == null)

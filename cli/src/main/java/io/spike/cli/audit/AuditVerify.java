@@ -107,7 +107,7 @@ public final class AuditVerify implements Verb {
     return witness == null ? null : witness.name() + ", " + witness.signed(head);
   }
 
-  /** A history may be longer than memory: nothing of it is printed until all of it is proven, so it is read twice. */
+  /** Reads the history twice: it may not fit in memory, and nothing is printed until all of it is verified. */
   private static void history(String file, VerifierKey key, @Nullable Witness witness, Parsed parsed, PrintStream out)
       throws CommandException, UnprovenException {
     HistoryVerifier.Proven proven = history(file, key, _ -> {});
@@ -166,7 +166,7 @@ public final class AuditVerify implements Verb {
     line(out, "Operation", record.operation());
   }
 
-  /** Left out where there is nothing. */
+  /** Prints nothing if there is no value. */
   private static void line(PrintStream out, String name, @Nullable String value) {
     if (value == null || value.isEmpty())
       return;

@@ -17,7 +17,6 @@ public final class AuditWhoCan extends ClusterVerb {
   private static final String ACTION = "--action";
   private static final int SHOWN = 5;
 
-  /** Reads. */
   public AuditWhoCan() {
     super(false);
   }

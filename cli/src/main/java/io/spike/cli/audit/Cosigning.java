@@ -37,7 +37,7 @@ final class Cosigning {
   private static final String WITNESS = "--witness";
   private static final String CA = "--witness-ca";
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  /** Others may have newer heads signed meanwhile. */
+  /** Other clients may get newer checkpoints cosigned meanwhile. */
   private static final int ATTEMPTS = 10;
   private static final Duration BETWEEN = Duration.ofMillis(200);
   private static final int LONGEST_ANSWER = 1 << 16;
@@ -45,7 +45,6 @@ final class Cosigning {
   private static final int ANOTHER_SIZE = 409;
   private static final int UNPROVEN = 422;
 
-  /** No witness. */
   static final Cosigning NONE = new Cosigning(null, null, null);
 
   private final @Nullable URI witness;
@@ -58,7 +57,6 @@ final class Cosigning {
     this.key = key;
   }
 
-  /** Declares {@code --witness}, {@code --witness-ca} and {@code --witness-key}. */
   static Command addTo(Command command) {
     return Evidence.withWitnessKey(command.with(
         Flag.value("URL", "request a cosignature of the checkpoint from this witness (C2SP tlog-witness)", WITNESS))
@@ -80,7 +78,7 @@ final class Cosigning {
       if (uri.getHost() != null && ("https".equals(uri.getScheme()) || "http".equals(uri.getScheme())))
         return new Cosigning(uri, key, uri.getScheme().equals("https") ? tls(parsed, console) : null);
     } catch (IllegalArgumentException _) {
-      // falls through to the one sentence
+      // Reported below.
     }
     throw CommandException.usage(WITNESS + ": '" + url + "' is not an https:// URL.");
   }
@@ -191,7 +189,7 @@ final class Cosigning {
     }
   }
 
-  /** The head with the lines that are this witness's; it may have several keys. */
+  /** The checkpoint with this witness's signature lines; it may have several keys. */
   private static String verified(String checkpoint, String lines, Witness key) throws CommandException {
     try {
       String signed = checkpoint + key.linesOf(lines);

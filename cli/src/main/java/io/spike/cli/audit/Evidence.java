@@ -32,15 +32,14 @@ final class Evidence {
 
   private Evidence() {}
 
-  /** Declares {@code --log-key}. */
   static Command withLogKey(Command command) {
     return command.with(Flag.value("KEY", "the log's public key from 'spike audit key', or @FILE", LOG_KEY));
   }
 
   /**
-   * The key that {@code --log-key} names.
+   * The key from {@code --log-key}.
    *
-   * @param verb of {@code spike audit}, which cannot do without
+   * @param verb the {@code spike audit} subcommand that requires it
    */
   static VerifierKey logKey(Parsed parsed, String verb) throws CommandException {
     String option = parsed.value(LOG_KEY, "");
@@ -53,7 +52,6 @@ final class Evidence {
     }
   }
 
-  /** Declares {@code --witness-key}. */
   static Command withWitnessKey(Command command) {
     return command.with(Flag.value("KEY", "the public key of an external witness, or @FILE", WITNESS_KEY));
   }
@@ -72,7 +70,7 @@ final class Evidence {
     return option.startsWith("@") ? new String(read(option.substring(1)), UTF_8) : option;
   }
 
-  /** Writes a file that only its owner reads, or to standard output where it has no name; nothing that {@link #read} refuses. */
+  /** Writes an owner-only file, or standard output if the name is empty. Rejects what {@link #read} would reject. */
   static void write(String name, byte[] json, Console console) throws CommandException {
     if (json.length >= MAX_FILE)
       throw CommandException.usage("the proof is " + json.length + " bytes, but 'spike audit verify' reads at most "
@@ -91,7 +89,7 @@ final class Evidence {
     return new String(evidence, 0, Math.min(evidence.length, HEAD), ISO_8859_1).contains(format);
   }
 
-  /** The same of a file that can be read again; no other is. */
+  /** Whether a regular file has this format; false for a pipe or device. */
   static boolean isFile(String format, String name) throws CommandException {
     return new File(name).isFile() && is(format, Evidence.<byte[], RuntimeException>reading(name,
         in -> in.readNBytes(HEAD)));
@@ -103,7 +101,6 @@ final class Evidence {
     T read(InputStream file) throws IOException, CommandException, E;
   }
 
-  /** A whole file. */
   static byte[] read(String name) throws CommandException {
     return reading(name, in -> {
       byte[] bytes = in.readNBytes(MAX_FILE + 1);
@@ -113,7 +110,6 @@ final class Evidence {
     });
   }
 
-  /** Opens a file and applies {@code reading} to it. */
   static <T, E extends Exception> T reading(String name, Reading<T, E> reading) throws CommandException, E {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(Path.of(name)))) {
       return reading.read(in);

@@ -32,12 +32,12 @@ public final class Gaps implements Consumer<AuditGap> {
     return gaps.values();
   }
 
-  /** Ends output that is text or JSON lines; gives the exit code. */
+  /** Ends text or JSON lines output; returns the exit code. */
   public int end(Console console, Format format) {
     return end(console, format, 1);
   }
 
-  /** @param columns of a line of CSV */
+  /** @param columns number of CSV columns */
   int end(Console console, Format format, int columns) {
     all().forEach(gap -> Rows.printGap(console.out(), format, columns, gap));
     return report(console);

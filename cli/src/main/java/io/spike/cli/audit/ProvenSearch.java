@@ -21,7 +21,7 @@ import java.util.List;
 /** Writes a query's results to a file, with a proof of the whole log range that the query covers. */
 final class ProvenSearch {
 
-  /** Of a file. */
+  /** Per file. */
   private static final int MAX_ENTRIES = 1000;
   /** The outcome of placeholders for missing records, which a proof cannot refer to. */
   private static final String MISSING = "missing";
@@ -51,7 +51,7 @@ final class ProvenSearch {
     }
     requireFew(first, last);
     if (last > page.last()) {
-      // Entries that arrived during the search are in the span now, with records that it had passed already.
+      // The range now includes entries that arrived during the search, whose records the search missed.
       records.clear();
       audit.query(endingAt(query, last), records::add);
     }

@@ -35,10 +35,8 @@ final class Rows {
   private boolean any;
 
   /**
-   * Begins.
-   *
-   * @param shown how many columns a table shows, the first ones
-   * @param columns named as JSON has them
+   * @param shown number of leading columns that a table shows
+   * @param columns the JSON field names
    */
   Rows(PrintStream out, Format format, int shown, String... columns) {
     this.out = out;
@@ -50,7 +48,6 @@ final class Rows {
       renderer.csv(this.columns);
   }
 
-  /** Declares {@code -f} and {@code --csv}. */
   static Command addTo(Command command) {
     return Format.addTo(command).with(Flag.toggle("print the results as CSV", CSV));
   }
@@ -62,7 +59,7 @@ final class Rows {
     return parsed.has(CSV) ? Format.CSV : format;
   }
 
-  /** Has a table show the last column too; before the first row. */
+  /** Also shows the last column in a table; call before the first row. */
   void showLastColumn() {
     shown.add(columns.size() - 1);
   }
@@ -73,7 +70,7 @@ final class Rows {
     return table;
   }
 
-  /** One value for each column: text, number, truth, time, or null for none. */
+  /** One value per column: string, number, boolean, time or null. */
   void row(@Nullable Object... values) {
     any = true;
     if (format == Format.CSV) {

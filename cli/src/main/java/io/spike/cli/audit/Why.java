@@ -20,7 +20,6 @@ import java.time.temporal.ChronoUnit;
 /** {@code spike why}. */
 public final class Why extends ClusterVerb {
 
-  /** Reads. */
   public Why() {
     super(false);
   }

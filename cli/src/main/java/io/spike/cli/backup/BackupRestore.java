@@ -23,7 +23,6 @@ public final class BackupRestore extends ClusterVerb {
   private static final String TO = "--to";
   private static final String UNSIGNED = "--unsigned";
 
-  /** Writes. */
   public BackupRestore() {
     super(true);
   }
@@ -79,7 +78,7 @@ public final class BackupRestore extends ClusterVerb {
     return BackupText.read(name, console, "restoring", (_, part) -> client.backups().restore(part));
   }
 
-  /** Made beside the backup, where there is room for it. */
+  /** Builds it next to the backup, where there is room. */
   private static void sendEarlier(SpikeClient client, String name, Backup backup, Position to, Console console)
       throws CommandException {
     if (!backup.cluster().keeps(to.epoch(), to.sequence())) {

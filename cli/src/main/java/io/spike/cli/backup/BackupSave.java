@@ -13,7 +13,6 @@ import java.io.IOException;
 /** {@code spike operator backup save}. */
 public final class BackupSave extends ClusterVerb {
 
-  /** Changes nothing. */
   public BackupSave() {
     super(false);
   }

@@ -33,7 +33,7 @@ final class BackupText {
     return read(name, console, "verifying the backup", (_, _) -> {});
   }
 
-  /** The same, with every part of it seen. */
+  /** Also passes each part to {@code reader}. */
   static Backup read(String name, Console console, String activity, BackupFile.Reader reader) throws CommandException {
     try (
         InputStream in = new BufferedInputStream(Progress.reading(console.directory().resolve(name), console, activity),
@@ -47,7 +47,7 @@ final class BackupText {
     }
   }
 
-  /** Which shards open it: while the root key is rotated, those of either epoch. */
+  /** The shards that decrypt it: either epoch's during a root key rotation. */
   static String shards(Cluster cluster) {
     return cluster.openEpochs().stream().map(epoch -> epoch.threshold() + " of " + epoch.shares() + ", root epoch "
         + Integer.toUnsignedString(epoch.number())).collect(Collectors.joining("; or "));

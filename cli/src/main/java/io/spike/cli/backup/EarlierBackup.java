@@ -22,7 +22,7 @@ final class EarlierBackup {
   private EarlierBackup() {}
 
   /**
-   * Writes a backup that ends with {@code sequence}, out of one that goes further.
+   * Writes a copy of a backup, truncated after {@code sequence}.
    *
    * @param scratch an empty directory with room for both
    */

@@ -19,7 +19,7 @@ final class CipherArguments {
     return parsed.value("--algorithm", "");
   }
 
-  /** The bytes of a flag; empty where it was not given. */
+  /** The decoded flag value; empty if not given. */
   static byte[] base64(Parsed parsed, String flag) throws CommandException {
     try {
       return Base64.getDecoder().decode(parsed.value(flag, ""));

@@ -23,7 +23,6 @@ public final class CipherDecrypt extends ClusterVerb {
   private static final String CIPHERTEXT = "--ciphertext";
   private static final int LARGEST_BYTE = 255;
 
-  /** Changes nothing. */
   public CipherDecrypt() {
     super(false);
   }

@@ -17,7 +17,6 @@ public final class CipherEncrypt extends ClusterVerb {
 
   private static final String PLAINTEXT = "--plaintext";
 
-  /** Changes nothing. */
   public CipherEncrypt() {
     super(false);
   }

@@ -46,7 +46,6 @@ final class CipherFiles {
     void pass(Upload upload, OutputStream answer) throws IOException;
   }
 
-  /** The input to upload. */
   static Upload source(Parsed parsed, Console console) throws CommandException {
     String name = parsed.value(FILE, "");
     if (name.isEmpty())
@@ -97,7 +96,6 @@ final class CipherFiles {
     }
   }
 
-  /** Writes these bytes to the output. */
   static int write(Parsed parsed, Console console, byte[] bytes) throws CommandException {
     return pass(new Upload(InputStream::nullInputStream, 0, true), parsed, console, (_, answer) -> answer.write(bytes));
   }

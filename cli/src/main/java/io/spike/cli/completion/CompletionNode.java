@@ -10,7 +10,6 @@ import io.spike.cli.line.Flag;
  *
  * @param path the preceding words, without {@code spike}; empty at the top level
  * @param words subcommands or argument choices
- * @param flags its flags
  */
 record CompletionNode(String path, List<Word> words, List<Flag> flags) {
 

@@ -21,7 +21,7 @@ public final class EnvFile {
   private static final Pattern HEAD = Pattern
       .compile("(?:export[ \\t]+)?([^\\s=:'\"`$#]+(?::[^\\s=:'\"`$#]+)*)[ \\t]*(?:=|:(?=\\s|$))");
   private static final Pattern REFERENCE = Pattern.compile("\\$(?:\\{([^}\\n]*)}|([A-Za-z_][A-Za-z0-9_]*))");
-  /** {@code KEY:-text} for one that is missing or empty, {@code KEY-text} for one that is missing. */
+  /** {@code KEY:-text} applies if the key is unset or empty, {@code KEY-text} only if it is unset. */
   private static final Pattern FALLBACK = Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)(:?)-(.*)");
   private static final Pattern COMMAND = Pattern.compile("\\$\\(|`[^`]*`");
   private static final Pattern COMMENT = Pattern.compile("(?:^|[ \\t])#.*");
@@ -30,7 +30,7 @@ public final class EnvFile {
   private final String name;
   private final Consumer<String> notices;
   private final String text;
-  /** Whether every line ends as on Windows, so that those inside quotes are no part of the value either. */
+  /** Whether all lines end in CRLF, in which case CRs inside quotes are not part of the value. */
   private final boolean windows;
   private final Map<String, String> values = new LinkedHashMap<>();
   private final Map<String, Integer> lines = new LinkedHashMap<>();
@@ -59,7 +59,7 @@ public final class EnvFile {
     return bytes;
   }
 
-  /** Whether this reader takes {@code KEY=written} for exactly {@code value}. */
+  /** Whether this parser reads {@code KEY=written} as exactly {@code value}. */
   static boolean readsBack(String written, String value) {
     try {
       return new EnvFile("", _ -> {}, "K=" + written + "\n").parse().equals(Map.of("K", value));
@@ -143,7 +143,7 @@ public final class EnvFile {
     return withReferences(value, begin);
   }
 
-  /** One quoted text, or several without anything between them, as a shell joins them: {@code 'it'\''s'}. */
+  /** One quoted string, or adjacent ones joined as in a shell: {@code 'it'\''s'}. */
   private String quoted() throws CommandException {
     int begin = at;
     StringBuilder value = new StringBuilder();

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public final class ProcessExec {
 
-  /** As shells end where a program is not there, or cannot be run. */
+  /** Shell exit codes for a missing or non-executable program. */
   private static final int NOT_FOUND = 127;
   private static final int NOT_RUN = 126;
 
@@ -39,7 +39,7 @@ public final class ProcessExec {
   private static final int FD_CLOEXEC = 1;
   private static final int SIG_UNBLOCK = 1;
   private static final int SIGNAL_SET = 128;
-  /** The JVM keeps it for one thread of its own. */
+  /** The JVM reserves it for one of its threads. */
   private static final long SIGQUIT = 1L << 2;
   private static final int ENOENT = 2;
   private static final int E2BIG = 7;
@@ -53,10 +53,10 @@ public final class ProcessExec {
   }
 
   /**
-   * Becomes {@code command}, found as shells do; returns only where that fails.
+   * Executes {@code command}, found as in a shell; returns only on failure.
    *
-   * @param set variables with their values, UTF-8
-   * @param unset variables that the program does not get
+   * @param set variables to set, with UTF-8 values
+   * @param unset variables to remove
    */
   public CommandException become(List<String> command, Map<String, byte[]> set, Set<String> unset) {
     Linker linker = Linker.nativeLinker();
@@ -103,7 +103,7 @@ public final class ProcessExec {
   }
 
   private static MemorySegment text(Arena arena, byte[] bytes) {
-    // Zeroed as allocated, the end included.
+    // Allocation zeroes the NUL terminator.
     MemorySegment text = arena.allocate(bytes.length + 1L);
     MemorySegment.copy(MemorySegment.ofArray(bytes), 0, text, 0, bytes.length);
     return text;
@@ -139,7 +139,7 @@ public final class ProcessExec {
       return (Long.parseLong(flags, 8) & O_CLOEXEC) != 0 || target.endsWith(".jar") || target.startsWith("/dev/")
           && target.endsWith("random") || target.startsWith(System.getProperty("java.home"));
     } catch (IOException _) {
-      // It was open only while we looked.
+      // It was open only during the scan.
       return true;
     }
   }

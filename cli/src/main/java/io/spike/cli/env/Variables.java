@@ -22,10 +22,10 @@ public final class Variables implements AutoCloseable {
   /** The flag that turns keys into variable names. */
   public static final String ENV_NAMES = "--env-names";
   private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
-  /** Docker reads lines of its files into a buffer of this many bytes. */
+  /** Docker's line buffer size for env files, in bytes. */
   private static final int DOCKER_LINE = 64 * 1024;
 
-  /** Of Linux, with its name, the equals sign and the end. */
+  /** Linux's limit, including the name, '=' and NUL. */
   private static final int LONGEST_VARIABLE = 128 * 1024;
 
   private record Variable(String path, String key, byte[] value) {}
@@ -35,13 +35,11 @@ public final class Variables implements AutoCloseable {
   private final boolean renamed;
   private final Console console;
 
-  /** Empty. */
   public Variables(Parsed parsed, Console console) {
     this.renamed = parsed.has(ENV_NAMES);
     this.console = console;
   }
 
-  /** Declares {@code --env-names}. */
   public static Command addTo(Command command) {
     return command
         .with(Flag.toggle("convert keys to environment variable names: tls.crt becomes TLS_CRT", ENV_NAMES));
@@ -55,7 +53,7 @@ public final class Variables implements AutoCloseable {
     }
   }
 
-  /** As {@link #add(String, SecretValues)}, of one key, which is there. */
+  /** As {@link #add(String, SecretValues)}, for one existing key. */
   public void add(String path, String key, SecretValues values) throws CommandException {
     secrets.add(values);
     byte[] value = values.utf8(key);
@@ -87,7 +85,7 @@ public final class Variables implements AutoCloseable {
     return Character.isDigit(name.charAt(0)) ? "_" + name : name;
   }
 
-  /** For the environment of a program, by their names; values stay ours. Throws where the system would not take one of them. */
+  /** The variables for a program; this object still owns the values. Throws if the OS would reject one. */
   public SortedMap<String, byte[]> forPrograms() throws CommandException {
     SortedMap<String, byte[]> all = new TreeMap<>();
     for (var entry : byName.entrySet()) {
@@ -100,7 +98,7 @@ public final class Variables implements AutoCloseable {
     return all;
   }
 
-  /** For {@code set -a; . FILE}: in single quotes, where a shell runs and replaces nothing. */
+  /** For {@code set -a; . FILE}: single-quoted, so that the shell expands and runs nothing. */
   public byte[] forShells() {
     return lines((out, b) -> {
       if (b == '\'') {
@@ -126,7 +124,7 @@ public final class Variables implements AutoCloseable {
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  /** For {@code docker run --env-file}, which takes each line as it is. */
+  /** For {@code docker run --env-file}, which reads each line literally. */
   public byte[] forDocker() throws CommandException {
     for (var entry : byName.entrySet()) {
       Variable variable = entry.getValue();

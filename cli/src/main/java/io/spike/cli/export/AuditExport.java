@@ -21,7 +21,6 @@ public final class AuditExport extends ClusterVerb {
   /** With the backoff, about half a minute: a scheduled job must end. */
   private static final int ATTEMPTS_OF_ONE_RUN = 6;
 
-  /** Reads. */
   public AuditExport() {
     super(false);
   }

@@ -19,7 +19,6 @@ public final class AuditTail extends ClusterVerb {
 
   static final String FROM = "--from";
 
-  /** Reads. */
   public AuditTail() {
     super(false);
   }

@@ -34,7 +34,7 @@ final class Backlog {
     return new TreeMap<>(pending);
   }
 
-  /** Those of a page of new entries that can be sent now. */
+  /** Returns the new entries that can be sent now. */
   List<LogEntry> admit(List<LogEntry> page) {
     List<LogEntry> ready = new ArrayList<>();
     for (LogEntry entry : page) {
@@ -64,7 +64,7 @@ final class Backlog {
     return catchingUp.stream().mapToLong(this::from).min().orElseThrow();
   }
 
-  /** Those of a page of earlier entries, which ends before {@code next}, that were pending and can be sent now. */
+  /** Returns the pending entries that can now be sent, from an earlier page ending before {@code next}. */
   List<LogEntry> catchUp(List<LogEntry> page, long next) {
     List<LogEntry> ready = new ArrayList<>();
     for (LogEntry entry : page) {

@@ -20,10 +20,10 @@ final class FileSink implements Sink {
   private final int kept;
 
   /**
-   * To {@code file}, which is made if need be.
+   * Creates {@code file} if needed.
    *
-   * @param longest bytes, from which on a new one begins
-   * @param kept how many older ones stay
+   * @param longest size in bytes that triggers rotation
+   * @param kept number of rotated files to keep
    */
   FileSink(Path file, long longest, int kept) {
     this.file = file;

@@ -38,10 +38,10 @@ final class Follower {
   private long next = 1;
   private long nextProbe = System.nanoTime();
   private boolean started;
-  /** Whether the log is that of which the sink has a part. */
+  /** Whether the sink's entries are known to match this log. */
   private boolean sure;
 
-  /** Records how far the sink is. */
+  /** Saves the sink's position. */
   interface Progress {
     void reached(Cursor cursor) throws IOException, CommandException;
   }
@@ -70,8 +70,8 @@ final class Follower {
   /**
    * Runs until interrupted, or with {@code once} until the end of the log.
    *
-   * @throws IOException where the sink fails, or the progress cannot be kept
-   * @throws CommandException where the sink lacks something in the end
+   * @throws IOException if the sink fails or progress cannot be saved
+   * @throws CommandException if the export ends incomplete
    */
   void run(boolean once) throws IOException, CommandException {
     String interruption = "";
@@ -93,14 +93,14 @@ final class Follower {
       throw new CommandException(ExitCode.INCOMPLETE, "The export is incomplete: " + missing + ".");
   }
 
-  /** Whether there is nothing more to send for now. Once it has worked, a cluster that is away is waited for. */
+  /** Whether there is nothing more to send for now. After the first success, waits out cluster outages. */
   private boolean step() throws IOException, CommandException, InterruptedException {
     try {
       boolean atEnd = sendNewEntries();
       sendBacklog();
       return atEnd && !backlog.isCatchingUp();
     } catch (SpikeException e) {
-      // A cluster that was away may come back from a backup.
+      // The cluster may be restored from a backup during an outage.
       sure = false;
       if ((e.kind() != SpikeException.Kind.NOT_READY && e.kind() != SpikeException.Kind.UNAVAILABLE) || !started)
         throw e;
@@ -153,8 +153,8 @@ final class Follower {
   }
 
   /**
-   * The sequence from which on the sink lacks something that has all up to {@code last}: a log that went on from a backup has other entries
-   * in the place of those that the backup had not.
+   * The first sequence missing from a sink that has everything up to {@code last}. After a restore, new entries replace
+   * those that were not in the backup.
    */
   private long behind(Position last) {
     if (last.sequence() == 0 || isKept(last))

@@ -48,7 +48,7 @@ public final class Omissions {
       notices.accept("entries " + what + " are output without their details, first at " + entry.position());
   }
 
-  /** One clause; empty for none. */
+  /** A one-clause summary; empty if none. */
   public String summary() {
     return gaps.entrySet().stream().map(each -> describe(each.getKey(), each.getValue()))
         .collect(Collectors.joining("; "));

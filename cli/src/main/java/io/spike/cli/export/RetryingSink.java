@@ -8,11 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/**
- * Retries a sink with exponential backoff.
- *
- * @param attempts for one batch, after which its failure is thrown
- */
+/** Retries a sink with exponential backoff; a batch's failure is thrown after {@code attempts} attempts. */
 record RetryingSink(Sink sink, long attempts, Duration firstBackoff, Consumer<String> notices) implements Sink {
 
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);

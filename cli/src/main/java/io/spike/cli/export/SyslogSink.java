@@ -40,7 +40,7 @@ final class SyslogSink implements Sink {
   /** Only closing {@code tcp} ends a write that is blocked. */
   private record Connection(Socket tcp, SSLSocket tls) {}
 
-  /** @param timeout of connecting, of the handshake, and of each write */
+  /** @param timeout for connecting, the handshake and each write */
   SyslogSink(URI server, TlsSource tls, SyslogMessages messages, Duration timeout) {
     this.server = server;
     this.tls = tls;

@@ -86,7 +86,7 @@ final class FromVault {
     return headers;
   }
 
-  /** A token goes over TLS, or nowhere but to this machine. */
+  /** Requires TLS or a loopback address, to protect the token. */
   private static URI address(String text) throws CommandException {
     try {
       URI address = URI.create(text);

@@ -20,7 +20,7 @@ final class HistoryFile implements AutoCloseable {
     this.target = target;
   }
 
-  /** Refuses a file that cannot be written, before anything is imported. */
+  /** Fails before the import starts if the file cannot be written. */
   static HistoryFile open(String name, Console console) throws CommandException {
     HistoryFile file = new HistoryFile(name, Target.of(name, console));
     file.write(new byte[0]);
@@ -47,7 +47,7 @@ final class HistoryFile implements AutoCloseable {
     write(new byte[]{'\n'});
   }
 
-  /** All pages are there; why the file is not, where it is wanted. */
+  /** Completes the file, if requested; returns the reason on failure. */
   Optional<String> finish() {
     if (name.isEmpty())
       return Optional.empty();

@@ -11,10 +11,10 @@ import java.util.List;
 /** The result of an import or dry run. Not thread-safe. */
 final class ImportReport {
 
-  /** Something that is not here afterwards as it is there. */
+  /** Something that was not imported unchanged. */
   private record Loss(String what, String why) {}
 
-  /** How many of one kind. */
+  /** The counts for one kind of item. */
   private static final class Count {
     private long carried;
     private long there;
@@ -32,34 +32,34 @@ final class ImportReport {
     this.dryRun = dryRun;
   }
 
-  /** One version is here now, or was before. */
+  /** Counts an imported or existing version. */
   void version(boolean carried) {
     note(versions, carried);
   }
 
-  /** One version is not here. */
+  /** Records a version not imported. */
   void lostVersion(String path, long version, String why) {
     versions.lost++;
     losses.add(new Loss("secret " + path + " version " + version, why));
   }
 
-  /** Nothing is known about the versions of a secret, or about some quality of them. */
+  /** Records that a secret's versions, or a property of them, are unknown. */
   void lost(String path, String why) {
     losses.add(new Loss("secret " + path, why));
   }
 
-  /** One policy is here now, or was before. */
+  /** Counts an imported or existing policy. */
   void policy(boolean carried) {
     note(policies, carried);
   }
 
-  /** One policy is not here. */
+  /** Records a policy not imported. */
   void lostPolicy(String name, String why) {
     policies.lost++;
     losses.add(new Loss("policy " + name, why));
   }
 
-  /** No policy is known. */
+  /** Records that no policies could be read. */
   void lostPolicies(String why) {
     losses.add(new Loss("policies", why));
   }
@@ -72,34 +72,34 @@ final class ImportReport {
     }
   }
 
-  /** So many versions are here now, and so many were before. */
+  /** Adds counts of imported and existing versions. */
   void versions(long carried, long there) {
     versions.carried += carried;
     versions.there += there;
   }
 
-  /** The same of policies. */
+  /** Adds counts of imported and existing policies. */
   void policies(long carried, long there) {
     policies.carried += carried;
     policies.there += there;
   }
 
-  /** Anything that is not here. */
+  /** Records any other item not imported. */
   void notCarried(String what, String why) {
     losses.add(new Loss(what, why));
   }
 
-  /** All was looked at. */
+  /** Marks the run as finished. */
   void end() {
     complete = true;
   }
 
-  /** Not all could be looked at, because of one side; the first one counts. */
+  /** Records which side aborted the run; only the first call counts. */
   void endedBy(String side) {
     endedBy = endedBy.isEmpty() ? side : endedBy;
   }
 
-  /** Whether everything that is there is here. */
+  /** Whether the whole source was imported. */
   boolean isWhole() {
     return complete && losses.isEmpty();
   }

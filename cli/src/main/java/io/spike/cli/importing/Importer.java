@@ -145,14 +145,14 @@ final class Importer {
 
   // ---- error handling
 
-  /** Why the source gave one thing not; thrown on where it will give nothing else either. */
+  /** Why the source failed for one item; rethrows errors that affect all items. */
   private String ofOneAnswer(SpikeException e) {
     if (e.status() == 0 || e.kind() == SpikeException.Kind.NOT_READY || e.kind() == SpikeException.Kind.QUOTA)
       throw ended(SOURCE, e);
     return e.kind() == SpikeException.Kind.DENIED ? SOURCE + " denied access" : SOURCE + ": " + message(e);
   }
 
-  /** Why one thing found no place here; thrown on where nothing else will either. */
+  /** Why this cluster rejected one item; rethrows errors that affect all items. */
   private String refusedHere(SpikeException e) {
     return switch (e.kind()) {
       case INVALID, CONFLICT, NOT_FOUND, CLOSED -> "rejected by this cluster: " + message(e);

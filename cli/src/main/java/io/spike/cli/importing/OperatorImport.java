@@ -24,7 +24,6 @@ public final class OperatorImport extends ClusterVerb {
   private static final String SOURCE_TRUST_ROOT = "--source-trust-root";
   private static final String DRY_RUN = "--dry-run";
 
-  /** Writes. */
   public OperatorImport() {
     super(true);
   }
@@ -80,7 +79,7 @@ public final class OperatorImport extends ClusterVerb {
     return new GlobalOptions(from, Objects.requireNonNull(here.deadline(), "every command has a deadline"), null, "");
   }
 
-  /** The surroundings as the source is looked for in: the same Workload API, perhaps another trust root. */
+  /** The environment for the source: the same Workload API, possibly with another trust root. */
   private static Console outside(Parsed parsed, Console console) {
     Map<String, String> environment = new HashMap<>(console.environment());
     if (parsed.has(SOURCE_TRUST_ROOT))

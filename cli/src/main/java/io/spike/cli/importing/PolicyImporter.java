@@ -25,13 +25,13 @@ final class PolicyImporter {
     here.policies("", "").forEach(policy -> known.put(policy.name(), policy));
   }
 
-  /** Whether this very policy is here already. */
+  /** Whether an identical policy exists. */
   boolean has(PutPolicyRequest policy) {
     PolicyDetails ours = known.get(policy.name());
     return ours != null && isSame(ours, policy);
   }
 
-  /** Brings one here; a {@link SpikeException} where no other will find its place either. */
+  /** Imports one policy; throws {@link SpikeException} for errors that affect all policies. */
   void take(PutPolicyRequest policy) {
     PolicyDetails ours = known.get(policy.name());
     if (has(policy)) {

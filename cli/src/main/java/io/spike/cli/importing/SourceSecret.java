@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 record SourceSecret(SecretMetadata metadata, SortedMap<Long, Instant> live, List<Long> deleted, boolean timesKnown) {
 
-  /** Throws {@link io.spike.client.SpikeException}; not found where no version is live. */
+  /** Throws {@link io.spike.client.SpikeException}; "not found" if no version is live. */
   static SourceSecret read(SpikeClient source, String path) {
     SecretMetadataAnswer answer = source.metadata(path, 0);
     if (answer.versions().keySet().stream().anyMatch(number -> number < 1))
@@ -36,7 +36,7 @@ record SourceSecret(SecretMetadata metadata, SortedMap<Long, Instant> live, List
     return new SourceSecret(answer.metadata(), live, deleted, true);
   }
 
-  /** How many versions the secret keeps, 0 where that is nothing we could go by. */
+  /** The secret's version limit; 0 if it is out of range. */
   long maxVersions() {
     long said = metadata.maxVersions();
     return said < 1 || said > 10_000 ? 0 : said;

@@ -23,7 +23,6 @@ public final class TenantImport extends ClusterVerb {
   private static final String HISTORY = "--history";
   private static final String DRY_RUN = "--dry-run";
 
-  /** Writes. */
   public TenantImport() {
     super(true);
   }

@@ -58,8 +58,8 @@ final class VaultApi {
   }
 
   /**
-   * The names below a path, folders with a slash; none where nothing is there. OpenBao cuts a list at the {@code pagination_limit} of the
-   * token's policy without saying so; Vault ignores {@code after} and repeats the list.
+   * The names below a path, with a slash after folders; empty if not found. OpenBao silently truncates a list at the
+   * {@code pagination_limit} of the token's policy; Vault ignores {@code after} and repeats the list.
    */
   List<String> list(String path) throws IOException, InterruptedException {
     Set<String> names = new LinkedHashSet<>();
@@ -75,12 +75,10 @@ final class VaultApi {
         .map(keys -> keys.elements().stream().map(RawJson::text).toList()).orElse(List.of());
   }
 
-  /** Writes. */
   void write(String path, String json) throws IOException, InterruptedException {
     call("POST", path, json);
   }
 
-  /** A path as a URL has it. */
   static String encoded(String path) {
     return Arrays.stream(path.split("/", -1)).map(part -> URLEncoder.encode(part, UTF_8).replace("+", "%20"))
         .collect(Collectors.joining("/"));

@@ -53,14 +53,14 @@ final class VaultImporter {
   private final boolean dryRun;
   private final ImportReport report;
   private final Console console;
-  /** Which mount has a secret for a place here, or all that have one. */
+  /** The source mounts that map to each destination path. */
   private final SortedMap<String, String> claims = new TreeMap<>();
 
   /**
-   * Reads nothing yet.
+   * Does no I/O.
    *
-   * @param hereAsVault this cluster's own interface in that form, in the namespace of {@code tenant}
-   * @param tenant where it goes; empty for the system tenant
+   * @param hereAsVault this cluster's Vault API, in the namespace of {@code tenant}
+   * @param tenant the destination; empty for the system tenant
    */
   VaultImporter(VaultApi source, VaultApi hereAsVault, SpikeClient here, String tenant, boolean dryRun,
       ImportReport report, Console console) {
@@ -73,7 +73,7 @@ final class VaultImporter {
     this.console = console;
   }
 
-  /** Takes over these mounts, or all there are where none is named. */
+  /** Imports these mounts, or all mounts if the list is empty. */
   void run(List<String> wanted) throws IOException, InterruptedException {
     List<VaultMount> mounts = new ArrayList<>();
     for (VaultMount mount : mounts(wanted)) {
@@ -188,7 +188,7 @@ final class VaultImporter {
     }
   }
 
-  /** The secrets of each mount. All are known before the first one comes: two may be for one place here. */
+  /** Lists each mount's secrets before importing any, because two may map to the same destination path. */
   private Map<String, List<String>> names(List<VaultMount> mounts) throws IOException, InterruptedException {
     Map<String, List<String>> names = new HashMap<>();
     for (VaultMount mount : mounts) {
@@ -306,7 +306,7 @@ final class VaultImporter {
    */
   private record Secret(String place, String data, Instant created, long kept) {}
 
-  /** Why readers there do not get a version; empty where they do. */
+  /** Why a source version is unreadable; empty if it is readable. */
   private static String gone(Map<String, RawJson> version) {
     if (isTrue(version.get("destroyed"))) {
       return "it is destroyed in the source";
@@ -336,7 +336,7 @@ final class VaultImporter {
     take(secret.place, number, data.get(), time(version.get("created_time")), secret.created, secret.kept);
   }
 
-  /** Has the newest number count here without values: else an older version would be the newest, and come back to readers. */
+  /** Imports the newest version as destroyed, so that readers do not get an older version as the latest. */
   private void end(Secret secret, long number, Instant written, String gone) {
     try (ImportSecretRequest request = new ImportSecretRequest(full(secret.place), number, null, written,
         secret.created, secret.kept, null, true, dryRun)) {
@@ -365,7 +365,7 @@ final class VaultImporter {
     }
   }
 
-  /** Why one version found no place here; thrown on where others will not either. */
+  /** Why this cluster rejected one version; rethrows errors that affect others too. */
   private static String refusal(SpikeException e) {
     return switch (e.kind()) {
       case INVALID, CONFLICT, NOT_FOUND, CLOSED -> "rejected by this cluster: " + e.getMessage();

@@ -25,10 +25,8 @@ record VaultMetadata(SortedMap<String, RawJson> news, boolean isHere) {
       MAX_VERSIONS);
 
   /**
-   * Compares.
-   *
    * @param there the secret's metadata in {@code mount}
-   * @param ours its metadata here; empty where nothing is known of it
+   * @param ours its metadata in this cluster; empty if unknown
    */
   static VaultMetadata of(VaultMount mount, Map<String, RawJson> there, Map<String, RawJson> ours) {
     SortedMap<String, RawJson> news = new TreeMap<>();

@@ -39,7 +39,7 @@ record VaultMount(String path, boolean versioned, Map<String, RawJson> settings)
     return path.equals("secret/") ? name : path + name;
   }
 
-  /** How many versions a secret keeps there: the larger number counts, of its own metadata and of the mount. */
+  /** A secret's version limit in Vault: the larger of its own and the mount's. */
   long keeps(Map<String, RawJson> metadata) {
     long said = Math.max(number(metadata), number(settings));
     return said == 0 ? USUALLY_KEPT : Math.min(said, MAX_KEPT);

@@ -31,7 +31,6 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
    *
    * @param place a path or prefix within the mount
    * @param below whether it is a prefix
-   * @param permissions SPIKE's permissions
    */
   record Right(String place, boolean below, List<String> permissions) {
 
@@ -65,7 +64,7 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
     return rights;
   }
 
-  /** Which secrets of the mount a rule is about; empty for none. */
+  /** The mount's secrets that a rule matches; empty for none. */
   private static Optional<VaultRule> place(VaultRule rule, String mount, boolean versioned) {
     if (rule.below() && mount.startsWith(rule.path())) {
       return Optional.of(new VaultRule("", true, false, Set.of()));
@@ -117,7 +116,7 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
     return folder.endsWith("/") && denials.stream().anyMatch(bare::covers);
   }
 
-  /** The rule that Vault goes by for all that {@code there} is about, but for narrower rules and denials. */
+  /** The rule that Vault applies to all paths of {@code there}, ignoring narrower rules and denials. */
   private Optional<VaultRule> deciding(VaultRule there) {
     return rules.stream().filter(rule -> !rule.vague() && rule.covers(there))
         .reduce((a, b) -> b.comesBefore(a) ? b : a);
@@ -128,7 +127,7 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
         .filter(rule -> rule.can().contains(what)).isPresent();
   }
 
-  /** Whether he may do it with all that {@code place} is about. */
+  /** Whether the identity has this capability on all paths of {@code place}. */
   private boolean may(String folder, VaultRule place, String what) {
     VaultRule there = new VaultRule(folder + place.path(), place.below(), false, Set.of());
     Optional<VaultRule> first = deciding(there);

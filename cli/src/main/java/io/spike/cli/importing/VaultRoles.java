@@ -37,7 +37,7 @@ final class VaultRoles {
    */
   record Role(String name, String ids, List<String> policies, List<String> conditions) {}
 
-  /** Those that are for SPIFFE IDs. */
+  /** Reads the roles that bind SPIFFE IDs. */
   static List<Role> of(VaultApi source) throws IOException, InterruptedException {
     List<Role> roles = new ArrayList<>();
     for (Map.Entry<String, RawJson> method : source.read("sys/auth").orElse(RawJson.NULL).members().entrySet()) {
@@ -89,7 +89,7 @@ final class VaultRoles {
     return patterns.size() == 1 ? "^" + patterns.getFirst() + "$" : "^(" + String.join("|", patterns) + ")$";
   }
 
-  /** A text as RE2 matches it and nothing else. */
+  /** Escapes text as an RE2 literal. */
   static String literal(String text) {
     return text.replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0");
   }
@@ -98,7 +98,7 @@ final class VaultRoles {
     return members.getOrDefault(name, RawJson.NULL).text();
   }
 
-  /** A list, or a lone value; none where it is null or empty. */
+  /** Reads a list or single value; empty if null or empty. */
   private static List<String> strings(Map<String, RawJson> members, String name) {
     RawJson value = members.getOrDefault(name, RawJson.NULL);
     if (value.isArray()) {

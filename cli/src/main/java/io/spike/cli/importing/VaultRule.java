@@ -20,11 +20,10 @@ import java.util.regex.Pattern;
  * @param path a path or prefix
  * @param below whether it is a prefix
  * @param vague whether it has wildcards or conditions; such a rule can restrict access but never grants it
- * @param can the capabilities
  */
 record VaultRule(String path, boolean below, boolean vague, Set<String> can) {
 
-  /** The capability that takes away all others. */
+  /** The capability that overrides all others. */
   static final String DENY = "deny";
 
   /** Where a path stops being literal. */
@@ -33,7 +32,7 @@ record VaultRule(String path, boolean below, boolean vague, Set<String> can) {
       Set.of("read", "list"), "write", Set.of("create", "read", "update", "delete", "list"), "sudo",
       Set.of("create", "read", "update", "delete", "list", "sudo"));
 
-  /** The rules of a policy, as HCL or JSON; a text that is neither gives one that may take away everything. */
+  /** Parses an HCL or JSON policy. Unparsable text yields one rule that may deny everything. */
   static List<VaultRule> parse(String policy) {
     try {
       List<VaultRule> rules = new ArrayList<>();
@@ -97,24 +96,24 @@ record VaultRule(String path, boolean below, boolean vague, Set<String> can) {
     return new VaultRule(path, below, true, can);
   }
 
-  /** With the capabilities of another one for the same paths. */
+  /** Merges the capabilities of another rule for the same paths. */
   VaultRule and(VaultRule other) {
     Set<String> both = new HashSet<>(can);
     both.addAll(other.can);
     return new VaultRule(path, below, vague, both);
   }
 
-  /** Whether it is about all that {@code other} is about. */
+  /** Whether this rule matches every path that {@code other} matches. */
   boolean covers(VaultRule other) {
     return below ? other.path.startsWith(path) : !other.below && path.equals(other.path);
   }
 
-  /** Whether there may be a path that both are about. */
+  /** Whether some path may match both rules. */
   boolean overlaps(VaultRule other) {
     return covers(other) || other.covers(this);
   }
 
-  /** Whether Vault goes by it where both are about a path. */
+  /** Whether Vault prefers this rule when both match a path. */
   boolean comesBefore(VaultRule other) {
     return vague || !below && other.below || below == other.below && path.length() > other.path.length();
   }

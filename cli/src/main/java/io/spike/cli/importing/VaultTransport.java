@@ -122,7 +122,7 @@ final class VaultTransport {
     }
   }
 
-  /** 412 is from a replica that has not caught up. */
+  /** 412 comes from a replica that has not caught up. */
   private static boolean isTemporary(int status) {
     return status == TOO_MANY_REQUESTS || status == 412 || (status >= 500 && status != 501);
   }

@@ -25,7 +25,7 @@ public final class Command {
   }
 
   /**
-   * A command without flags and commands below it.
+   * Creates a command with no flags or subcommands.
    *
    * @param name its last word
    * @param synopsis its arguments, such as {@code <path> [key]}, or {@code a|b} for a choice; empty for none
@@ -35,35 +35,33 @@ public final class Command {
     return new Command(name, synopsis, List.of(description));
   }
 
-  /** Adds a flag. */
   public Command with(Flag flag) {
     flags.add(flag);
     return this;
   }
 
-  /** Adds a command below this one. */
   public Command with(Command command) {
     commands.put(command.name, command);
     command.parent = this;
     return this;
   }
 
-  /** Its last word. */
+  /** The last word of the path. */
   public String name() {
     return name;
   }
 
-  /** All its words, {@code spike} included. */
+  /** The full command, including {@code spike}. */
   public String path() {
     return parent == null ? name : parent.path() + " " + name;
   }
 
-  /** Whether {@code spike help} knows it, which programs of their own are not known to. */
+  /** Whether {@code spike help} covers this command; false for separate programs. */
   boolean isOfSpike() {
     return parent == null ? name.equals("spike") : parent.isOfSpike();
   }
 
-  /** All its words but {@code spike}; empty at the top. */
+  /** The path without {@code spike}; empty for the root. */
   public String pathBelowTop() {
     String path = path();
     int space = path.indexOf(' ');
@@ -75,12 +73,10 @@ public final class Command {
     return synopsis;
   }
 
-  /** Its help text by lines. */
   public List<String> description() {
     return description;
   }
 
-  /** One line about it. */
   public String summary() {
     return description.isEmpty() ? "" : description.getFirst().lines().findFirst().orElse("");
   }
@@ -90,12 +86,12 @@ public final class Command {
     return Collections.unmodifiableList(flags);
   }
 
-  /** The commands below it in the order added. */
+  /** The subcommands in the order added. */
   public Collection<Command> commands() {
     return Collections.unmodifiableCollection(commands.values());
   }
 
-  /** The command {@code word} below it; null when there is none. */
+  /** The subcommand {@code word}; null if there is none. */
   public @Nullable Command command(String word) {
     return commands.get(word);
   }

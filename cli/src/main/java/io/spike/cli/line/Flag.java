@@ -27,39 +27,34 @@ public record Flag(List<String> names, @Nullable String label, List<String> choi
     LIST
   }
 
-  /** Copies the lists. */
   public Flag {
     names = List.copyOf(names);
     choices = List.copyOf(choices);
   }
 
-  /** A flag with a single value. */
   public Flag(List<String> names, @Nullable String label, List<String> choices, @Nullable String fallback,
       boolean mayBeEmpty, String description) {
     this(names, label, choices, fallback, mayBeEmpty, description, Repetition.SINGLE);
   }
 
-  /** One that is there or not. */
+  /** Creates a boolean flag. */
   public static Flag toggle(String description, String... names) {
     return new Flag(List.of(names), null, List.of(), null, false, description);
   }
 
-  /** One with a value. */
   public static Flag value(String label, String description, String... names) {
     return new Flag(List.of(names), label, List.of(), null, false, description);
   }
 
-  /** The same with these values for completion; others are not refused here. */
+  /** A copy with these completion values; other values are not rejected here. */
   public Flag withChoices(String... values) {
     return new Flag(names, label, List.of(values), fallback, mayBeEmpty, description, repetition);
   }
 
-  /** The same with this value when it is not given. */
   public Flag withDefault(Object value) {
     return new Flag(names, label, choices, value.toString(), mayBeEmpty, description, repetition);
   }
 
-  /** The same that takes an empty value, too. */
   public Flag orEmpty() {
     return new Flag(names, label, choices, fallback, true, description, repetition);
   }
@@ -74,12 +69,11 @@ public record Flag(List<String> names, @Nullable String label, List<String> choi
     return new Flag(names, label, choices, fallback, mayBeEmpty, description, Repetition.LIST);
   }
 
-  /** Its line in help. */
   public String help() {
     return fallback == null ? description : description + " (default: " + fallback + ")";
   }
 
-  /** The name in sentences. */
+  /** The name used in messages. */
   String name() {
     return names.getLast();
   }

@@ -19,12 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param command the innermost command
  * @param values of each flag, in order; empty for a boolean flag
- * @param arguments the positional arguments
  * @param behindDashes how many of the arguments follow {@code --}
  */
 public record Parsed(Command command, Map<Flag, List<String>> values, List<String> arguments, int behindDashes) {
 
-  /** Whether the flag was given. */
   public boolean has(String name) {
     Flag flag = command.flag(name);
     return flag != null && values.containsKey(flag);
@@ -98,7 +96,7 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
     }
   }
 
-  /** All values of the flag, each taken apart at its commas. */
+  /** All values of the flag, split at commas. */
   public List<String> list(String name) {
     return values(name).stream().flatMap(value -> Stream.of(value.split(","))).toList();
   }
@@ -108,7 +106,6 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
     return number(name, value(name, ""), Integer::valueOf, "whole number");
   }
 
-  /** {@link #list} as whole numbers. */
   public List<Integer> numbers(String name) throws CommandException {
     List<Integer> numbers = new ArrayList<>();
     for (String element : list(name)) {

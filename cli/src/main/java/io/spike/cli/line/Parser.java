@@ -20,12 +20,12 @@ public final class Parser {
     this.command = top;
   }
 
-  /** Throws with one sentence that names the word at fault, but never a value. */
+  /** Errors name the invalid word, but never a value. */
   public static Parsed parse(Command top, String[] words) throws CommandException {
     return new Parser(top).parse(words);
   }
 
-  /** The sentence about a word that is no command. */
+  /** The error for an unknown command. */
   public static CommandException unknownCommand(String word, Command group) {
     List<String> meant = Suggestions.by(word, group);
     return CommandException.usage("unknown command \"" + word + "\" for \"" + group.path() + "\"; "

@@ -12,7 +12,7 @@ final class Suggestions {
 
   private Suggestions() {}
 
-  /** Paths of commands: those of that name further below, else those beside it that are spelled almost so. Empty for none. */
+  /** Paths of nested commands with that name, or else of sibling commands with a similar name. Empty for none. */
   static List<String> by(String word, Command group) {
     String name = word.toLowerCase(Locale.ROOT);
     List<String> same = below(group).filter(command -> command.name().equals(name)).map(Command::path).limit(MAX)
@@ -28,7 +28,7 @@ final class Suggestions {
     return group.commands().stream().flatMap(command -> Stream.concat(Stream.of(command), below(command)));
   }
 
-  /** Letters that are too much, missing, wrong, or in the wrong order with the next one. */
+  /** The edit distance: insertions, deletions, substitutions and adjacent swaps. */
   private static int mistakes(String word, String name) {
     int[][] least = new int[word.length() + 1][name.length() + 1];
     for (int i = 0; i <= word.length(); i++) {

@@ -12,7 +12,7 @@ public final class Usage {
 
   private Usage() {}
 
-  /** The whole text, with its last line end. */
+  /** The help text, ending in a newline. */
   public static String of(Command command) {
     StringBuilder text = new StringBuilder();
     for (String line : command.description()) {

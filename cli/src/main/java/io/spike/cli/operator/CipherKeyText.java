@@ -80,7 +80,7 @@ record CipherKeyText(byte[] key, boolean combined) implements AutoCloseable {
         .usage("invalid key: expected 64 hex digits, or recovery shards of the form spike:<index>:<64 hex digits>.");
   }
 
-  /** Whether the key came from shards, and nothing of it. */
+  /** Shows whether the key came from shards, never the key. */
   @Override
   public String toString() {
     return "CipherKeyText[" + (combined ? "from shards]" : "from digits]");

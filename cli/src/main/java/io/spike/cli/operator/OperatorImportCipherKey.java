@@ -31,7 +31,6 @@ public final class OperatorImportCipherKey extends ClusterVerb {
   private static final int LONGEST_KEY_TEXT = 32 * 1024;
   private static final int LARGEST_BLOB = 64 * 1024 * 1024;
 
-  /** Writes. */
   public OperatorImportCipherKey() {
     super(true);
   }

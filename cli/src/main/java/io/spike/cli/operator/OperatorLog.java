@@ -31,7 +31,6 @@ public final class OperatorLog extends ClusterVerb {
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
   private static final int LEAF_SHOWN = 12;
 
-  /** Reads. */
   public OperatorLog() {
     super(false);
   }

@@ -50,7 +50,6 @@ public final class OperatorMembers extends ClusterVerb {
         0, 0, (members, _) -> members.list());
   }
 
-  /** Lets a node join. */
   public static OperatorMembers add() {
     return new OperatorMembers(true, Command.named("add", "<node>",
         "Add a running node to the cluster.",
@@ -61,7 +60,6 @@ public final class OperatorMembers extends ClusterVerb {
         Members::add);
   }
 
-  /** Takes a node out. */
   public static OperatorMembers remove() {
     return new OperatorMembers(true, Command.named("remove", "<node>",
         "Remove a node from the cluster.",
@@ -71,7 +69,6 @@ public final class OperatorMembers extends ClusterVerb {
         1, 1, Members::remove);
   }
 
-  /** Has another node lead. */
   public static OperatorMembers transfer() {
     return new OperatorMembers(true, Command.named("transfer", "[node]",
         "Transfer leadership to another node."

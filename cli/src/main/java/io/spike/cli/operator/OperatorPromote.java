@@ -12,7 +12,6 @@ import java.util.List;
 /** {@code spike operator members promote}: reports whether a node is a voter. Promotion itself is automatic. */
 public final class OperatorPromote extends ClusterVerb {
 
-  /** Of one node. */
   public OperatorPromote() {
     super(false);
   }
@@ -36,7 +35,7 @@ public final class OperatorPromote extends ClusterVerb {
     };
   }
 
-  /** Why this node has no vote, one sentence; empty when it has one. */
+  /** Why this node is not a voter; empty if it is one. */
   private static String whyNot(String name, List<MemberDetails> members) {
     for (MemberDetails member : members) {
       if (member.name().equals(name)) {

@@ -19,7 +19,7 @@ public final class OperatorRecover extends ClusterVerb {
   private static final String FORCE = "--force";
   private static final String VARIABLE = "SPIKE_PILOT_RECOVERY_DIR";
 
-  /** Writes: that the shards were given is recorded. */
+  /** A write, because issuing shards is recorded. */
   public OperatorRecover() {
     super(true);
   }
@@ -69,7 +69,7 @@ public final class OperatorRecover extends ClusterVerb {
         return console.directory().resolve(named).toAbsolutePath();
       if (!variable.isEmpty())
         return console.directory().resolve(variable).resolve("recover").toAbsolutePath();
-      // Java puts U+FFFD where it cannot read a name: that would be another directory.
+      // Java replaces undecodable bytes with U+FFFD, which names another directory.
       if (home.isEmpty() || home.indexOf('\ufffd') >= 0)
         throw CommandException.usage("HOME is unset or invalid; specify a directory with " + DIRECTORY + ".");
       return Path.of(home, ".spike", "recover");

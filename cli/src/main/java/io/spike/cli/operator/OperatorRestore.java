@@ -13,7 +13,6 @@ import io.spike.cli.line.Parsed;
 /** {@code spike operator restore}. */
 public final class OperatorRestore extends ClusterVerb {
 
-  /** Writes. */
   public OperatorRestore() {
     super(true);
   }

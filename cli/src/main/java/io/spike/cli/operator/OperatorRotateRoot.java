@@ -15,7 +15,6 @@ public final class OperatorRotateRoot extends ClusterVerb {
 
   private static final String DROP = "--drop-old-recovery";
 
-  /** Writes. */
   public OperatorRotateRoot() {
     super(true);
   }

@@ -11,7 +11,6 @@ import io.spike.cli.line.Parsed;
 /** {@code spike operator seal}. */
 public final class OperatorSeal extends ClusterVerb {
 
-  /** Writes. */
   public OperatorSeal() {
     super(true);
   }

@@ -10,7 +10,6 @@ import io.spike.cli.line.Parsed;
 /** {@code spike operator unseal}. */
 public final class OperatorUnseal extends ClusterVerb {
 
-  /** Writes. */
   public OperatorUnseal() {
     super(true);
   }

@@ -29,9 +29,9 @@ final class RecoveryFiles {
   private final Path directory;
 
   /**
-   * In a directory that is there and empty, or can be made.
+   * Uses an empty directory, creating it if needed.
    *
-   * @param force whether others of these files may be there, to be replaced
+   * @param force whether existing recovery files may be replaced
    */
   RecoveryFiles(Path directory, boolean force) throws CommandException {
     this.directory = directory;
@@ -56,7 +56,7 @@ final class RecoveryFiles {
     }
   }
 
-  /** Writes one file for each shard, durably, before older ones go; the shards stay with the caller. */
+  /** Durably writes one file per shard before deleting old files; the caller still owns the shards. */
   void write(SortedMap<Integer, byte[]> shards) throws CommandException {
     try {
       List<Path> fresh = new ArrayList<>();

@@ -33,7 +33,6 @@ public final class PolicyApply extends ClusterVerb {
   private static final String STRICT = "--strict";
   private static final String SIMULATE = "--simulate";
 
-  /** Writes. */
   public PolicyApply() {
     super(true);
   }

@@ -40,7 +40,7 @@ final class PolicyArguments {
     return ALL.stream().anyMatch(parsed::has);
   }
 
-  /** The policy that the flags describe; throws in SPIKE's words when one of them is missing. */
+  /** The policy that the flags describe; throws with SPIKE's message if one is missing. */
   static PutPolicyRequest policy(Parsed parsed) throws CommandException {
     List<String> missing = ALL.stream().filter(flag -> !parsed.has(flag)).map(flag -> flag + " is missing").toList();
     if (!missing.isEmpty())
@@ -73,7 +73,7 @@ final class PolicyArguments {
     return new PutPolicyRequest(name, spiffeIdPattern, pathPattern, words, OptionalLong.empty());
   }
 
-  /** The same word; throws in SPIKE's words when it is none of the permissions. */
+  /** Returns the word; throws with SPIKE's message if it is not a permission. */
   static String permission(String word, String place) throws CommandException {
     if (!WORDS.contains(word)) {
       throw CommandException.usage(place + "[access_invalid_permission] invalid permission: '" + word
@@ -99,7 +99,6 @@ final class PolicyArguments {
     return name;
   }
 
-  /** Declares only {@code --name}. */
   static Command addName(Command command) {
     return command.with(Flag.value("NAME", "policy name", NAME));
   }

@@ -21,7 +21,6 @@ public final class PolicyCreate extends ClusterVerb {
   private static final String TENANT = "--tenant";
   private static final Pattern TENANT_NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
 
-  /** Writes. */
   public PolicyCreate() {
     super(true);
   }

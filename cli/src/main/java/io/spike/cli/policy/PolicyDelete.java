@@ -13,7 +13,6 @@ import java.util.OptionalLong;
 /** {@code spike policy delete}. */
 public final class PolicyDelete extends ClusterVerb {
 
-  /** Writes. */
   public PolicyDelete() {
     super(true);
   }

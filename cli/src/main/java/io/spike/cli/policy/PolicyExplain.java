@@ -25,7 +25,6 @@ public final class PolicyExplain extends ClusterVerb {
   private static final String PATH = "--path";
   private static final String ACTION = "--action";
 
-  /** Reads. */
   public PolicyExplain() {
     super(false);
   }

@@ -42,7 +42,7 @@ public final class PolicyFiles {
 
   private PolicyFiles() {}
 
-  /** By name, at least one; throws with one sentence that names the file, also when two have the same name. */
+  /** Returns at least one policy, by name. Errors, including duplicate names, name the file. */
   static SortedMap<String, PutPolicyRequest> read(Console console, List<String> places) throws CommandException {
     SortedMap<String, PutPolicyRequest> policies = new TreeMap<>();
     for (String place : places) {
@@ -57,7 +57,7 @@ public final class PolicyFiles {
     return policies;
   }
 
-  /** Each file once, however many links lead to it, as where Kubernetes mounts them. */
+  /** Lists each file once, even if several links lead to it, as in Kubernetes mounts. */
   private static Collection<Path> files(Path path, String asGiven) throws CommandException {
     if (!Files.exists(path)) {
       throw CommandException.usage("Error reading policy file: [fs_file_open_failed] file " + asGiven
@@ -104,7 +104,7 @@ public final class PolicyFiles {
     return new CommandException(ExitCode.USAGE, "Error reading policy file: " + file + ": " + e.getMessage());
   }
 
-  /** The policy that these fields are of; throws with one sentence that names {@code file} and the field. */
+  /** Builds a policy from these fields; errors name {@code file} and the field. */
   public static PutPolicyRequest policy(String file, Map<?, ?> given) throws CommandException {
     Map<String, @Nullable Object> fields = new HashMap<>();
     for (Map.Entry<?, ?> entry : given.entrySet()) {

@@ -24,7 +24,6 @@ import java.time.temporal.ChronoUnit;
 /** {@code spike policy get}. */
 public final class PolicyGet extends ClusterVerb {
 
-  /** Reads. */
   public PolicyGet() {
     super(false);
   }
@@ -66,7 +65,7 @@ public final class PolicyGet extends ClusterVerb {
     return GoTime.format(time.truncatedTo(ChronoUnit.SECONDS));
   }
 
-  /** Go's YAML package lowers the fields' names, and shows two that are never filled. */
+  /** Go's YAML package lowercases field names and prints two that are always empty. */
   static Fields yaml(PolicyDetails policy) {
     return new Fields().add("id", policy.name()).add("name", policy.name())
         .add("spiffeidpattern", policy.spiffeIdPattern())

@@ -23,7 +23,6 @@ import java.util.List;
 /** {@code spike policy history}: who wrote and deleted the versions of a policy, and when. */
 public final class PolicyHistory extends ClusterVerb {
 
-  /** Reads. */
   public PolicyHistory() {
     super(false);
   }

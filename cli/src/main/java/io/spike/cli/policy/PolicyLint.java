@@ -21,7 +21,6 @@ public final class PolicyLint extends ClusterVerb {
 
   private static final String TENANT = "--tenant";
 
-  /** Reads. */
   public PolicyLint() {
     super(false);
   }

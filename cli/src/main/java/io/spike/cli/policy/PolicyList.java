@@ -21,7 +21,6 @@ import java.util.List;
 /** {@code spike policy list}. */
 public final class PolicyList extends ClusterVerb {
 
-  /** Reads. */
   public PolicyList() {
     super(false);
   }

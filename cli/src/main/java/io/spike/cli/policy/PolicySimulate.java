@@ -18,7 +18,6 @@ public final class PolicySimulate extends ClusterVerb {
 
   private static final String FILE = "--file";
 
-  /** Reads. */
   public PolicySimulate() {
     super(false);
   }

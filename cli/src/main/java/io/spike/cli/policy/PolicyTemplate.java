@@ -9,11 +9,11 @@ import java.util.Optional;
  * tenant's paths.
  */
 public enum PolicyTemplate {
-  /** Its workloads get secrets. */
+  /** Workloads can read secrets. */
   TENANT_WORKLOAD_READ("workload-read", "workload/.*", "read"),
-  /** Its workloads put them. */
+  /** Workloads can write secrets. */
   TENANT_WORKLOAD_WRITE("workload-write", "workload/.*", "write"),
-  /** One workload does with its secrets whatever can be done with them. */
+  /** One workload has full access to the tenant's secrets. */
   TENANT_ADMIN("admin", "admin", "super");
 
   private final String role;
@@ -31,12 +31,10 @@ public enum PolicyTemplate {
     return "tenant-" + role;
   }
 
-  /** All names. */
   public static List<String> words() {
     return Arrays.stream(values()).map(PolicyTemplate::word).toList();
   }
 
-  /** The template of that name. */
   public static Optional<PolicyTemplate> ofWord(String word) {
     return Arrays.stream(values()).filter(template -> template.word().equals(word)).findFirst();
   }
@@ -46,17 +44,14 @@ public enum PolicyTemplate {
     return tenant + "-" + role;
   }
 
-  /** Whom it is about. */
   public String spiffeIdPattern(String trustDomain, String tenant) {
     return "^spiffe://" + trustDomain.replace(".", "\\.") + "/tenant/" + tenant + "/" + identities + "$";
   }
 
-  /** Which paths it is about. */
   public String pathPattern(String tenant) {
     return "^tenants/" + tenant + "/.*$";
   }
 
-  /** The permissions that it grants. */
   public String permission() {
     return permission;
   }

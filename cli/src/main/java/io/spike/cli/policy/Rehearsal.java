@@ -27,7 +27,7 @@ import java.util.Map;
 /** Simulates policy changes against recorded accesses. */
 final class Rehearsal {
 
-  /** Names policies to do without. */
+  /** Names policies to exclude. */
   static final String WITHOUT = "--without";
 
   private static final String SINCE = "--since";
@@ -35,7 +35,6 @@ final class Rehearsal {
 
   private Rehearsal() {}
 
-  /** Declares {@code --since}. */
   static Command addTo(Command command) {
     return command
         .with(Flag.value("TIME", "use requests since a timestamp, a date or a time ago (7d) (default: 30d)", SINCE));
@@ -64,7 +63,7 @@ final class Rehearsal {
     }
   }
 
-  /** Gives the exit code: a change that was found counts before a gap. */
+  /** Returns the exit code; a change takes precedence over a gap. */
   static int print(Console console, Format format, List<Effect> effects, Gaps gaps) {
     Renderer renderer = new Renderer(console.out(), format);
     for (Effect effect : effects) {

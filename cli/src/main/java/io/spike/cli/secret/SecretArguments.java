@@ -50,7 +50,7 @@ final class SecretArguments {
             CAS));
   }
 
-  /** The version that must be current; empty for any. */
+  /** The expected current version; empty for any. */
   static OptionalLong cas(Parsed parsed) throws CommandException {
     return parsed.has(CAS) ? OptionalLong.of(oneOf(parsed.value(CAS, ""))) : OptionalLong.empty();
   }

@@ -32,7 +32,6 @@ public final class SecretGet extends ClusterVerb {
   private static final String DOTENV = "dotenv";
   private static final String DOCKER_ENV = "docker-env";
 
-  /** Reads. */
   public SecretGet() {
     super(false);
   }
@@ -155,7 +154,7 @@ public final class SecretGet extends ClusterVerb {
       throw CommandException.usage(exactFlag(parsed) + " cannot be used with another output format.");
   }
 
-  /** Line ends are fine, as the {@code base64} program writes them. */
+  /** Accepts line breaks, which the {@code base64} program writes. */
   private static byte[] decoded(String key, byte[] value) throws CommandException {
     byte[] text = new byte[value.length];
     int length = 0;

@@ -30,12 +30,10 @@ public final class SecretList extends ClusterVerb {
     this.find = find;
   }
 
-  /** {@code spike secret list}. */
   public static SecretList all() {
     return new SecretList(false);
   }
 
-  /** {@code spike secret find}. */
   public static SecretList find() {
     return new SecretList(true);
   }
@@ -78,7 +76,7 @@ public final class SecretList extends ClusterVerb {
     };
   }
 
-  /** Whether there was any name. */
+  /** Whether any name was printed. */
   private static boolean print(SpikeClient client, ListNamesRequest first, Renderer renderer, Console console)
       throws CommandException {
     boolean any = false;

@@ -35,7 +35,6 @@ public final class SecretMetadataGet extends ClusterVerb {
 
   private static final String RULE = "-".repeat(50) + "\n";
 
-  /** Reads. */
   public SecretMetadataGet() {
     super(false);
   }

@@ -20,7 +20,6 @@ import java.util.Set;
 /** {@code spike run}: executes a program with secrets in its environment. */
 public final class SecretRun extends ClusterVerb {
 
-  /** Reads. */
   public SecretRun() {
     super(false);
   }

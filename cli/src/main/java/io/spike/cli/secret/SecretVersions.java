@@ -26,12 +26,10 @@ public final class SecretVersions extends ClusterVerb {
     this.change = change;
   }
 
-  /** {@code spike secret delete}. */
   public static SecretVersions delete() {
     return new SecretVersions(Change.DELETE);
   }
 
-  /** {@code spike secret undelete}. */
   public static SecretVersions undelete() {
     return new SecretVersions(Change.UNDELETE);
   }

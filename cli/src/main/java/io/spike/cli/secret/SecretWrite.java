@@ -28,12 +28,10 @@ public final class SecretWrite extends ClusterVerb {
     this.patch = patch;
   }
 
-  /** {@code spike secret put}. */
   public static SecretWrite put() {
     return new SecretWrite(false);
   }
 
-  /** {@code spike secret patch}. */
   public static SecretWrite patch() {
     return new SecretWrite(true);
   }

@@ -13,7 +13,7 @@ import java.util.Map;
 /** The values of several secrets by path, in request order. */
 record Secrets(Map<String, SecretValues> byPath) implements AutoCloseable {
 
-  /** All of them, or none. */
+  /** Reads all of them, or fails. */
   static Secrets get(SpikeClient client, List<String> paths, long version) throws CommandException {
     Secrets secrets = new Secrets(new LinkedHashMap<>());
     try {
@@ -29,11 +29,7 @@ record Secrets(Map<String, SecretValues> byPath) implements AutoCloseable {
     return secrets;
   }
 
-  /**
-   * One; the caller closes it.
-   *
-   * @param named whether a refusal names the path, because there are several
-   */
+  /** The caller closes it. With {@code named}, an error names the path, because there are several. */
   static SecretValues get(SpikeClient client, String path, long version, boolean named) throws CommandException {
     try {
       SecretValues values = client.get(path, version);
@@ -51,7 +47,7 @@ record Secrets(Map<String, SecretValues> byPath) implements AutoCloseable {
     }
   }
 
-  /** The value of a key; throws SPIKE's sentence where there is none. */
+  /** The value of a key; throws with SPIKE's message if it is missing. */
   static byte[] value(SecretValues values, String key) throws CommandException {
     byte[] value = values.utf8(key);
     if (value == null)

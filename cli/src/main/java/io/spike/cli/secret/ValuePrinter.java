@@ -13,12 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** Prints secret values in the requested format. */
 record ValuePrinter(Format format, PrintStream out) {
 
-  /** One value. */
   void print(byte[] value) {
     printSingle(value, () -> text(value));
   }
 
-  /** One secret. */
   void print(SecretValues values) throws CommandException {
     if (format == Format.HUMAN && values.isEmpty())
       throw SecretArguments.keyNotFound();
@@ -64,7 +62,7 @@ record ValuePrinter(Format format, PrintStream out) {
     }
   }
 
-  /** Ends with a newline, the value's own or another. */
+  /** Adds a newline unless the value ends in one. */
   private void text(byte[] value) {
     out.write(value, 0, value.length);
     if (value.length == 0 || value[value.length - 1] != '\n')

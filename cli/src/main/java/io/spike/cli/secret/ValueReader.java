@@ -33,10 +33,10 @@ final class ValueReader {
   private boolean onCommandLine;
 
   /**
-   * Reads nothing yet.
+   * Does no I/O.
    *
-   * @param literal whether {@code -} and {@code @} mean themselves
-   * @param raw whether files and standard input are taken to the last byte
+   * @param literal whether {@code -} and {@code @} are literal
+   * @param raw whether files and standard input are read without trimming
    */
   ValueReader(Console console, boolean literal, boolean raw) {
     this.console = console;
@@ -44,7 +44,7 @@ final class ValueReader {
     this.raw = raw;
   }
 
-  /** All or nothing: one bad pair, and nothing is put. Arguments override files, and later files earlier ones. */
+  /** One invalid pair fails the whole read. Arguments override files, and later files override earlier ones. */
   SecretValues read(List<String> envFiles, List<String> pairs) throws CommandException {
     Map<String, byte[]> values = new LinkedHashMap<>();
     for (String file : envFiles) {
@@ -65,7 +65,7 @@ final class ValueReader {
         merge(values, "-", JsonFile.read("-", console));
         continue;
       }
-      // The text itself may be a value whose key was forgotten: it is not repeated.
+      // Do not echo the text: it may be a value whose key was forgotten.
       if (equals < 0)
         throw CommandException.usage("Invalid key-value pair: argument " + (i + 1) + " has no '='.");
       String key = pair.substring(0, equals);

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * 2 if tenants distrust each other, 3 if they distrust the operator.
  */
 enum Check {
-  /** No policy of the system reaches more than one tenant. */
+  /** No system policy covers more than one tenant. */
   POLICY_CROSSES_TENANTS("policy-crosses-tenants", "isolation", 1,
       "start pathPattern with ^tenants/<name>/, or delete the policy") {
     @Override
@@ -38,7 +38,7 @@ enum Check {
           .toList();
     }
   },
-  /** An identity of one tenant, and one of none, gets and changes no secret of another. Decided by the cluster itself. */
+  /** Identities of another tenant, or of none, cannot read or change a tenant's secrets. Evaluated by the cluster. */
   FOREIGN_IDENTITY_ALLOWED("foreign-identity-allowed", "isolation", 1,
       "find the policy with 'spike policy explain', and restrict its spiffeidPattern to the tenant") {
     @Override
@@ -72,14 +72,14 @@ enum Check {
       return seen.without(TenantLimit.REQUESTS);
     }
   },
-  /** Operators get no values unasked. */
+  /** Operators need a grant to read values. */
   TENANT_OPEN_TO_OPERATORS("tenant-open-to-operators", "operators", 3, "spike tenant close NAME") {
     @Override
     List<String> faults(Seen seen) {
       return seen.tenants.stream().filter(tenant -> !tenant.closedToOperator()).map(TenantDetails::name).toList();
     }
   },
-  /** No grant is left open after its work. */
+  /** No break-glass grant is still active. */
   GRANT_IN_FORCE("grant-in-force", "operators", 3,
       "spike tenant break-glass NAME --reason done --for 0s, once it is no longer needed") {
     @Override
@@ -90,7 +90,7 @@ enum Check {
           .toList();
     }
   },
-  /** No operator has left a way into a closed tenant. */
+  /** No operator's policy grants access to a closed tenant. */
   OPERATOR_POLICY_IN_CLOSED_TENANT("operator-policy-in-closed-tenant", "operators", 3,
       "as the tenant's pilot, run 'spike policy delete NAME', and recreate the policy if it is needed") {
     @Override
@@ -137,7 +137,7 @@ enum Check {
           Stream.concat(byFolder.values().stream(), secrets.stream()).distinct().limit(MAX_SECRETS)).toList();
     }
 
-    /** None of a tenant that does not serve, or has as many requests as it may. */
+    /** Empty if the tenant is inactive, closed or at its request limit. */
     private List<String> secrets(TenantDetails tenant, String root) {
       if (!tenant.state().equals(ACTIVE)) {
         return List.of();

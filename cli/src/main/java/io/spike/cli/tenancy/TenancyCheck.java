@@ -27,7 +27,6 @@ public final class TenancyCheck extends ClusterVerb {
   private static final int HIGHEST = 3;
   private static final String ERASED = "erased";
 
-  /** Reads. */
   public TenancyCheck() {
     super(false);
   }

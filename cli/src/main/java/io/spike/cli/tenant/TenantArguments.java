@@ -39,7 +39,6 @@ final class TenantArguments {
     return parsed.arguments(1, 1).getFirst();
   }
 
-  /** Builds the request from the flags. */
   static TenantRequest request(String name, Parsed parsed) throws CommandException {
     Map<String, Long> limits = new TreeMap<>();
     for (Map.Entry<String, String> limit : parsed.pairs(LIMIT).entrySet()) {

@@ -19,7 +19,6 @@ public final class TenantBreakGlass extends ClusterVerb {
   private static final String FOR = "--for";
   private static final Duration LONGEST = Duration.ofHours(24);
 
-  /** Writes. */
   public TenantBreakGlass() {
     super(true);
   }

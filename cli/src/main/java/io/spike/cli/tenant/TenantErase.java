@@ -24,7 +24,6 @@ public final class TenantErase extends ClusterVerb {
   private static final int LONGEST_NAME = 100;
   private static final int PAUSE_MILLIS = 500;
 
-  /** Writes. */
   public TenantErase() {
     super(true);
   }

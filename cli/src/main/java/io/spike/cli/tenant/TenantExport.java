@@ -18,7 +18,6 @@ public final class TenantExport extends ClusterVerb {
   private static final String FOR = "--for";
   private static final String OUT = "--out";
 
-  /** Changes nothing. */
   public TenantExport() {
     super(false);
   }

@@ -21,7 +21,6 @@ import java.util.List;
 /** {@code spike tenant grants}. */
 public final class TenantGrants extends ClusterVerb {
 
-  /** Reads. */
   public TenantGrants() {
     super(false);
   }

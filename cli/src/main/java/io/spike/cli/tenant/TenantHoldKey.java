@@ -28,7 +28,6 @@ public final class TenantHoldKey extends ClusterVerb {
   private static final String THRESHOLD = "--threshold";
   private static final int MAX = 255;
 
-  /** Writes. */
   public TenantHoldKey() {
     super(true);
   }
@@ -66,7 +65,7 @@ public final class TenantHoldKey extends ClusterVerb {
                 + ". Keep both, and run 'spike tenant hold-key' again until it succeeds; then only the last "
                 + "shards are valid"
             : "these shards are not valid; the key of tenant " + name + " is unchanged");
-        // A repetition has other shards, so the same request id would prove nothing.
+        // A retry has different shards, so reusing the request ID would prove nothing.
         throw Failures.of(e, false);
       } finally {
         shards.values().forEach(shard -> Arrays.fill(shard, (byte) 0));

@@ -10,7 +10,6 @@ import io.spike.cli.line.Parsed;
 /** {@code spike tenant import-key}. */
 public final class TenantImportKey extends ClusterVerb {
 
-  /** Reads. */
   public TenantImportKey() {
     super(false);
   }

@@ -27,7 +27,6 @@ public final class TenantRestore extends ClusterVerb {
   private static final String AS_OF = "--as-of";
   private static final String DRY_RUN = "--dry-run";
 
-  /** Writes. */
   public TenantRestore() {
     super(true);
   }
@@ -89,11 +88,11 @@ public final class TenantRestore extends ClusterVerb {
     return differences(client, path + "/", to);
   }
 
-  /** Whether there is a secret, or was one; a tenant may be without. */
+  /** Whether a secret exists or existed there; a tenant's root may be empty. */
   private static boolean isThere(SpikeClient client, String path) {
     if (path.matches("tenants/[^/]*/"))
       return true;
-    // The path itself comes before all that is longer.
+    // The path itself sorts before all longer paths.
     ListNamesAnswer first = client.names(new ListNamesRequest(path, true, "", true, "", 1));
     return path.endsWith("/")
         ? !first.names().isEmpty()
@@ -106,7 +105,7 @@ public final class TenantRestore extends ClusterVerb {
     while (true) {
       TenantRestoreAnswer page = client.tenants().restore(request);
       changes.addAll(page.changes());
-      // The same moments for all pages, whatever comes meanwhile.
+      // Pin the same positions for all pages, despite new writes.
       request = new TenantRestoreRequest(first.path(), page.to().toString(), page.seen().toString(), page.next(),
           first.dryRun());
       if (page.next().isEmpty())

@@ -17,7 +17,7 @@ import java.util.Set;
 public final class TenantShow extends ClusterVerb {
 
   private static final String PARTS = "--parts";
-  /** In which a tenant's keys are open, and so the names of its parts. */
+  /** States in which a tenant's keys, and so its scope names, are available. */
   private static final Set<String> WITH_KEYS = Set.of("active", "suspended");
 
   private final String name;
@@ -27,17 +27,14 @@ public final class TenantShow extends ClusterVerb {
     this.name = name;
   }
 
-  /** {@code spike tenant list}. */
   public static TenantShow list() {
     return new TenantShow("list");
   }
 
-  /** {@code spike tenant show}. */
   public static TenantShow show() {
     return new TenantShow("show");
   }
 
-  /** {@code spike tenant usage}. */
   public static TenantShow usage() {
     return new TenantShow("usage");
   }

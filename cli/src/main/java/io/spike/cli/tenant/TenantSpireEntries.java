@@ -29,12 +29,7 @@ public final class TenantSpireEntries implements Verb {
   private static final Pattern NAMESPACE_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
   private static final Pattern SEGMENTS = Pattern.compile("[A-Za-z0-9._-]+(/[A-Za-z0-9._-]+)*");
 
-  /**
-   * One identity.
-   *
-   * @param path of its SPIFFE ID
-   * @param account the Kubernetes service account that has it
-   */
+  /** One identity: the path of its SPIFFE ID, and the Kubernetes service account that has it. */
   private record Entry(String path, String account) {}
 
   @Override
@@ -92,7 +87,7 @@ public final class TenantSpireEntries implements Verb {
     return List.of(new Entry(root + "/spike/nexus", "spike-nexus"), new Entry(root + "/spike/keeper", "spike-keeper"),
         new Entry(root + "/spike/bootstrap", "spike-bootstrap"),
         new Entry(root + "/spike/pilot/role/superuser", "spike-pilot"),
-        // Accounts of their own: of several identities a command takes the first that it is given.
+        // Separate accounts, because a command uses the first of several identities.
         new Entry(root + "/spike/pilot/role/recover", "spike-recover"),
         new Entry(root + "/spike/pilot/role/restore", "spike-restore"));
   }

@@ -22,19 +22,16 @@ public final class TenantState extends ClusterVerb {
     this.command = Command.named(name, "<name>", description);
   }
 
-  /** {@code spike tenant suspend}. */
   public static TenantState suspend() {
     return new TenantState(Tenants::suspend, "suspend",
         "Reject a tenant's reads and writes until 'spike tenant resume'.",
         "No data is changed. In-flight requests are also rejected, unless they were already committed.");
   }
 
-  /** {@code spike tenant resume}. */
   public static TenantState resume() {
     return new TenantState(Tenants::resume, "resume", "Resume a suspended tenant.");
   }
 
-  /** {@code spike tenant close}. */
   public static TenantState close() {
     return new TenantState(Tenants::close, "close", "Block superusers from accessing a tenant's secret values.",
         "They still see names, versions and counts; 'spike tenant break-glass' grants temporary, "
@@ -42,20 +39,17 @@ public final class TenantState extends ClusterVerb {
         "Only the tenant's own policies apply, not system policies. Only the tenant's pilot can reopen it.");
   }
 
-  /** {@code spike tenant open}. */
   public static TenantState open() {
     return new TenantState(Tenants::open, "open",
         "Allow superusers to access a tenant's values again. Requires the tenant's pilot role.");
   }
 
-  /** {@code spike tenant seal}. */
   public static TenantState seal() {
     return new TenantState(Tenants::seal, "seal",
         "Seal a tenant: all nodes wipe its keys from memory until 'spike tenant unseal'.",
         "Its data stays stored and encrypted. Other tenants are not affected.");
   }
 
-  /** {@code spike tenant return-key}. */
   public static TenantState returnKey() {
     return new TenantState(Tenants::returnKey, "return-key",
         "Switch from a tenant-held key back to the cluster's key. Requires the tenant's pilot role.",

@@ -25,17 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 record TenantTemplate(TenantRequest request) {
 
-  /** Those that need no file. */
+  /** The built-in templates. */
   static final List<String> SHIPPED = List.of("enterprise", "kubernetes-as-a-service", "software-as-a-service");
 
   private static final Set<String> FIELDS = Set.of("class", "labels", "limits", "policies");
   private static final String TENANT = "{tenant}";
 
-  /**
-   * For one tenant.
-   *
-   * @param place a file, or the name of a shipped one; a file wins
-   */
+  /** For one tenant; {@code place} is a file or, if there is none, the name of a shipped template. */
   static TenantTemplate read(Path base, String place, String tenant) throws CommandException {
     String text = text(base.resolve(place), place).replace(TENANT, tenant);
     List<YamlFile.Mapping> documents = YamlFile.mappings(place, text, "a template");

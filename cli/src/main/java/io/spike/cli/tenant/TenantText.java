@@ -21,7 +21,7 @@ final class TenantText {
 
   private TenantText() {}
 
-  /** All that is known about one. */
+  /** Prints one tenant in full. */
   static void print(PrintStream out, Format format, TenantDetails tenant) {
     new Renderer(out, format).print(RawJson.of(TenantCodecs.details(tenant)), yaml(tenant), () -> {
       out.print("Name:    " + tenant.name() + "\nState:   " + tenant.state() + "\nCreated: "
@@ -40,7 +40,7 @@ final class TenantText {
     });
   }
 
-  /** All of them, a line each. */
+  /** Prints one line per tenant. */
   static void print(PrintStream out, Format format, List<TenantDetails> tenants) {
     new Renderer(out, format).print(RawJson.of(TenantCodecs.details(tenants)),
         tenants.stream().map(TenantText::yaml).toList(), () -> {
@@ -52,7 +52,7 @@ final class TenantText {
         });
   }
 
-  /** Use against limits, of one or of all. */
+  /** Prints usage and limits of one or all tenants. */
   static void usage(PrintStream out, List<TenantDetails> tenants, boolean named) {
     Table table = named ? new Table("TENANT", "RESOURCE", "USED", "LIMIT") : new Table("RESOURCE", "USED", "LIMIT");
     for (TenantDetails tenant : tenants) {

@@ -16,7 +16,6 @@ import java.util.Optional;
 /** {@code spike tenant unseal}. */
 public final class TenantUnseal extends ClusterVerb {
 
-  /** Writes. */
   public TenantUnseal() {
     super(true);
   }
@@ -50,7 +49,7 @@ public final class TenantUnseal extends ClusterVerb {
     };
   }
 
-  /** One after the other, until none is needed or a person has no more. */
+  /** Prompts for shards until enough are entered or the user has no more. */
   private static Optional<RestoreAnswer> typed(Console console, Tenants tenants, String name) throws CommandException {
     RestoreAnswer last = give(console, tenants, name, ShardInput.one(console, "Shard of tenant " + name + ": "));
     while (!last.restored()) {

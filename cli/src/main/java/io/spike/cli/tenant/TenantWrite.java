@@ -24,12 +24,10 @@ public final class TenantWrite extends ClusterVerb {
     this.creates = creates;
   }
 
-  /** {@code spike tenant create}. */
   public static TenantWrite create() {
     return new TenantWrite(true);
   }
 
-  /** {@code spike tenant update}. */
   public static TenantWrite update() {
     return new TenantWrite(false);
   }

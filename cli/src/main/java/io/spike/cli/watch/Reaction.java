@@ -22,7 +22,6 @@ final class Reaction implements AutoCloseable {
     this.thread = Thread.ofVirtual().name("exec").start(this::react);
   }
 
-  /** Something changed. */
   void due() {
     due.release();
   }

@@ -35,7 +35,6 @@ public final class WatchChanges extends ClusterVerb {
   /** The HTTP status of a watch that started successfully. */
   private static final int BEGUN = 200;
 
-  /** Reads. */
   public WatchChanges() {
     super(false);
   }

@@ -42,12 +42,7 @@ public abstract class ServerProcess<C> {
     this.name = role.name().toLowerCase(Locale.ROOT);
   }
 
-  /**
-   * A running server.
-   *
-   * @param stop stops it
-   * @param description its identity and address, for display
-   */
+  /** A running server; {@code description} is its identity and address, for display. */
   public record Running(Runnable stop, String description) {}
 
   /** Reads the settings; throws with one sentence that names the flag or variable at fault. */
@@ -58,7 +53,6 @@ public abstract class ServerProcess<C> {
     return ServerSetting.commonAnd();
   }
 
-  /** The settings shared by all servers. */
   protected abstract ServerSettings common(C settings);
 
   /** Logs noteworthy settings before anything can fail. */

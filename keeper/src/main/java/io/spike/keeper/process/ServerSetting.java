@@ -20,9 +20,7 @@ public record ServerSetting(String variable, String flag, @Nullable String fallb
   /** How long to wait for the first identity; SPIKE's name, its SDK's default. */
   static final ServerSetting IDENTITY_TIMEOUT = new ServerSetting("SPIKE_SPIFFE_SOURCE_TIMEOUT", "--identity-timeout",
       "30s");
-  /** The level of our own loggers. */
   static final ServerSetting LOG_LEVEL = new ServerSetting("SPIKE_SYSTEM_LOG_LEVEL", "--log-level", "INFO");
-  /** The log line format. */
   static final ServerSetting LOG_FORMAT = new ServerSetting("SPIKE_SYSTEM_LOG_FORMAT", "--log-format", "text");
   /** Set by {@code spike dev}. */
   static final ServerSetting DEVELOPMENT = new ServerSetting("SPIKE_DEVELOPMENT", "--development", "false");
@@ -39,7 +37,6 @@ public record ServerSetting(String variable, String flag, @Nullable String fallb
     return new ServerSetting(variable, flag, "spike.ist");
   }
 
-  /** The shared settings plus {@code own}. */
   public static List<ServerSetting> commonAnd(ServerSetting... own) {
     return Stream.concat(COMMON.stream(), Stream.of(own)).toList();
   }

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * The settings shared by all servers. Immutable.
  *
  * @param endpointSocket the Workload API socket, {@code unix:///path}
- * @param identityTimeout how long to wait for the first identity
  * @param roles the built-in SPIFFE IDs
  * @param logLevel the level of our own loggers, upper case
  * @param logFormat {@code text} or {@code json}

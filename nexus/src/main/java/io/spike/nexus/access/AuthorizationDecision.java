@@ -11,10 +11,6 @@ public sealed interface AuthorizationDecision {
   /** Would be allowed, but the tenant is not serving because it is in this state. */
   record Closed(Tenant.State state) implements AuthorizationDecision {}
 
-  /**
-   * Denied; {@code rule} gives the reason as a clause.
-   *
-   * @param always whether the denial holds on every later view too
-   */
+  /** {@code rule} gives the reason as a clause; {@code always} means that it holds on every later view too. */
   record Denied(String rule, boolean always) implements AuthorizationDecision {}
 }

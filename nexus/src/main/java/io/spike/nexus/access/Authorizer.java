@@ -34,12 +34,7 @@ public final class Authorizer {
   /** Looks up the active policies. */
   @FunctionalInterface
   public interface PolicyLookup {
-    /**
-     * The policy that allows the access, if any.
-     *
-     * @param caller the SPIFFE ID
-     * @param path as sent, possibly invalid
-     */
+    /** The policy that allows the SPIFFE ID {@code caller} access to {@code path} (as sent, possibly invalid). */
     Optional<ActivePolicy> allowing(String caller, String path, Permission wanted);
   }
 
@@ -58,14 +53,12 @@ public final class Authorizer {
     }
   }
 
-  /** Creates an authorizer that uses the built-in IDs under these trust roots, policies, and tenant state. */
   public Authorizer(Roles trustRoots, PolicyLookup policies, TenantLookup tenants) {
     this.trustRoots = trustRoots;
     this.policies = policies;
     this.tenants = tenants;
   }
 
-  /** The principal for an authenticated ID. */
   public Principal principal(SpiffeId id) {
     return Principal.of(trustRoots, id);
   }

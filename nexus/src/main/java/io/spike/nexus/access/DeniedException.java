@@ -31,7 +31,6 @@ public final class DeniedException extends Exception {
     return always;
   }
 
-  /** The denied access. */
   public Access access() {
     return access;
   }

@@ -34,7 +34,6 @@ public final class Permissions {
     return new Permissions(authorizer, access, address, spiffeId);
   }
 
-  /** The requested access. */
   public Access access() {
     return access;
   }

@@ -28,7 +28,6 @@ public final class Principal {
     this.tenant = tenant;
   }
 
-  /** Resolves {@code id} against these trust roots. */
   public static Principal of(Roles trustRoots, SpiffeId id) {
     @Nullable
     Scope scope = trustRoots.belowScopes(id).map(Scope::of).orElse(null);

@@ -10,12 +10,10 @@ import java.time.Instant;
  * @param permissions what was requested
  * @param caller the caller as audited, with the rule that allowed it
  * @param subject what the request was about
- * @param request the request ID
  * @param time when the request arrived
  * @param outcome the stable error code; empty on success
  * @param version the secret version whose values it contains; 0 for none
  * @param giver the tenant whose policy allowed the names it lists; empty for the system tenant or if it lists none
- * @param deadline the request's deadline
  */
 public record Answer(Permissions permissions, Caller caller, String subject, String request, Instant time,
     String outcome,

@@ -37,11 +37,7 @@ public final class CheckpointTask implements AutoCloseable {
   private final Caller self;
   private final RunningTask running;
 
-  /**
-   * Starts immediately.
-   *
-   * @param self this node's SPIFFE ID
-   */
+  /** Starts immediately; {@code self} is this node's SPIFFE ID. */
   public CheckpointTask(EventStore store, RaftNode raft, InstantSource clock, String self) {
     this.store = store;
     this.raft = raft;

@@ -13,9 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param request a unique ID that makes recording idempotent, followed by the ID of the denied request
  * @param caller the caller, with the reason
- * @param operation what was requested; {@link #OVERFLOW} if that is not recorded
  * @param resource the resource as sent
- * @param count the number of denials
  * @param first the time of the first, nanoseconds since 1970
  * @param last the time of the last
  */
@@ -27,7 +25,6 @@ record Denial(String request, Caller caller, String operation, String resource, 
   private static final int REQUEST_BYTES = 16;
   private static final Pattern TENANT_ROOT = Pattern.compile("tenants/" + TenantPath.NAME.pattern() + "/");
 
-  /** One denial. */
   static Denial of(Caller caller, String operation, String resource, String denied, long at) {
     return new Denial(newRequest() + " " + denied, caller, operation, resource, 1, at, at);
   }

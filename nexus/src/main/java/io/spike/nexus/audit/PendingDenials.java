@@ -57,7 +57,6 @@ final class PendingDenials {
     return !kept.isEmpty();
   }
 
-  /** Replaces this run's denials on disk. */
   void keep(List<Denial> denials) throws IOException {
     if (denials.equals(kept)) {
       return;

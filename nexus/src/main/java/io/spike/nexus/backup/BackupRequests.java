@@ -37,12 +37,7 @@ public final class BackupRequests {
   private final Reader reader;
   private final BackupSpool spool;
 
-  /**
-   * A backup to stream to the client.
-   *
-   * @param length the size in bytes
-   * @param bytes closed by the reader
-   */
+  /** A backup of {@code length} bytes to stream to the client; the reader closes {@code bytes}. */
   public record Saved(long length, InputStream bytes) {}
 
   public BackupRequests(EventStore store, RaftNode raft, Reader reader, BackupSpool spool) {

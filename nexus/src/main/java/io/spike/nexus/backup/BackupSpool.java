@@ -40,21 +40,13 @@ public final class BackupSpool {
     FileTrees.delete(directory);
   }
 
-  /**
-   * Uses {@code directory}, creating it.
-   *
-   * @param leftFree bytes of disk space that backups must leave free
-   */
+  /** Creates {@code directory}; backups must leave {@code leftFree} bytes of disk space free. */
   public static BackupSpool in(Path directory, EventStore store, long leftFree) throws IOException {
     Files.createDirectories(directory);
     return new BackupSpool(store, directory, leftFree);
   }
 
-  /**
-   * A backup on disk.
-   *
-   * @param file deleted by the caller
-   */
+  /** A backup on disk; the caller deletes {@code file}. */
   record Spooled(Path file, Backup backup) implements AutoCloseable {
 
     /** Opens the backup; closing the stream deletes the file. */

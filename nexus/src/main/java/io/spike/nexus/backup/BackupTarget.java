@@ -14,7 +14,6 @@ interface BackupTarget {
   /** Stores a copy of the file atomically. */
   void put(String name, Path file) throws IOException, InterruptedException;
 
-  /** Reads a stored file. */
   InputStream get(String name) throws IOException, InterruptedException;
 
   /** Does nothing if the name does not exist. */

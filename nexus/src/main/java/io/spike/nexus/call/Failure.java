@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Failure extends Exception {
 
-  /** The token is revoked, expired or unknown. */
   @SuppressWarnings("StaticAssignmentOfThrowable") // immutable, without a stack trace
   public static final Failure INVALID_TOKEN = of(ErrorCode.ACCESS_UNAUTHORIZED, "invalid token");
 

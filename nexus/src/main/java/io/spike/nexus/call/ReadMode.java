@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The consistency and point in time of a read.
  *
- * @param consistency how current the view used to authorize and serve it must be
  * @param asOf the point in time to read; null for the view's own state
  */
 public record ReadMode(Consistency consistency, @Nullable AsOf asOf) {

@@ -46,11 +46,7 @@ final class Spool {
     return new Spool(directory);
   }
 
-  /**
-   * Opens storage for one ciphertext; the caller must close it.
-   *
-   * @throws Failure not ready, if too many are open
-   */
+  /** The caller closes the result. Throws a not-ready {@link Failure} if too many are open. */
   Spooled open() throws Failure, IOException {
     if (!free.tryAcquire()) {
       throw Failure.notReady(Reason.OVERLOADED,

@@ -30,7 +30,6 @@ public final class TenantCipher {
     this.maxBytes = maxBytes;
   }
 
-  /** The maximum plaintext size in bytes. */
   public int maxBytes() {
     return maxBytes;
   }

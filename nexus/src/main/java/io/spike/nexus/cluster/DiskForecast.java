@@ -36,7 +36,6 @@ final class DiskForecast {
     storeBytesPerDay = bytesPerDay;
   }
 
-  /** Records the current free space. */
   void note(long second, long free, long all) {
     size = Math.max(1, all);
     int count = samples.size();

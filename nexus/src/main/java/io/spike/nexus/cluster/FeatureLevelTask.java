@@ -33,11 +33,7 @@ public final class FeatureLevelTask implements AutoCloseable {
   private final Caller self;
   private final RunningTask running;
 
-  /**
-   * Starts immediately.
-   *
-   * @param self this node's SPIFFE ID
-   */
+  /** Starts immediately; {@code self} is this node's SPIFFE ID. */
   public FeatureLevelTask(EventStore store, RaftNode raft, String self) {
     this.store = store;
     this.raft = raft;

@@ -55,7 +55,6 @@ public final class NodeState {
    * @param restoring the progress of a restore that this node leads
    * @param unerased why the node must not serve although it is unsealed
    * @param dispute warnings for a serving node, such as diverged nodes or a faulty Keeper
-   * @param keepers the known state of the Keepers
    * @param unrecorded access records not yet in the log
    * @param untold the number of requests that the audit stream has dropped
    * @param free usable disk space in bytes; -1 if unknown
@@ -82,7 +81,6 @@ public final class NodeState {
     this.zone = zone;
   }
 
-  /** Attaches the components once they are running. */
   public void attach(Parts running) {
     parts = running;
   }
@@ -107,17 +105,14 @@ public final class NodeState {
     return self.name();
   }
 
-  /** The software's version. */
   public String version() {
     return version;
   }
 
-  /** The newest view. */
   public LogState state() {
     return store.state();
   }
 
-  /** As {@link EventStore#skipped}. */
   public int skipped() {
     return store.skipped();
   }
@@ -137,22 +132,18 @@ public final class NodeState {
     return raft().map(RaftStatus::leader);
   }
 
-  /** The leader's address, if known. */
   public Optional<URI> leader() {
     return leaderName().flatMap(this::address);
   }
 
-  /** The client address of the named node. */
   public Optional<URI> address(String name) {
     return told.apply(name).or(() -> Optional.ofNullable(settled.get(name)));
   }
 
-  /** The Raft role, as the API names it. */
   public NodeRole role() {
     return raft().map(status -> role(status.role())).orElse(NodeRole.UNKNOWN);
   }
 
-  /** The Raft role, as the API names it. */
   public static NodeRole role(Role role) {
     return switch (role) {
       case LEADER -> NodeRole.LEADER;
@@ -211,7 +202,6 @@ public final class NodeState {
     return parts.keepers.get().orElse(List.of());
   }
 
-  /** Access records not yet in the log. */
   public Journal.Backlog unrecorded() {
     return parts.unrecorded.get();
   }
@@ -221,14 +211,12 @@ public final class NodeState {
     return parts.untold.getAsLong();
   }
 
-  /** The status that this node reports to its peers. */
   public NodeStatus facts() {
     List<KeeperState> keepers = keepers().stream().map(KeeperReport::state).toList();
     return new NodeStatus(seal(), self.address().toString(), version, noteworthy(), keepers, store.isUnsealed(),
         FeatureLevel.NEWEST, zone, parts.free.getAsLong(), secondsUntilFull.getAsLong());
   }
 
-  /** Whether the node can serve reads and writes now. */
   public boolean serves() {
     return seal() == SealState.UNSEALED && leaderName().isPresent() && parts.unerased.get().isEmpty();
   }

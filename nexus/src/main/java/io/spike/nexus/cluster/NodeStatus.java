@@ -15,9 +15,7 @@ import java.util.List;
  * The status that a node reports to its peers. Immutable. Append new fields at the end: readers ignore what they do not
  * know.
  *
- * @param seal the seal state
  * @param address the client address
- * @param version the software version
  * @param reason why it is not serving; empty if it is
  * @param keepers the state of each Keeper's shard, index 1 first; empty if it does not check them
  * @param holdsKey whether it holds the root key, though it may not serve yet
@@ -32,7 +30,6 @@ public record NodeStatus(SealState seal, String address, String version, String 
   /** The status of a node whose report is missing or unreadable. */
   public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);
 
-  /** Copies the list. */
   public NodeStatus {
     keepers = List.copyOf(keepers);
   }
@@ -58,7 +55,6 @@ public record NodeStatus(SealState seal, String address, String version, String 
     return leading.isEmpty() || zone.equals(leading) ? 3 : 2;
   }
 
-  /** The wire form for peers. */
   public byte[] encode() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {

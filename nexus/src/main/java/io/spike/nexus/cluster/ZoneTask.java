@@ -41,11 +41,7 @@ public final class ZoneTask implements AutoCloseable {
   private final RunningTask running;
   private volatile Optional<String> warning = Optional.empty();
 
-  /**
-   * Starts immediately.
-   *
-   * @param threshold the number of Keeper shards needed to unseal
-   */
+  /** Starts immediately; {@code threshold} is the number of Keeper shards needed to unseal. */
   public ZoneTask(EventStore store, RaftNode raft, Zones zones, int threshold) {
     this.raft = raft;
     this.zones = zones;

@@ -61,11 +61,7 @@ public final class ComparisonTask implements AutoCloseable {
    */
   public record Settings(Duration interval, Duration scrubInterval, int scrubBytesPerSecond) {}
 
-  /**
-   * Starts immediately.
-   *
-   * @param comparisons notified by the store of each comparison point it reaches
-   */
+  /** Starts immediately; the store notifies {@code comparisons} of each comparison point it reaches. */
   public ComparisonTask(EventStore store, RaftNode raft, Comparisons comparisons, InstantSource clock,
       Settings settings) {
     this.store = store;

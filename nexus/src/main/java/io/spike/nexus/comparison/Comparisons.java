@@ -43,11 +43,7 @@ public final class Comparisons {
   private @Nullable ComparisonPoint toRead;
   private Optional<Scrubbed> scrubbed = Optional.empty();
 
-  /**
-   * A disagreement between nodes.
-   *
-   * @param index the last comparison point at which they disagreed
-   */
+  /** A disagreement between nodes, last seen at the comparison point {@code index}. */
   private record Dispute(long index, String message) {}
 
   /**

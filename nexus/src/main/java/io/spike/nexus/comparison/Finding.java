@@ -6,7 +6,6 @@ import java.util.Optional;
  * One node's finding at one comparison point.
  *
  * @param index the Raft index after which it was taken
- * @param state the vote on in-memory state
  * @param rows the vote on stored rows; empty while reading, {@link Vote.Abstains} if no range was requested
  */
 record Finding(long index, Vote state, Optional<Vote> rows) {}

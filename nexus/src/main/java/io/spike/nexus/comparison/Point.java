@@ -36,7 +36,6 @@ final class Point {
     return range;
   }
 
-  /** What this node found so far. */
   Finding finding() {
     Vote now = memory;
     if (now == null) {

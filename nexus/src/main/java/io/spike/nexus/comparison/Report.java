@@ -16,8 +16,6 @@ import java.util.Optional;
  *
  * @param node the sender's configured name
  * @param life a number unique to this start of the sender's process
- * @param applied its applied Raft index
- * @param findings its findings at the relevant points
  */
 record Report(String node, long life, long applied, List<Finding> findings) {
 
@@ -29,7 +27,6 @@ record Report(String node, long life, long applied, List<Finding> findings) {
   private static final int ABSTAINS = 3;
   private static final int READING = 4;
 
-  /** Copies the list. */
   Report {
     findings = List.copyOf(findings);
   }

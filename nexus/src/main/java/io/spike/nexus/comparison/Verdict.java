@@ -10,11 +10,7 @@ import java.util.Set;
 /** The outcome of the votes on one item, as a pure function of them. Only a majority of all members decides. */
 sealed interface Verdict {
 
-  /**
-   * A majority of all members agrees, and this node does not contradict it.
-   *
-   * @param odd the nodes that do
-   */
+  /** A majority of all members agrees, and this node does not contradict it; the {@code odd} nodes do. */
   record Agreed(Set<String> odd) implements Verdict {}
 
   /** A majority of {@code size} members agrees, and this node's data differs or is unreadable. */
@@ -34,7 +30,6 @@ sealed interface Verdict {
    * Evaluates the votes.
    *
    * @param members the cluster size, including nodes that have not voted
-   * @param self the evaluating node
    * @param votes by node; missing ones may still arrive
    */
   static Verdict of(int members, String self, Map<String, Vote> votes) {

@@ -5,11 +5,7 @@ import java.util.HexFormat;
 /** One node's vote on one compared item. Immutable. */
 sealed interface Vote {
 
-  /**
-   * The node's data has this hash.
-   *
-   * @param hash lower-case hex
-   */
+  /** The node's data has this hash, in lower-case hex. */
   record Holds(String hash) implements Vote {
     static Holds of(byte[] hash) {
       return new Holds(HexFormat.of().formatHex(hash));

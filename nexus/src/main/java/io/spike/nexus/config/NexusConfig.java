@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node's configuration. Immutable.
  *
- * @param common the settings that all servers have
- * @param bind the HTTP listen address
  * @param dataDirectory absolute; holds {@code store} and {@code raft}
  * @param keepers HTTPS URLs, shard index 1 first
  * @param keeperUpdateInterval how often the leader sends every Keeper its shard unconditionally
@@ -37,19 +35,12 @@ import org.jspecify.annotations.Nullable;
  * @param maxSecretVersions how many versions a new secret keeps
  * @param maxCipherBytes the largest plaintext that the cipher accepts
  * @param node this node's name, one of {@code members}
- * @param members all nodes, including this one
- * @param cluster the Raft group
  * @param healthBind the plain HTTP listen address; null for none
- * @param logins token and JWT authentication
  * @param autoCreateTenants whether a tenant's first write creates the tenant
- * @param raftLog Raft log retention
  * @param rootRotationInterval the age at which the leader rotates the root key; zero disables automatic rotation
  * @param tenantRotationInterval the same for tenant keys
  * @param erasureInterval the minimum time between erasures of destroyed values
  * @param pruningDelay how long a leader waits to prune old values after it starts or log time jumps
- * @param comparison divergence detection
- * @param backups scheduled backups
- * @param zones the zones of nodes and Keepers
  * @param auditResources whether audit stream lines include the resource
  */
 public record NexusConfig(ServerSettings common, InetSocketAddress bind,
@@ -129,7 +120,6 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    * @param target an absolute directory or a bucket's HTTPS address; empty to disable
    * @param interval the maximum age of the newest verified backup
    * @param keep how many verified backups are kept
-   * @param region the bucket's region
    * @param credentials file with the bucket's access key, secret key and optional session token; empty for the AWS
    *     default chain
    * @param ca file with the certificate authorities of the bucket's endpoint; empty for this machine's
@@ -158,7 +148,6 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    */
   public record Zones(String own, String leading, List<String> keepers) {
 
-    /** Copies the list. */
     public Zones {
       keepers = List.copyOf(keepers);
     }
@@ -209,7 +198,6 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return backups;
   }
 
-  /** Copies the lists. */
   public NexusConfig {
     keepers = List.copyOf(keepers);
     members = List.copyOf(members);
@@ -218,8 +206,6 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   /**
    * Reads the configuration; flags override the environment, which overrides the file.
    *
-   * @param arguments the command line
-   * @param environment as from {@link System#getenv()}
    * @throws ConfigException naming what is wrong
    */
   public static NexusConfig read(List<String> arguments, Map<String, String> environment) throws ConfigException {
@@ -258,7 +244,6 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
         sources.isTrue(Setting.AUDIT_RESOURCES));
   }
 
-  /** Which SPIFFE IDs are built in. */
   public Roles roles() {
     return common.roles();
   }
@@ -278,7 +263,6 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return !lite() && !backendStore.equals(Setting.BACKEND_STORE.fallback());
   }
 
-  /** This node's own entry. */
   public ClusterMember self() {
     return members.stream().filter(member -> member.name().equals(node)).findFirst().orElseThrow();
   }
@@ -384,7 +368,6 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
         sources.nameOf(setting) + " is '" + text + "', not a number from " + min + " to " + max);
   }
 
-  /** Every setting of a node. */
   public static List<? extends Option> options() {
     return Setting.KNOWN.options();
   }

@@ -29,7 +29,6 @@ final class Setting {
   /** How many versions a new secret keeps. */
   static final ServerSetting MAX_VERSIONS = new ServerSetting("SPIKE_NEXUS_MAX_SECRET_VERSIONS",
       "--max-secret-versions", "10");
-  /** This node's name. */
   static final ServerSetting NODE = new ServerSetting("SPIKE_NEXUS_NODE", "--node", null);
   /** {@code name@raft-host:port=https://host:port}, comma-separated. */
   static final ServerSetting MEMBERS = new ServerSetting("SPIKE_NEXUS_MEMBERS", "--members", null);
@@ -87,10 +86,8 @@ final class Setting {
       "24h");
   /** How many verified backups are kept. */
   static final ServerSetting BACKUP_KEEP = new ServerSetting("SPIKE_NEXUS_BACKUP_KEEP", "--backup-keep", "7");
-  /** Region of the bucket. */
   static final ServerSetting BACKUP_REGION = new ServerSetting("SPIKE_NEXUS_BACKUP_REGION", "--backup-region",
       "us-east-1");
-  /** File with the keys of the bucket. */
   static final ServerSetting BACKUP_CREDENTIALS = new ServerSetting("SPIKE_NEXUS_BACKUP_CREDENTIALS",
       "--backup-credentials", null);
   /** File with the certificate authorities of the bucket's endpoint; unset: this machine's. */
@@ -98,9 +95,7 @@ final class Setting {
   /** Whether the bucket's name is in the host or the path of the target. */
   static final ServerSetting BACKUP_ADDRESSING = new ServerSetting("SPIKE_NEXUS_BACKUP_ADDRESSING",
       "--backup-addressing", "auto");
-  /** This node's zone (failure domain). */
   static final ServerSetting ZONE = new ServerSetting("SPIKE_NEXUS_ZONE", "--zone", null);
-  /** The preferred leader zone. */
   static final ServerSetting LEADER_ZONE = new ServerSetting("SPIKE_NEXUS_LEADER_ZONE", "--leader-zone", null);
   /** The Keepers' zones, in the order of their URLs. */
   static final ServerSetting KEEPER_ZONES = new ServerSetting("SPIKE_NEXUS_KEEPER_ZONES", "--keeper-zones", null);

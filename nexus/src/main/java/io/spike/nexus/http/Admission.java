@@ -70,11 +70,7 @@ final class Admission {
     }
   }
 
-  /**
-   * Admits a request or rejects it immediately.
-   *
-   * @param length the body's length; negative if unknown
-   */
+  /** Admits a request or rejects it immediately; {@code length} is that of the body, negative if unknown. */
   Ticket admit(long length) throws Failure {
     if (!requests.tryAcquire()) {
       throw overloaded("this node has too many requests in progress; retry, or use another node");

@@ -91,16 +91,11 @@ final class FairQueue {
       this.line = line;
     }
 
-    /** Whether the request may run. */
     boolean hasBegun() {
       return begun.isDone();
     }
 
-    /**
-     * Waits until the request may run.
-     *
-     * @throws TimeoutException if the deadline passes first
-     */
+    /** Waits until the request may run; throws {@link TimeoutException} if the deadline passes first. */
     void await(Instant deadline) throws Exception {
       while (!hasBegun()) {
         Instant look = Instant.now().plus(LONG);

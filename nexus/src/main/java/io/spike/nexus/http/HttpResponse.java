@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A response rendered by an API.
  *
- * @param status HTTP status
  * @param contentType the body's content type; empty if there is no body
  * @param body owned by this object and wiped once sent, since it may hold a secret
  * @param streamed sent instead of {@code body}; null for none
@@ -29,12 +28,7 @@ public record HttpResponse(int status, String contentType, byte[] body, @Nullabl
 
   private static final byte[] NOTHING = {};
 
-  /**
-   * A streamed body.
-   *
-   * @param length the size in bytes; negative if open-ended
-   * @param bytes closed once sent or abandoned
-   */
+  /** {@code length} is in bytes, negative if open-ended; {@code bytes} is closed once sent or abandoned. */
   public record Streamed(long length, InputStream bytes) {}
 
   /** A response whose outcome is given only by its status. */
@@ -70,7 +64,6 @@ public record HttpResponse(int status, String contentType, byte[] body, @Nullabl
     }
   }
 
-  /** How many bytes are sent. */
   long length() {
     return streamed == null ? body.length : streamed.length();
   }

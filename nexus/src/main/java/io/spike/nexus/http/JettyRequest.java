@@ -29,11 +29,7 @@ final class JettyRequest implements HttpRequest {
   /** Decoded lazily. */
   private volatile @Nullable Fields query;
 
-  /**
-   * Reads nothing yet.
-   *
-   * @param deadline by which a body must have arrived
-   */
+  /** Reads nothing yet; a body must have arrived by {@code deadline}. */
   JettyRequest(Request request, Instant deadline) {
     this.request = request;
     this.deadline = deadline;

@@ -17,11 +17,7 @@ public final class PathTable<T> {
   private final Map<String, Found<T>> exact = new HashMap<>();
   private final Map<PathPattern, T> patterns = new LinkedHashMap<>();
 
-  /**
-   * A match.
-   *
-   * @param variables the values of the path variables, by name
-   */
+  /** A match, with the values of its path variables by name. */
   public record Found<T>(T value, Map<String, String> variables) {}
 
   public PathTable(Map<String, T> byPath) {
@@ -34,11 +30,7 @@ public final class PathTable<T> {
     });
   }
 
-  /**
-   * Looks up {@code path}, as sent.
-   *
-   * @throws Failure 400 if a variable cannot be decoded
-   */
+  /** Looks up {@code path}, as sent; fails with 400 if a variable cannot be decoded. */
   public Optional<Found<T>> find(String path) throws Failure {
     Found<T> there = exact.get(path);
     if (there != null) {

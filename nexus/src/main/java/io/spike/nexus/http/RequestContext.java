@@ -45,12 +45,10 @@ final class RequestContext {
     access = asked;
   }
 
-  /** Records the operation. */
   void asks(Operation what) {
     operation = what;
   }
 
-  /** Records the subject. */
   void about(String what) {
     subject = what;
   }
@@ -67,7 +65,6 @@ final class RequestContext {
     denial = why;
   }
 
-  /** Records the call passed to the service. */
   void goesOnAs(Call made) {
     call = made;
   }
@@ -84,11 +81,7 @@ final class RequestContext {
     return call == null || call.givenBy().isEmpty() ? rule : call.givenBy();
   }
 
-  /**
-   * The access record for a response; empty if the caller was denied or nothing was executed.
-   *
-   * @param deadline the request's deadline
-   */
+  /** The access record for a response; empty if the caller was denied or nothing was executed. */
   Optional<Answer> answer(HttpResponse given, Instant deadline) {
     return permissions == null || caller == null || given.reason() != null
         ? Optional.empty()

@@ -14,10 +14,7 @@ import org.jspecify.annotations.Nullable;
  * failures. Only the {@link Pipeline} calls these functions; it adds authorization, auditing and error mapping.
  *
  * @param <Q> the request; closed at the end if it is {@link AutoCloseable}
- * @param operation the operation to authorize and audit
- * @param source parses the request
  * @param resource what to authorize: a SPIKE path as sent, or a path that stands for the operation
- * @param subject the subject in audit records
  * @param validator returns a message naming the invalid field, or null; runs after authorization
  * @param handler calls a service and renders its result
  * @param failed renders the status, content type and body of a failure; null for the API's default
@@ -51,18 +48,15 @@ public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String
         streamed);
   }
 
-  /** Returns a copy that validates requests with {@code fault}. */
   public Route<Q> checked(Function<Q, @Nullable String> fault) {
     return new Route<>(operation, source, resource, subject, fault, handler, failed, always, authorizedFirst, streamed);
   }
 
-  /** Returns a copy with its own failure format. */
   public Route<Q> failing(Function<Failure, HttpResponse> form) {
     return new Route<>(operation, source, resource, subject, validator, handler, form, always, authorizedFirst,
         streamed);
   }
 
-  /** Returns a copy that is served in every node state. */
   public Route<Q> inEveryState() {
     return new Route<>(operation, source, resource, subject, validator, handler, failed, true, authorizedFirst,
         streamed);
@@ -73,7 +67,6 @@ public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String
     return new Route<>(operation, source, resource, subject, validator, handler, failed, always, what, streamed);
   }
 
-  /** A source that parses only the body. */
   public static <Q> Source<Q> body(Parser<Q> parser) {
     return (request, _) -> {
       byte[] body = request.body();
@@ -88,11 +81,7 @@ public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String
   /** Reads a typed request from an HTTP request. */
   @FunctionalInterface
   public interface Source<Q> {
-    /**
-     * May block.
-     *
-     * @param variables the values of the path variables
-     */
+    /** May block. {@code variables} holds the values of the path variables. */
     Q of(HttpRequest request, Map<String, String> variables) throws Exception;
   }
 

@@ -34,7 +34,6 @@ public final class Router extends Handler.Abstract.NonBlocking {
   /** No route reads a body for these methods, and over HTTP/2 they do not declare that they have none. */
   private static final Set<String> WITHOUT_BODY = Set.of("GET", "HEAD", "DELETE", "LIST", "SCAN");
 
-  /** The logging context key for the request ID. */
   private static final String REQUEST = "request";
 
   private final List<Api> apis;

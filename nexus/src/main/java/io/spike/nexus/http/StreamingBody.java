@@ -33,11 +33,7 @@ public final class StreamingBody extends BulkInputStream {
   private boolean begun;
   private boolean ended;
 
-  /**
-   * Reads nothing yet.
-   *
-   * @param length the declared length; -1 if unknown
-   */
+  /** Reads nothing yet; {@code length} is the declared length, -1 if unknown. */
   StreamingBody(Content.Source source, long length, Instant until) {
     this.source = source;
     this.length = length;
@@ -63,7 +59,6 @@ public final class StreamingBody extends BulkInputStream {
     fault = message;
   }
 
-  /** Whether reading has started. */
   boolean hasBegun() {
     return begun;
   }

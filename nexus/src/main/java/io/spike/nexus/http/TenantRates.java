@@ -19,11 +19,7 @@ final class TenantRates {
   /** Each tenant's theoretical next arrival time, in {@link System#nanoTime}. */
   private final Map<Integer, Long> next = new ConcurrentHashMap<>();
 
-  /**
-   * Admits or rejects one request.
-   *
-   * @param now a {@link System#nanoTime} value
-   */
+  /** Admits or rejects one request; {@code now} is a {@link System#nanoTime} value. */
   void take(Tenant tenant, long now) throws Failure {
     long most = tenant.settings().get(TenantSetting.MAX_REQUESTS);
     if (most == 0) {

@@ -22,7 +22,6 @@ import java.util.function.Predicate;
  */
 public final class Entries {
 
-  /** The names of all entry kinds. */
   public static final List<String> KINDS = Arrays.stream(EntryKind.values()).map(EntryKind::label).distinct().toList();
 
   /** Entries scanned per page, so that a query for a rare kind stays short. */
@@ -44,7 +43,6 @@ public final class Entries {
    * A page of entries, oldest first.
    *
    * @param next where the next page begins
-   * @param newest the sequence number of the newest entry
    */
   public record Page(List<LogEntry> entries, long next, long newest) {}
 

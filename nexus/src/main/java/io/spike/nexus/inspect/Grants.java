@@ -37,7 +37,6 @@ public final class Grants {
     this.store = store;
   }
 
-  /** For the audit index of this store. */
   public static AuditIndex.PolicyOwners owners(EventStore store) {
     return () -> new Grants(store)::owner;
   }

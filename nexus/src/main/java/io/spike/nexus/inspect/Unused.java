@@ -34,7 +34,6 @@ public final class Unused {
     this.trail = trail;
   }
 
-  /** Returns one page. */
   public Result<UnusedAnswer> find(Call call, UnusedRequest asked) throws Exception {
     return trail.ask(call, (found, view) -> {
       Integer confined = trail.confined(call, null);

@@ -83,15 +83,9 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /**
-   * The pending records.
-   *
-   * @param bytes their total size
-   * @param age the age of the oldest
-   */
+  /** The total size of the pending records, and the age of the oldest. */
   public record Backlog(long bytes, Duration age) {
 
-    /** No pending records. */
     public static final Backlog NONE = new Backlog(0, Duration.ZERO);
   }
 

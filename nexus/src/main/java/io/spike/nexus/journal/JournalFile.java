@@ -63,7 +63,6 @@ final class JournalFile {
     return bytes;
   }
 
-  /** Bytes that a record takes. */
   static int size(Waiting record) {
     return FRAME + NUMBERS + record.encrypted().length;
   }

@@ -35,7 +35,6 @@ public enum RecordingMode {
   /** Looks up a tenant's mode. */
   @FunctionalInterface
   public interface OfTenant {
-    /** The mode of the tenant with this number. */
     RecordingMode of(int tenant);
   }
 }

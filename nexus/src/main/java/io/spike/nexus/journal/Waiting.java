@@ -3,7 +3,6 @@ package io.spike.nexus.journal;
 /**
  * A record that is not yet in the log.
  *
- * @param tenant the tenant's number
  * @param start identifies the process start that served the request
  * @param number its number within that start and tenant, from 1
  * @param encrypted not copied

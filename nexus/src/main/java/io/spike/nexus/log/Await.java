@@ -19,11 +19,7 @@ public final class Await {
     return unwrapped(future::get);
   }
 
-  /**
-   * The future's result; rethrows its failure.
-   *
-   * @throws TimeoutException if the deadline passes first
-   */
+  /** The future's result; rethrows its failure, or throws {@link TimeoutException} at the deadline. */
   public static <T extends @Nullable Object> T on(CompletableFuture<T> future, Instant deadline) throws Exception {
     long nanos = Math.max(0, Duration.between(Instant.now(), deadline).toNanos());
     return unwrapped(() -> future.get(nanos, TimeUnit.NANOSECONDS));

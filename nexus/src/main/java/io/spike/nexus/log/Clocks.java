@@ -12,7 +12,6 @@ public final class Clocks {
 
   private Clocks() {}
 
-  /** The current time. */
   public static long nanos(InstantSource clock) {
     return nanos(clock.instant());
   }

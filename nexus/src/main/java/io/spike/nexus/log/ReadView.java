@@ -38,7 +38,6 @@ public final class ReadView {
     return state;
   }
 
-  /** Whether an earlier time was requested. */
   public boolean isPast() {
     return past != null;
   }
@@ -53,7 +52,6 @@ public final class ReadView {
     return past == null ? store.tenant(name) : past.tenant(name);
   }
 
-  /** The secret at a path inside a tenant. */
   public Optional<Secret> secret(int tenant, String path) {
     return past == null ? store.secret(tenant, path) : past.secret(tenant, path);
   }
@@ -81,12 +79,10 @@ public final class ReadView {
     return Optional.ofNullable(pastPaths.ceiling(from)).filter(path -> path.startsWith(prefix));
   }
 
-  /** A tenant's active policies. */
   public List<ActivePolicy> policies(int tenant) {
     return past == null ? store.policies(tenant).all() : past.policies(tenant);
   }
 
-  /** The named policy, if it was active. */
   public Optional<ActivePolicy> policy(int tenant, String name) {
     return past == null ? store.policies(tenant).policy(name) : past.policy(tenant, name);
   }

@@ -149,7 +149,6 @@ public final class Writer {
   /**
    * Writes a mutation, authorized by the permissions of {@code call}.
    *
-   * @param tenant the number of its tenant
    * @return the version written (0 for none) and the resulting log position
    * @throws RefusedException and others, as for the other {@link #write}
    */
@@ -181,7 +180,6 @@ public final class Writer {
   /** Encrypts a control entry with the current keys. */
   @FunctionalInterface
   public interface Encryption {
-    /** The proposal. */
     byte[] encrypt();
   }
 

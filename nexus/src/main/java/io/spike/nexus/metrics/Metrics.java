@@ -21,7 +21,6 @@ import java.util.function.Supplier;
 /** All metrics of one node. Thread-safe. */
 public final class Metrics {
 
-  /** The type of {@link #text}. */
   public static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
 
   private static final PrometheusTextFormatWriter WRITER = PrometheusTextFormatWriter.create();
@@ -37,7 +36,6 @@ public final class Metrics {
     JvmMetrics.builder().register(registry);
   }
 
-  /** Adds the metrics for scheduled backups. */
   public void backups(Supplier<Optional<Instant>> proven) {
     registry.register(new BackupMetrics(proven));
   }
@@ -50,12 +48,10 @@ public final class Metrics {
         warning.get().isPresent() ? 1 : 0)));
   }
 
-  /** Counts one response. */
   public void answered(AuditLine line) {
     requests.answered(line);
   }
 
-  /** The current metrics in Prometheus text format. */
   public byte[] text() {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try {

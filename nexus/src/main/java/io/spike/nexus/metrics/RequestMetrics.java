@@ -35,7 +35,6 @@ final class RequestMetrics {
         .labelNames("tenant", "outcome").withoutExemplars().register(registry);
   }
 
-  /** Counts one response. */
   void answered(AuditLine line) {
     String outcome = outcome(line.status());
     durations.labelValues(line.action(), outcome).observe(line.took().toNanos() / NANOS_PER_SECOND);

@@ -76,23 +76,17 @@ public final class TenantExport {
    * @param encrypted readable only by the destination cluster
    * @param next the cursor for the next chunk; empty for the last
    * @param secrets the number of secrets that begin in it
-   * @param versions the number of versions in it
    * @param notCarried what the file does not contain; set in the last chunk
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Part(byte[] encrypted, String next, long secrets, long versions,
       List<TenantImport.Loss> notCarried) {}
 
-  /** This cluster's public key for tenant imports. */
   public Result<ImportKey> importKey() {
     return new Result<>(store.tenantParts().importKey(), store.state().position());
   }
 
-  /**
-   * Exports one chunk.
-   *
-   * @param after {@code next} of the previous chunk; empty for the first
-   */
+  /** Exports one chunk; {@code after} is the previous chunk's {@code next}, empty for the first. */
   public Result<Part> part(Call call, String tenant, ImportKey taker, String after) throws Exception {
     Place place = after.isEmpty() ? first(call) : Place.parse(after);
     reader.await(new Position(store.state().position().clusterEpoch(), place.sequence), call.deadline());
@@ -146,7 +140,6 @@ public final class TenantExport {
   /**
    * The export cursor, which callers pass from each response to the next request on any node.
    *
-   * @param number the chunk number
    * @param sequence the entry as of which all chunks are taken
    * @param version the last exported version of that secret, 0 for none; for the history, the last exported entry
    * @param name the SPIKE path or policy reached; empty for none

@@ -95,7 +95,6 @@ public final class TenantImport {
    * The result of importing a chunk.
    *
    * @param number the chunk number, from 0
-   * @param last whether it is the last chunk
    * @param history a page of the tenant's history in the source cluster, empty for none; not copied
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared

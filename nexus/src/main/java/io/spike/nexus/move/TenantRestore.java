@@ -71,7 +71,6 @@ public final class TenantRestore {
    * @param to the point in time to restore
    * @param seen secrets changed after this position are left alone; empty for now
    * @param after the last path of the previous page; empty for the first page
-   * @param dryRun whether to change nothing
    */
   public record Wanted(String path, AsOf to, Optional<Position> seen, String after, boolean dryRun) {
 
@@ -141,7 +140,6 @@ public final class TenantRestore {
     private final boolean dryRun;
     private final String reason;
     private final MetadataReader.Snapshot metadataThen;
-    /** The sequence number of the last entry written. */
     private long written;
 
     Restoring(Call call, int tenant, Past then, AsOf to, Past seen, boolean dryRun) {

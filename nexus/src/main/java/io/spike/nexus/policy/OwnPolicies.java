@@ -24,7 +24,6 @@ final class OwnPolicies {
     return scope.isEmpty() || !scope.get().isPart() || reach(scope.get(), text) instanceof PatternReach.Inside;
   }
 
-  /** The policies in {@code all} that belong to the caller. */
   static List<ActivePolicy> of(Call call, List<ActivePolicy> all) {
     return call.principal().scope().filter(Scope::isPart).isEmpty()
         ? all

@@ -88,11 +88,7 @@ public final class Policies {
     return new LogPosition(written.clusterEpoch(), written.sequence());
   }
 
-  /**
-   * Deletes a policy.
-   *
-   * @param cas the version that must be current
-   */
+  /** Deletes a policy; {@code cas} is the version that must be current. */
   public LogPosition delete(Call call, String name, OptionalLong cas) throws Exception {
     return write(call, tenants.existing(call, tenantOf(call)), Mutation.of(name, new PolicyCommand.DeletePolicy(cas)),
         unknown());
@@ -116,11 +112,7 @@ public final class Policies {
     return Failure.notFound("there is no such policy");
   }
 
-  /**
-   * Reads a policy.
-   *
-   * @param version any version; 0 for the active one
-   */
+  /** Reads any version of a policy; 0 means the active one. */
   public Result<ActivePolicy> get(Call call, String name, long version) throws Exception {
     return reader.read(call, view -> find(view, tenant(call, view), name, version)
         .filter(policy -> OwnPolicies.has(call, policy.text())).orElseThrow(Policies::unknown));

@@ -118,7 +118,6 @@ public final class PolicyChecks {
 
   /** Whether a policy matches any secret within its reach, or an operation. */
   private final class Use implements Predicate<ActivePolicy> {
-    /** The path prefix of the tenant's secrets. */
     private final String root;
     private int lookedAt;
     private long unchecked;

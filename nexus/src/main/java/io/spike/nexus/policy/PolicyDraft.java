@@ -14,14 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A submitted policy, not yet validated.
- *
- * @param permissions permission names
- */
+/** A submitted policy, not yet validated. */
 public record PolicyDraft(String name, String spiffeIdPattern, String pathPattern, List<String> permissions) {
 
-  /** The valid permission names. */
   public static final String PERMISSIONS = Arrays.stream(Permission.values()).map(Permission::word)
       .collect(Collectors.joining(", "));
 
@@ -53,11 +48,7 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
         : "each permission must be one of " + PERMISSIONS;
   }
 
-  /**
-   * The text of a valid draft, without duplicate permissions.
-   *
-   * @param tenant the policy's tenant; "" for the system tenant
-   */
+  /** The text of a valid draft, without duplicate permissions; {@code tenant} is "" for the system tenant. */
   public PolicyText text(String tenant) {
     return new PolicyText(spiffeIdPattern, pathPattern,
         permissions.stream().distinct().map(word -> Permission.ofWord(word).orElseThrow()).toList(),

@@ -50,7 +50,6 @@ public final class LogProofs {
     return new Result<>(checkpoint, state.position());
   }
 
-  /** The log's public key, in the verifiers' format. */
   public Result<String> key() throws Failure {
     LogState state = store.state();
     return new Result<>(Prover.key(Optional.ofNullable(state.cluster())).orElseThrow(LogProofs::uninitialized),

@@ -54,7 +54,6 @@ public final class Prover {
     this.store = store;
   }
 
-  /** The log's key in the form that verifiers take; empty before initialization. */
   public static Optional<String> key(Optional<Cluster> cluster) {
     return cluster.map(c -> LogKey.vkey(Checkpoint.origin(c), c.logPublicKey()));
   }

@@ -66,11 +66,7 @@ public final class HoldersShards implements AutoCloseable {
    */
   private record Collected(long term, long last, ShardCollection shards) {}
 
-  /**
-   * Starts immediately.
-   *
-   * @param self this node's SPIFFE ID
-   */
+  /** Starts immediately; {@code self} is this node's SPIFFE ID. */
   public HoldersShards(EventStore store, RaftNode raft, Reader reader, Writer writer, String self) {
     this.store = store;
     this.raft = raft;

@@ -23,7 +23,6 @@ public final class KeyRotations {
   private final RootRotations rotations;
   private final TenantRotations tenantRotations;
 
-  /** Rotates the root key through {@code rotations}, those of tenants through {@code tenantRotations}. */
   public KeyRotations(EventStore store, Reader reader, RootRotations rotations, TenantRotations tenantRotations) {
     this.store = store;
     this.reader = reader;
@@ -31,11 +30,7 @@ public final class KeyRotations {
     this.tenantRotations = tenantRotations;
   }
 
-  /**
-   * Rotates a tenant's key and returns the new epoch.
-   *
-   * @param tenant the tenant's name; empty for the system tenant
-   */
+  /** Returns the new epoch; {@code tenant} is empty for the system tenant. */
   public Result<Long> rotateTenantKey(Call call, String tenant) throws Exception {
     reader.confirm(call.deadline());
     long epoch = tenantRotations.start(call, tenant);
@@ -43,11 +38,7 @@ public final class KeyRotations {
     return new Result<>(epoch, store.state().position());
   }
 
-  /**
-   * Rotates a tenant's cipher key and returns the new epoch.
-   *
-   * @param tenant the tenant's name; empty for the system tenant
-   */
+  /** Returns the new epoch; {@code tenant} is empty for the system tenant. */
   public Result<Long> rotateCipherKey(Call call, String tenant) throws Exception {
     reader.confirm(call.deadline());
     long epoch = tenantRotations.rotateCipher(call, tenant);
@@ -58,7 +49,6 @@ public final class KeyRotations {
   /**
    * The root key's state after the call.
    *
-   * @param epoch the current epoch
    * @param progress what the rotation is waiting for, as a clause; null if it is complete
    */
   public record RootKey(long epoch, @Nullable String progress) {}

@@ -37,18 +37,14 @@ sealed interface SealTask {
 
   /** The length of a shard and of a root key, in bytes. */
   int SECRET = 32;
-  /** The type byte of {@link GiveShard} for the root key. */
   int GIVE_SHARD = 1;
-  /** The type byte of {@link TakeKey}. */
   int TAKE_KEY = 2;
-  /** The type byte of {@link ShardsHeld}. */
   int SHARDS_HELD = 3;
   /**
    * The type byte of {@link GiveShard} for a tenant-held key; followed by the tenant, then the same fields as for the
    * root key.
    */
   int GIVE_HOLDERS_SHARD = 4;
-  /** The type byte of {@link AskHoldersKey}. */
   int ASK_HOLDERS_KEY = 5;
 
   /** The wire form; the caller must wipe it. */

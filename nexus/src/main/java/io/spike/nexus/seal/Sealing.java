@@ -73,7 +73,6 @@ public final class Sealing {
     return store.state().position();
   }
 
-  /** The cluster's state, confirmed by the leader. */
   private Cluster current(Call call) throws Exception {
     reader.confirm(call.deadline());
     Cluster cluster = store.state().cluster();

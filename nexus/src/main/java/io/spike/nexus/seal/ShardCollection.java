@@ -36,11 +36,7 @@ final class ShardCollection implements AutoCloseable {
         : "shard " + match.getAsInt() + " was submitted with the wrong index " + index;
   }
 
-  /**
-   * Copies a shard that passed {@link #fault}; returns false for a duplicate.
-   *
-   * @param giver the submitter's SPIFFE ID
-   */
+  /** Copies a shard that passed {@link #fault}; returns false for a duplicate. {@code giver} is a SPIFFE ID. */
   boolean add(int index, SecretBytes shard, String giver) {
     if (held.containsKey(index)) {
       return false;

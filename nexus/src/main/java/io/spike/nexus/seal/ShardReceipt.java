@@ -22,11 +22,7 @@ public record ShardReceipt(Status status, int collected, int remaining, boolean 
     /** Accepted, now or earlier. */
     TAKEN,
     /** The shard is invalid, or there is nothing to restore. */
-    REFUSED,
-    /** The cluster is not initialized. */
-    NOT_READY,
-    /** The node is not the leader. */
-    NOT_LEADER
+    REFUSED, NOT_READY, NOT_LEADER
   }
 
   static ShardReceipt of(Status status, String message) {

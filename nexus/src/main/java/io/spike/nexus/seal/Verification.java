@@ -52,11 +52,7 @@ public final class Verification {
     this.self = self;
   }
 
-  /**
-   * Creates the shard collector for this class and the {@link UnsealLoop}.
-   *
-   * @param threshold the threshold k while the cluster has no share set
-   */
+  /** For this class and the {@link UnsealLoop}; {@code threshold} applies while the cluster has no share set. */
   public static ShardCollector collector(EventStore store, KeeperClient keepers, int threshold) {
     return new ShardCollector(keepers, threshold, () -> ShareSets.distributed(store));
   }

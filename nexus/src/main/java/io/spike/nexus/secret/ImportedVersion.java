@@ -17,7 +17,6 @@ import java.util.List;
  * @param created when the version was written there
  * @param secretCreated when the secret was created there
  * @param maxVersions how many versions the secret keeps; 0 for this cluster's default
- * @param state its state there
  * @param origin its source, for the log; empty for none
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared

@@ -44,7 +44,6 @@ public final class MetadataReader {
     return Math.max(store.state().logTime(), Clocks.nanos(clock));
   }
 
-  /** The newest state that this node has. */
   public Snapshot latest() {
     return new Snapshot(null, 0);
   }

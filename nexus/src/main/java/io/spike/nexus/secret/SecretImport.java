@@ -63,7 +63,6 @@ public final class SecretImport {
    * confirmed}.
    *
    * @param requestId the ID of this step
-   * @param tenant the number of the version's tenant
    */
   public Result<Boolean> take(Call call, String requestId, int tenant, ImportedVersion version) throws Exception {
     LogPosition before = store.state().position();

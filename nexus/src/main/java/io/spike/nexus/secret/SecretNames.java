@@ -64,23 +64,17 @@ public final class SecretNames {
   /**
    * A listing request.
    *
-   * @param prefix the path prefix
    * @param deep whether to list recursively, instead of one level with its folders
    * @param contains text that paths must contain, ignoring case
    * @param withDeleted whether to include secrets without a live version
    * @param after the last name of the previous page; empty for the first page
-   * @param limit the page size
    */
   public record Wanted(String prefix, boolean deep, String contains, boolean withDeleted, String after, int limit) {}
 
   /** A secret, or a folder if the path ends with a slash. */
   public record Name(String path, boolean folder, boolean deleted) {}
 
-  /**
-   * A page of names, in order.
-   *
-   * @param next the cursor for the next page; empty for the last
-   */
+  /** A page of names, in order; {@code next} is the cursor for the next page, empty for the last. */
   public record Page(List<Name> names, String next) {}
 
   /**

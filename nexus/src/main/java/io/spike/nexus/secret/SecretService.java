@@ -37,7 +37,6 @@ public final class SecretService {
   public static final Failure CAS_REQUIRED = Failure.badRequest("this secret requires check-and-set (cas_required):"
       + " write it with 'spike secret put --cas N', or with 'cas' in POST /v1/secrets/write, where N is the current"
       + " version from 'spike secret metadata get', or 0 if there is none");
-  /** The version does not exist or is not readable. */
   public static final Failure NO_VERSION = Failure.notFound("version not found");
 
   private final EventStore store;
@@ -86,7 +85,6 @@ public final class SecretService {
     }
   }
 
-  /** Listing. */
   public SecretNames names() {
     return names;
   }
@@ -176,7 +174,6 @@ public final class SecretService {
     });
   }
 
-  /** A tenant's settings for all its secrets. */
   public Result<MetadataFields> defaults(Call call, String tenant) throws Exception {
     return reader.read(call,
         view -> view.tenant(tenant).map(metadata.of(call, view)::defaults).orElse(MetadataFields.NONE));
@@ -270,7 +267,6 @@ public final class SecretService {
     return update(creating(call, path), MetadataFields.name(path.path()), update);
   }
 
-  /** Updates a tenant's settings for all its secrets. */
   public LogPosition updateDefaults(Call call, String tenant, MetadataUpdate update) throws Exception {
     return update(log(call, tenants.existingOrNew(call, tenant), ""), MetadataFields.ALL, update);
   }

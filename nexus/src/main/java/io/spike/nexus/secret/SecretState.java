@@ -51,7 +51,6 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
     }
   }
 
-  /** Whether a write must state the version it expects. */
   public boolean casRequired() {
     return metadata.casRequired() || defaults.casRequired();
   }

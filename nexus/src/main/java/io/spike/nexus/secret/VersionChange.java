@@ -22,7 +22,6 @@ public record VersionChange(Action action, List<Long> versions, boolean all, Opt
     DESTROY
   }
 
-  /** An unconditional change. */
   public static VersionChange of(Action action, List<Long> versions) {
     return new VersionChange(action, versions, false, OptionalLong.empty());
   }

@@ -7,7 +7,6 @@ import java.time.Duration;
  *
  * @param name the name of its thread, also used in log messages
  * @param interval the pause while the run condition is false or keys are missing
- * @param look one run
  * @param turn the condition under which this node runs it
  * @param first the pause before the first run
  * @param afterFailure the pause after a failed run
@@ -24,12 +23,7 @@ public record PeriodicTask(String name, Duration interval, Look look, RunConditi
   @FunctionalInterface
   public interface Look {
 
-    /**
-     * Does what is due.
-     *
-     * @return the pause until the next run
-     * @throws Exception on failure; the next run retries
-     */
+    /** Does what is due and returns the pause until the next run. If it throws, the next run retries. */
     Duration look() throws Exception;
   }
 
@@ -37,7 +31,7 @@ public record PeriodicTask(String name, Duration interval, Look look, RunConditi
   @FunctionalInterface
   public interface Work {
 
-    /** Does what is due. If it throws, the next run retries. */
+    /** If it throws, the next run retries. */
     void run() throws Exception;
   }
 
@@ -56,22 +50,18 @@ public record PeriodicTask(String name, Duration interval, Look look, RunConditi
     }, RunCondition.ALWAYS, interval, interval, false);
   }
 
-  /** Returns a copy that runs only while the condition holds. */
   public PeriodicTask when(RunCondition mine) {
     return new PeriodicTask(name, interval, look, mine, first, afterFailure, heavy);
   }
 
-  /** Returns a copy that retries after this pause instead of the interval. */
   public PeriodicTask afterFailure(Duration pause) {
     return new PeriodicTask(name, interval, look, turn, first, pause, heavy);
   }
 
-  /** Returns a copy that runs on its own platform thread. */
   public PeriodicTask asHeavy() {
     return new PeriodicTask(name, interval, look, turn, first, afterFailure, true);
   }
 
-  /** Runs it until {@link RunningTask#stop()}. */
   public RunningTask start() {
     return RunningTask.start(this);
   }

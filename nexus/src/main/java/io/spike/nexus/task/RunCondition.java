@@ -13,13 +13,10 @@ import io.spike.store.cluster.Cluster;
 @FunctionalInterface
 public interface RunCondition {
 
-  /** Every node, sealed or not. */
   RunCondition ALWAYS = () -> true;
 
-  /** Whether to run now. */
   boolean isMine();
 
-  /** Any unsealed node. */
   static RunCondition withKeys(EventStore store) {
     return store::isUnsealed;
   }

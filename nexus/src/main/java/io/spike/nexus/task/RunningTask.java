@@ -60,11 +60,7 @@ public final class RunningTask {
     woken.release();
   }
 
-  /**
-   * Interrupts the current run and waits up to ten seconds for it to end. Idempotent.
-   *
-   * @return whether the task has fully stopped
-   */
+  /** Interrupts the run and waits up to ten seconds; returns whether the task has fully stopped. Idempotent. */
   public boolean stop() {
     stopped = true;
     thread.interrupt();

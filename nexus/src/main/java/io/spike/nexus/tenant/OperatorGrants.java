@@ -54,8 +54,6 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
   /**
    * A grant.
    *
-   * @param position the position of its entry
-   * @param time when it was given
    * @param until when it expires; not after {@code time} if it only ended the previous grant
    * @param actor the requester's SPIFFE ID
    * @param reason the requester's justification
@@ -79,11 +77,7 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
         .isPresent();
   }
 
-  /**
-   * Grants superusers access to a tenant's values.
-   *
-   * @param time the duration from now; zero ends the current grant
-   */
+  /** Grants superusers access to a tenant's values for {@code time} from now; zero ends the current grant. */
   public Result<List<Grant>> give(Call call, String name, String reason, Duration time) throws Exception {
     reader.confirm(call.deadline());
     int number = store.tenant(name).orElseThrow(Tenants::unknown);

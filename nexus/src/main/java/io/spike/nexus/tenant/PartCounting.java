@@ -37,11 +37,7 @@ public final class PartCounting implements AutoCloseable {
   private final RunningTask running;
   private final RunningCounts counts;
 
-  /**
-   * Starts immediately.
-   *
-   * @param self this node's SPIFFE ID
-   */
+  /** Starts immediately; {@code self} is this node's SPIFFE ID. */
   public PartCounting(EventStore store, RaftNode raft, Writer writer, String self) {
     this.store = store;
     this.writer = writer;

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 public record TenantChange(TenantSettings settings, @Nullable String tenantClass,
     @Nullable Map<String, String> labels) {
 
-  /** A change of settings only. */
   public static TenantChange of(TenantSettings settings) {
     return new TenantChange(settings, null, null);
   }

@@ -32,12 +32,7 @@ public final class TenantErasing implements AutoCloseable {
   private final Caller self;
   private final RunningTask running;
 
-  /**
-   * Starts immediately.
-   *
-   * @param members the names of all nodes
-   * @param self this node's SPIFFE ID
-   */
+  /** Starts immediately; {@code members} names all nodes, and {@code self} is this node's SPIFFE ID. */
   public TenantErasing(EventStore store, RaftNode raft, Writer writer, Supplier<Collection<String>> members,
       String self) {
     this.store = store;

@@ -42,7 +42,6 @@ public final class TenantLifecycle {
     this.writer = writer;
   }
 
-  /** Creates a tenant with its settings and description in one step. */
   public Result<TenantView> create(Call call, String name, TenantChange first) throws Exception {
     List<Mutation> mutations = new ArrayList<>();
     mutations.add(new TenantMutation.CreateTenant(name));
@@ -81,7 +80,6 @@ public final class TenantLifecycle {
     });
   }
 
-  /** Changes a tenant's settings and description. */
   public Result<TenantView> change(Call call, String name, TenantChange change) throws Exception {
     reader.confirm(call.deadline());
     int number = tenants.known(name);

@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 /** Resolves tenant names to numbers, creating tenants if automatic creation is enabled. Thread-safe. */
 public final class Tenants {
 
-  /** The error message for an unknown tenant. */
   @SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
   public static final Failure UNKNOWN = Failure.notFound("there is no such tenant");
 
@@ -45,7 +44,6 @@ public final class Tenants {
     return store.tenant(name).orElseThrow(Tenants::unknown);
   }
 
-  /** The failure with the message {@link #UNKNOWN}. */
   public static Failure unknown() {
     return UNKNOWN;
   }

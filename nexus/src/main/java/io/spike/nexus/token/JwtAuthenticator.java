@@ -16,7 +16,6 @@ import java.io.IOException;
  */
 public record JwtAuthenticator(SvidSource source, String audience, String tenant) {
 
-  /** Whether JWT authentication is enabled. */
   public boolean isOpen() {
     return !audience.isEmpty();
   }

@@ -13,11 +13,9 @@ import java.util.Arrays;
  *
  * @param id the identity that logged in
  * @param tenant the tenant to which it is confined; empty for no limit beyond the identity's
- * @param issued when it was issued
  * @param until when it expires unless renewed
  * @param latest the limit for renewals
  * @param renewable whether a renewal could ever extend it beyond its original expiry
- * @param type how it is renewed and revoked
  */
 public record Token(SpiffeId id, String tenant, long issued, long until, long latest, boolean renewable, Type type) {
 
@@ -49,7 +47,6 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
     this(id, tenant, issued, until, latest, until < latest, type);
   }
 
-  /** Returns a copy with another expiry. */
   Token withUntil(long time) {
     return new Token(id, tenant, issued, time, latest, renewable, type);
   }

@@ -35,7 +35,6 @@ public final class ConcurrencyLimiter {
     callers.merge(caller, 1, Integer::sum);
   }
 
-  /** Releases a slot. */
   public synchronized void leave(String caller) {
     taken--;
     callers.computeIfPresent(caller, (_, count) -> count == 1 ? null : count - 1);

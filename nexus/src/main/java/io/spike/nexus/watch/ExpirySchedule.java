@@ -114,7 +114,6 @@ final class ExpirySchedule {
     pending.remove(expiry);
   }
 
-  /** Follows the watch to an entry. */
   void advance(OpenedChanges.Opened entry) {
     // An entry can arrive late, with expiries that are already due. Going back may repeat an expiry, but never skips one.
     reported = entry.time();

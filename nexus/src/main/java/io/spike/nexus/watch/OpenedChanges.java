@@ -37,7 +37,6 @@ final class OpenedChanges {
   /**
    * A decrypted entry.
    *
-   * @param tenant the tenant's number
    * @param closed whether it concerns a secret or policy of a tenant whose keys this node lacks; the other fields are
    *     then unknown
    * @param change the change to a secret or policy; empty for other entries
@@ -53,11 +52,7 @@ final class OpenedChanges {
     this.store = store;
   }
 
-  /**
-   * The entry at {@code sequence}, which exists.
-   *
-   * @throws SealedException while the store is sealed
-   */
+  /** The entry at {@code sequence}, which exists. Throws {@link SealedException} while the store is sealed. */
   Opened at(long sequence) {
     int slot = (int) (sequence % KEPT);
     Opened there = kept.get(slot);

@@ -106,7 +106,6 @@ public final class Watches implements AutoCloseable {
     return new Result<>(watch, begin);
   }
 
-  /** A watch of {@code caller} has ended. */
   void ended(String caller) {
     places.leave(caller);
   }

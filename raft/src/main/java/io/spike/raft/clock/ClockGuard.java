@@ -40,12 +40,7 @@ public final class ClockGuard {
   private final Map<String, Long> origins = new ConcurrentHashMap<>();
   private volatile long learntTerm = NONE;
 
-  /**
-   * This node's clock compared with the known clocks.
-   *
-   * @param own this node's clock
-   * @param median the lower median of the known clocks, including this node's
-   */
+  /** This node's clock, and the lower median of the known clocks, including this node's. */
   record Reading(long own, long median) {
 
     /** Whether it is too far ahead to be used for timestamps. */
@@ -70,12 +65,7 @@ public final class ClockGuard {
     this.voters = voters;
   }
 
-  /**
-   * Records a peer's clock.
-   *
-   * @param theirs its clock when it responded
-   * @param asked the monotonic clock when the request was sent
-   */
+  /** Records a peer's clock when it responded; {@code asked} is the monotonic clock when the request was sent. */
   void heard(String peer, long theirs, long asked) {
     long round = monotonic.getAsLong() - asked;
     if (round >= 0 && round <= LONGEST_ROUND.toNanos()) {
@@ -111,7 +101,6 @@ public final class ClockGuard {
     return Math.min(now.own, now.median + TOLERANCE.toNanos());
   }
 
-  /** The current reading. */
   Reading read() {
     long own = nanos(clock.instant());
     long at = monotonic.getAsLong();

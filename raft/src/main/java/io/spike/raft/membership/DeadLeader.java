@@ -51,8 +51,6 @@ final class DeadLeader {
    * A node's response to a suspicion. Wire format: u64 its term, u8 whether the leader is dead, u8 whether it is
    * eligible to lead, u64 term and u64 index of its last log entry, its name.
    *
-   * @param who the node
-   * @param term its term
    * @param gone whether it follows the suspected leader in the requested term and independently found it dead
    * @param fit whether the application layer considers it eligible to lead; only breaks ties between equal logs
    * @param last its last log entry, which determines who can win

@@ -53,7 +53,6 @@ public final class LeadershipTransfer {
     this.executor = executor;
   }
 
-  /** As {@link io.spike.raft.RaftNode#transferLeadership}. */
   public CompletableFuture<@Nullable Void> to(@Nullable String to, Duration timeout) {
     if (!group.leads()) {
       return failed(Reason.NOT_LEADER, "this node is not the leader");

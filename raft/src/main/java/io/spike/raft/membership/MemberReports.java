@@ -39,12 +39,10 @@ public final class MemberReports {
     this.executor = executor;
   }
 
-  /** This node's report. */
   public PeerReport own(String name) {
     return report(name, self.get(), 0);
   }
 
-  /** As {@link io.spike.raft.RaftNode#peers}. */
   public CompletableFuture<List<PeerReport>> ask(Duration timeout) {
     List<CompletableFuture<PeerReport>> reports = new ArrayList<>();
     for (Member member : members.inOrder()) {

@@ -4,7 +4,6 @@ import io.spike.raft.model.Member;
 import io.spike.raft.model.MembershipRequest;
 import io.spike.raft.model.Newcomer;
 import io.spike.raft.model.PeerReport;
-import io.spike.raft.model.UnavailableException;
 import io.spike.raft.peer.PeerClient;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
@@ -56,7 +55,6 @@ public final class MembershipRequests {
     this.executor = executor;
   }
 
-  /** As {@link io.spike.raft.RaftNode#newcomers}. */
   public CompletableFuture<List<Newcomer>> newcomers(Duration timeout) {
     List<CompletableFuture<Newcomer>> asked = newcomers.all().stream()
         .filter(said -> !members.all().containsKey(said.who().name()) || isOutside(said.who()))

@@ -24,7 +24,6 @@ public final class Newcomers {
    * A node's identity and address. Wire format: u8 whether it is admitted, u16 length of the name, its name as {@link
    * PeerName} writes it, its address.
    *
-   * @param who the node
    * @param address the {@code host:port} at which its peers reach it
    * @param admitted whether an operator has admitted it
    */
@@ -58,7 +57,6 @@ public final class Newcomers {
 
   private final Map<String, Heard> heard = new ConcurrentSkipListMap<>();
 
-  /** Records an announcement. */
   public void heard(Announcement said) {
     heard.put(said.who().name(), new Heard(said, System.nanoTime()));
   }

@@ -6,7 +6,6 @@ import java.util.Optional;
 /**
  * An operator's membership request. Wire format: u8 kind, u8 dry-run flag, the node's name.
  *
- * @param kind the requested change
  * @param node its name
  * @param trial whether this is a dry run, which reports a refusal but changes nothing
  */
@@ -22,12 +21,10 @@ public record MembershipRequest(Kind kind, String node, boolean trial) {
     LEAD
   }
 
-  /** A copy with this dry-run flag. */
   public MembershipRequest asTrial(boolean only) {
     return new MembershipRequest(kind, node, only);
   }
 
-  /** Encodes the request for the leader. */
   public byte[] encode() {
     byte[] name = node.getBytes(StandardCharsets.UTF_8);
     byte[] all = new byte[2 + name.length];

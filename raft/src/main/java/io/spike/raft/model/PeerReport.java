@@ -6,7 +6,6 @@ package io.spike.raft.model;
  * @param id the member's name
  * @param reachable whether it responded in time; if not, the following fields are meaningless
  * @param generation how often it was replaced
- * @param role its role
  * @param term its Raft term
  * @param applied the Raft index that its replica has applied
  * @param clock its clock when it responded, nanoseconds since 1970-01-01T00:00:00Z
@@ -18,7 +17,6 @@ public record PeerReport(String id, boolean reachable, int generation, Role role
     long roundTrip,
     byte[] facts, String waiting) {
 
-  /** A member that did not respond. */
   public static PeerReport silent(String id, String waiting) {
     return new PeerReport(id, false, -1, Role.CLOSED, -1, -1, 0, 0, new byte[0], waiting);
   }

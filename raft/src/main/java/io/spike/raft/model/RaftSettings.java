@@ -66,19 +66,16 @@ public record RaftSettings(UUID groupId, String self, List<Member> members, Path
         Halt.PROCESS);
   }
 
-  /** This node's entry in the member list. */
   public Member me() {
     return members.stream().filter(member -> member.id().equals(self)).findFirst().orElseThrow();
   }
 
-  /** A copy with other election timeouts. */
   public RaftSettings withElection(Duration min, Duration max) {
     return new RaftSettings(groupId, self, members, directory, bindHost, min, max, snapshotEveryBytes,
         snapshotEveryEntries, keptEntries, segmentBytes, snapshotBytesPerSecond, connectionMaxAge, freeSpaceMin, clock,
         halt);
   }
 
-  /** A copy with other snapshot thresholds. */
   public RaftSettings withSnapshots(long everyBytes, long everyEntries, long kept) {
     return new RaftSettings(groupId, self, members, directory, bindHost, electionMin, electionMax, everyBytes,
         everyEntries, kept, segmentBytes, snapshotBytesPerSecond, connectionMaxAge, freeSpaceMin, clock, halt);

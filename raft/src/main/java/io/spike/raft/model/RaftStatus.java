@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
  * One node's view of itself and its group at one moment; may be outdated when read.
  *
  * @param self the node's name
- * @param role its role
  * @param leader the leader's name, possibly its own; null if it knows none
  * @param ready whether it is the leader and has applied everything that its predecessors committed
  * @param term its Raft term

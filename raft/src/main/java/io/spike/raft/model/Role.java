@@ -5,9 +5,7 @@ public enum Role {
   /** Accepts writes. It may have been deposed without knowing, which is why reads check with a quorum. */
   LEADER,
   /** Follows a leader or waits for one. */
-  FOLLOWER,
-  /** Is running an election. */
-  CANDIDATE,
+  FOLLOWER, CANDIDATE,
   /** Receives the log but does not vote. */
   LISTENER,
   /** Shut down or broken; this process is about to exit. */

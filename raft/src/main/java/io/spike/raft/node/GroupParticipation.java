@@ -30,11 +30,7 @@ public final class GroupParticipation implements Reads.Node, SnapshotTaker.Group
   private final SnapshotInstall install;
   private final BooleanSupplier closing;
 
-  /**
-   * The group need not exist yet.
-   *
-   * @param closing whether this node is shutting down
-   */
+  /** The group need not exist yet; {@code closing} says whether this node is shutting down. */
   public GroupParticipation(Supplier<RatisGroup> group, Members members, ClockRounds clockRounds, Batcher batcher,
       SnapshotInstall install, BooleanSupplier closing) {
     this.group = group;

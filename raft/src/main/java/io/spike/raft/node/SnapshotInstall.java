@@ -82,7 +82,6 @@ public final class SnapshotInstall {
     return fetching != null || replica.applied().index() < fetched;
   }
 
-  /** Deletes abandoned downloads; returns false and deletes nothing while a snapshot is being installed. */
   public boolean dropRemains() throws IOException {
     if (underWay() || !files.tryLock()) {
       return false;

@@ -35,17 +35,14 @@ public final class ApplicationRpc {
     this.executor = executor;
   }
 
-  /** As {@link io.spike.raft.RaftNode#answerOthers}. */
   public void answerWith(UnaryOperator<byte[]> answering) {
     answers = answering;
   }
 
-  /** As {@link io.spike.raft.RaftNode#doTasks}. */
   public void workWith(UnaryOperator<byte[]> working) {
     work = working;
   }
 
-  /** As {@link io.spike.raft.RaftNode#askOthers}. */
   public CompletableFuture<List<byte[]>> askAll(byte[] question, Duration timeout) {
     List<CompletableFuture<Optional<byte[]>>> asked = clients.values().stream()
         .map(client -> client.ask(PeerRpc.Kind.ABOVE, question, timeout).handle((answer, error) -> {
@@ -58,7 +55,6 @@ public final class ApplicationRpc {
         .thenApplyAsync(_ -> asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList(), executor);
   }
 
-  /** As {@link io.spike.raft.RaftNode#ask}. */
   public CompletableFuture<byte[]> ask(String peer, byte[] task, Duration timeout) {
     PeerClient client = clients.get(peer);
     if (client == null) {

@@ -20,7 +20,6 @@ public final class Grpc {
   static final int MAX_MESSAGE_BYTES = 8 << 20;
 
   static final String PEERS = "spike.raft.v1.Peers";
-  /** The service that serves snapshots. */
   public static final String SNAPSHOTS = "spike.raft.v1.Snapshots";
   static final MethodDescriptor<byte[], byte[]> STREAM = method(MethodType.BIDI_STREAMING, PEERS, "Stream");
   /** Returns the newest snapshot's manifest. */

@@ -31,11 +31,7 @@ public final class PeerBroadcast implements AutoCloseable {
   private final List<PeerClient> clients = new ArrayList<>();
   private final Function<String, PeerChannel> connect;
 
-  /**
-   * Connects on first use.
-   *
-   * @param members the peers and their addresses; this node is skipped
-   */
+  /** Connects on first use; skips this node among {@code members}. */
   public PeerBroadcast(RaftSettings settings, List<Member> members, SvidSource identity, Predicate<SpiffeId> peers) {
     this.members = List.copyOf(members);
     timer = new ScheduledThreadPoolExecutor(1,
@@ -51,7 +47,6 @@ public final class PeerBroadcast implements AutoCloseable {
     }
   }
 
-  /** The names of all others. */
   public List<String> names() {
     return clients.stream().map(PeerClient::peer).toList();
   }

@@ -61,7 +61,6 @@ public final class PeerClient implements AutoCloseable {
     this.timer = timer;
   }
 
-  /** The peer's name. */
   public String peer() {
     return peer;
   }

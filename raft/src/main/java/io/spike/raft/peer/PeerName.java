@@ -14,7 +14,6 @@ import org.apache.ratis.protocol.RaftPeerId;
  */
 public record PeerName(String name, int generation) {
 
-  /** Refuses a generation below 0. */
   public PeerName {
     if (generation < 0) {
       throw new IllegalArgumentException("generation " + generation + " of node " + name + " is negative");
@@ -27,12 +26,10 @@ public record PeerName(String name, int generation) {
     return dot < 0 ? new PeerName(id, 0) : new PeerName(id.substring(0, dot), Integer.parseInt(id.substring(dot + 1)));
   }
 
-  /** Parses a Ratis peer ID. */
   public static PeerName of(RaftPeerId id) {
     return parse(id.toString());
   }
 
-  /** The Ratis peer ID. */
   public RaftPeerId id() {
     return RaftPeerId.valueOf(toString());
   }

@@ -107,17 +107,14 @@ public final class PeerRpc {
 
   private PeerRpc() {}
 
-  /** Encodes a request frame. */
   public static byte[] encode(long id, Kind kind, byte[] content) {
     return ByteBuffer.allocate(HEADER + content.length).putLong(id).put((byte) kind.wire).put(content).array();
   }
 
-  /** Encodes a response frame. */
   public static byte[] answer(long id, Status status, byte[] content) {
     return ByteBuffer.allocate(HEADER + content.length).putLong(id).put((byte) status.wire).put(content).array();
   }
 
-  /** Encodes an error response frame. */
   public static byte[] refusal(long id, UnavailableException why) {
     byte[] message = String.valueOf(why.getMessage()).getBytes(StandardCharsets.UTF_8);
     byte[] content = ByteBuffer.allocate(1 + message.length).put((byte) why.reason().ordinal()).put(message).array();
@@ -129,7 +126,6 @@ public final class PeerRpc {
     return frame.length >= HEADER;
   }
 
-  /** The request ID of a request or response frame. */
   public static long id(byte[] frame) {
     return ByteBuffer.wrap(frame).getLong();
   }
@@ -139,7 +135,6 @@ public final class PeerRpc {
     return Kind.of(question[HEADER - 1]);
   }
 
-  /** The frame's content. */
   public static byte[] content(byte[] frame) {
     return Arrays.copyOfRange(frame, HEADER, frame.length);
   }

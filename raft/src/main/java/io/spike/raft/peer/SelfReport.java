@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
  * @param generation how often the node was replaced; an earlier generation's acknowledgements do not count for a later
  *     one
  * @param term its Raft term when it responded
- * @param role its role
  * @param applied the Raft index that its replica has applied
  * @param clock its clock, nanoseconds since 1970-01-01T00:00:00Z
  * @param facts the application layer's node status, opaque here

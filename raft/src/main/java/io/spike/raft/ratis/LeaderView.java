@@ -14,7 +14,6 @@ public interface LeaderView {
 
   long term();
 
-  /** The commit index. */
   long committed();
 
   /** The index of the last entry in this node's log, committed or not. */
@@ -25,6 +24,5 @@ public interface LeaderView {
 
   Voters voters();
 
-  /** See {@link RatisGroup#change}. */
   CompletableFuture<?> change(@Nullable PeerName leaves, @Nullable PeerName comes, String address) throws IOException;
 }

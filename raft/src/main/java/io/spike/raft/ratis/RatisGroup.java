@@ -70,7 +70,6 @@ public final class RatisGroup implements LeaderView, FollowerView {
     return info.isAlive() && info.isLeader() && info.isLeaderReady();
   }
 
-  /** Ratis' role information for this node. */
   public RoleInfoProto roleInfo() {
     return division.getInfo().getRoleInfoProto();
   }
@@ -166,7 +165,6 @@ public final class RatisGroup implements LeaderView, FollowerView {
         .mapToLong(follower -> TimeUnit.MILLISECONDS.toNanos(follower.getLastRpcElapsedTimeMs())).findFirst();
   }
 
-  /** This node's current role. */
   public Role role() {
     DivisionInfo info = division.getInfo();
     if (!info.isAlive()) {

@@ -25,7 +25,6 @@ public final class RatisSettings {
 
   private RatisSettings() {}
 
-  /** Converts our settings to Ratis properties. */
   public static RaftProperties of(RaftSettings settings) {
     return of(settings, MemoryBudget.PROCESS);
   }

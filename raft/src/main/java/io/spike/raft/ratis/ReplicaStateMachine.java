@@ -53,10 +53,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     /** The replica has advanced. */
     void applied();
 
-    /** Whether this node leads now. */
     boolean isLeader();
 
-    /** This node is no longer the leader. */
     void notLeader();
 
     /** A leader, possibly this node, became known; may be called repeatedly for the same leader. Must not block. */

@@ -37,7 +37,6 @@ final class ConfirmedReads {
     /** Whether this node is the leader and has applied all entries that earlier leaders committed. */
     boolean leads();
 
-    /** This node's term. */
     long term();
 
     /** The voters to query. */

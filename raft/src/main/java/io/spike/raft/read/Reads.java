@@ -38,7 +38,6 @@ public final class Reads {
     @Nullable
     String leader();
 
-    /** Whether this node is shutting down. */
     boolean closing();
 
     /** Whether the replica is about to be replaced, so it will not advance and must not be waited for. */

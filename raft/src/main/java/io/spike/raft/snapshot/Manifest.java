@@ -25,13 +25,7 @@ public record Manifest(RaftPosition at, List<Entry> files) {
 
   private static final int MAX_FILES = 1_000_000;
 
-  /**
-   * One file.
-   *
-   * @param name relative, with slashes, inside the snapshot
-   * @param size bytes
-   * @param checksum CRC-32C of the content
-   */
+  /** {@code name} is relative to the snapshot, with slashes; {@code size} is in bytes; the checksum is CRC-32C. */
   public record Entry(String name, long size, int checksum) {
     /** Rejects names that escape the snapshot directory, and invalid sizes. */
     public Entry {
@@ -57,7 +51,6 @@ public record Manifest(RaftPosition at, List<Entry> files) {
     int of(Path file) throws IOException;
   }
 
-  /** The manifest of all files in {@code directory}. */
   static Manifest of(RaftPosition at, Path directory, Checksum checksum) throws IOException {
     List<Entry> entries = new ArrayList<>();
     List<Path> files;

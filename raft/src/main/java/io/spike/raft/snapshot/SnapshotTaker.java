@@ -42,7 +42,6 @@ public final class SnapshotTaker implements AutoCloseable {
      */
     CompletableFuture<Long> snapshot(Duration limit) throws IOException;
 
-    /** Whether this node leads. */
     boolean leads();
 
     /** Appends an empty entry, on the leader. */

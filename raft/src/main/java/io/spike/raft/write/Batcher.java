@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Batcher {
 
-  /** Maximum proposals per entry. */
   public static final int MAX_PROPOSALS = 256;
   static final int MAX_BATCH_BYTES = 1 << 20;
   /** Leaves room for framing below the largest entry Ratis takes. */

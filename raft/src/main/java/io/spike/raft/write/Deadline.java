@@ -9,7 +9,6 @@ public record Deadline(long nanos) {
   /** Further away than any caller waits; keeps the arithmetic from overflowing. */
   private static final Duration FARTHEST = Duration.ofDays(1);
 
-  /** The deadline {@code duration} from now. */
   public static Deadline in(Duration duration) {
     Duration bounded = duration.compareTo(FARTHEST) > 0 ? FARTHEST : duration;
     return new Deadline(System.nanoTime() + bounded.toNanos());
@@ -20,7 +19,6 @@ public record Deadline(long nanos) {
     return in(Duration.between(Instant.now(), instant));
   }
 
-  /** Whether the deadline has passed. */
   public boolean passed() {
     return left() <= 0;
   }

@@ -39,7 +39,6 @@ public final class Proposals {
     this.closing = closing;
   }
 
-  /** As {@link io.spike.raft.RaftNode#submit}. */
   public CompletableFuture<byte[]> submit(byte[] proposal, Instant deadline) {
     return submitter.run(Deadline.at(deadline), limit -> propose(proposal, limit), this::again);
   }

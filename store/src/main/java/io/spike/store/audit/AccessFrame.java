@@ -37,7 +37,6 @@ public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
     return new AccessFrame(first, Crypto.random(SEED), records);
   }
 
-  /** Number of the last record. */
   public long last() {
     return first + records.size() - 1;
   }
@@ -84,7 +83,6 @@ public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
         .addAllRecords(records.stream().map(UnsafeByteOperations::unsafeWrap).toList()).build().toByteArray();
   }
 
-  /** Reads what {@link #encode} wrote. */
   public static AccessFrame decode(long first, byte[] content) throws UnopenableException {
     try {
       Accesses in = Accesses.parseFrom(content);

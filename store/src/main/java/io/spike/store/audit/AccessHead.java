@@ -18,10 +18,8 @@ public record AccessHead(long last, long start, long number) {
   /** Format 1 of subject audit is that of a caller's stream, see {@link AuditHeadCodec}. */
   private static final int FORMAT = 2;
 
-  /** Before the first entry. */
   public static final AccessHead EMPTY = new AccessHead(0, 0, 0);
 
-  /** The state after an entry of the stream. */
   public static AccessHead evolve(Header header, AuditEvent.AccessRecorded event) {
     return new AccessHead(header.sequence(), event.start(), event.last());
   }

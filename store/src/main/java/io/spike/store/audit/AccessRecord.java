@@ -23,7 +23,6 @@ import io.spike.store.proto.Access;
 public record AccessRecord(String actor, String operation, String path, String policy, String address, String request,
     long time, String outcome, long version, int count, long last, String presenter) {
 
-  /** Without a presenter. */
   public AccessRecord(String actor, String operation, String path, String policy, String address, String request,
       long time, String outcome, long version, int count, long last) {
     this(actor, operation, path, policy, address, request, time, outcome, version, count, last, "");
@@ -43,7 +42,6 @@ public record AccessRecord(String actor, String operation, String path, String p
     return (count == 1 ? out : out.setCount(count).setLast(last)).build().toByteArray();
   }
 
-  /** Reads what {@link #encode} wrote. */
   public static AccessRecord decode(byte[] record) throws UnopenableException {
     try {
       Access in = Access.parseFrom(record);

@@ -186,7 +186,6 @@ public sealed interface AuditEvent extends Event, Command {
     }
   }
 
-  /** Decodes the {@link #facts} of an audit entry kind. */
   static AuditEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case ACCESS_DENIED -> new AccessDenied("", in.getInt(), in.getLong(), in.getLong());
@@ -209,7 +208,6 @@ public sealed interface AuditEvent extends Event, Command {
     };
   }
 
-  /** Reads what {@link #write} wrote. */
   static AuditEvent read(io.spike.store.proto.Command in) {
     return switch (in.getBodyCase()) {
       case DENY_ACCESS -> {

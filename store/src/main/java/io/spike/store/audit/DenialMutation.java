@@ -16,7 +16,6 @@ public record DenialMutation(String path, String operation, String reason, Audit
     implements
       Mutation {
 
-  /** Without a request ID. */
   public DenialMutation(String path, String operation, AuditEvent.AccessDenied command) {
     this(path, operation, "", command);
   }

@@ -23,9 +23,7 @@ public record RetentionHead(long last, int answers, int denials, long answersRem
   /** The kinds of record that can expire. */
   public enum Records {
     /** Access records. */
-    ANSWERS(1),
-    /** Denial records. */
-    DENIALS(2);
+    ANSWERS(1), DENIALS(2);
 
     private final int code;
 
@@ -42,7 +40,6 @@ public record RetentionHead(long last, int answers, int denials, long answersRem
       };
     }
 
-    /** The stored code. */
     public int code() {
       return code;
     }
@@ -78,12 +75,10 @@ public record RetentionHead(long last, int answers, int denials, long answersRem
     return which == Records.ANSWERS ? answersRemoved : denialsRemoved;
   }
 
-  /** The state after a retention change. */
   RetentionHead after(long sequence, AuditEvent.RetentionChanged event) {
     return new RetentionHead(sequence, event.answers(), event.denials(), answersRemoved, denialsRemoved);
   }
 
-  /** The state after a removal of records. */
   RetentionHead after(long sequence, AuditEvent.RecordsRemoved event) {
     long newest = event.entries().getLast();
     return event.which() == Records.ANSWERS

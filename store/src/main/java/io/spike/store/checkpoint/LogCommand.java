@@ -45,7 +45,6 @@ public sealed interface LogCommand extends Command permits LogEvent.Checkpointed
   /** The longest signed checkpoint, in characters. */
   int MAX_CHECKPOINT = 1000;
 
-  /** Reads what {@link #write} wrote. */
   static LogCommand read(io.spike.store.proto.Command in) {
     return switch (in.getBodyCase()) {
       case RECORD_CHECKPOINT -> {

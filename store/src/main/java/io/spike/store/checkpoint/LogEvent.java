@@ -102,7 +102,6 @@ public sealed interface LogEvent extends Event {
     }
   }
 
-  /** Decodes the {@link #facts} of an entry kind about the log. */
   static LogEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case CHECKPOINTED -> new Checkpointed(Fields.text(in));

@@ -18,10 +18,8 @@ public record LogHead(long last, long size, long time, String checkpoint) {
 
   private static final int FORMAT = 1;
 
-  /** Before the first entry. */
   public static final LogHead EMPTY = new LogHead(0, 0, 0, "");
 
-  /** The state after an entry of this stream. */
   public LogHead evolve(Header header, LogEvent.Checkpointed event) {
     String note = event.checkpoint();
     long covered = SignedCheckpoint.parse(note)

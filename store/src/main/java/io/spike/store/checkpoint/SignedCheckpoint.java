@@ -25,12 +25,7 @@ public record SignedCheckpoint(Checkpoint checkpoint, byte[] keyHash, byte[] sig
       "(spike/[0-9a-f]{32}/[1-9][0-9]{0,18})\n([1-9][0-9]{0,18})\n([A-Za-z0-9+/]{43}=)\n\n"
           + "\u2014 (\\S+) ([A-Za-z0-9+/]{91}=)\n");
 
-  /**
-   * Signs a checkpoint.
-   *
-   * @param publicKey the raw public key of the pair
-   * @param pkcs8 the private key; the caller keeps ownership
-   */
+  /** Signs with a raw public key and its private key {@code pkcs8}, of which the caller keeps ownership. */
   public static SignedCheckpoint sign(Checkpoint checkpoint, byte[] publicKey, SecretBytes pkcs8) {
     return new SignedCheckpoint(checkpoint, LogKey.hash(checkpoint.origin(), publicKey),
         Ed25519.sign(pkcs8, checkpoint.text().getBytes(UTF_8)));

@@ -22,13 +22,11 @@ public record StateRootHead(long last, long time, long began, Optional<ScrubRang
 
   private static final int FORMAT = 1;
 
-  /** Before the first entry. */
   public static final StateRootHead EMPTY = new StateRootHead(0, 0, 0, Optional.empty());
   /** The stream's name: SHA-256 of a label, cut to 16 bytes, so that a sealed node can name it too. */
   public static final Blinded STREAM = Blinded.of(
       Arrays.copyOf(Crypto.sha256("spike/v1/state-roots".getBytes(StandardCharsets.US_ASCII)), Blinded.BYTES));
 
-  /** The state after an entry of this stream. */
   public StateRootHead evolve(Header header, LogEvent.StateRootRecorded event) {
     boolean begins = event.scrub().filter(ScrubRange::isFirst).isPresent();
     return new StateRootHead(header.sequence(), header.logTime(), begins ? header.logTime() : began,

@@ -45,11 +45,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
   /** Sequence of the entry that introduces the first root key. */
   private static final long FIRST = 1;
 
-  /**
-   * The cluster state that a command sees.
-   *
-   * @throws IllegalStateException before *Initialized*
-   */
+  /** The cluster state that a command sees; throws {@link IllegalStateException} before *Initialized*. */
   public static Cluster of(LogView log) {
     byte[] head = log.head(Subject.CLUSTER, Blinded.NONE);
     return existing(head == null ? null : Cluster.decode(head));
@@ -84,7 +80,6 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     };
   }
 
-  /** The state after *Initialized*. */
   private static Cluster initialized(Header header, ClusterEvent.Initialized event) {
     RootEpoch root = new RootEpoch(header.rootEpoch(), event.shares(), event.threshold(), event.keyCheck(),
         event.shardCommitments(), header.sequence());
@@ -129,11 +124,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
         kept);
   }
 
-  /**
-   * The state after *RootRotationStarted*.
-   *
-   * @param rows number of wrapped-key rows before the entry
-   */
+  /** The state after *RootRotationStarted*; {@code rows} counts the wrapped-key rows before the entry. */
   private Cluster withRotation(Header header, ClusterEvent.RootRotationStarted event, long rows) {
     RootEpoch next = new RootEpoch(event.rootEpoch(), event.shares(), event.threshold(), event.keyCheck(),
         event.shardCommitments(), header.sequence());
@@ -155,13 +146,11 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
         sealPublicKey, header.sequence(), header.sequence(), sealed, recoverable, kept);
   }
 
-  /** The state after *FeatureLevelRaised*. */
   private Cluster withFeatureLevel(Header header, ClusterEvent.FeatureLevelRaised event) {
     return new Cluster(clusterId, root, rotation, distributed, event.level(), clusterEpoch, largestTenant,
         logPublicKey, sealPublicKey, header.sequence(), removed, sealed, recoverable, kept);
   }
 
-  /** The state after *EpochStarted*. */
   private Cluster withEpoch(Header header, ClusterEvent.EpochStarted event) {
     List<Long> all = new ArrayList<>(kept);
     all.add(event.lastKept());
@@ -210,7 +199,6 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     return withSealed(header, sealed);
   }
 
-  /** The state after *RecoveryShardsGiven*. */
   private Cluster withRecoverable(Header header, ClusterEvent.RecoveryShardsGiven event) {
     return new Cluster(clusterId, root, rotation, distributed, featureLevel, clusterEpoch, largestTenant, logPublicKey,
         sealPublicKey, header.sequence(), removed, sealed, event.rootEpoch(), kept);

@@ -336,7 +336,6 @@ public sealed interface ClusterEvent extends Event, Command {
     }
   }
 
-  /** Decodes the {@link #facts} of a cluster entry kind. */
   static ClusterEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case INITIALIZED -> {
@@ -367,7 +366,6 @@ public sealed interface ClusterEvent extends Event, Command {
     };
   }
 
-  /** Reads what {@link #write} wrote. */
   static ClusterEvent read(io.spike.store.proto.Command in) {
     return switch (in.getBodyCase()) {
       case INITIALIZE_CLUSTER -> {

@@ -11,7 +11,6 @@ package io.spike.store.cluster;
  */
 public final class FeatureLevel {
 
-  /** The level of a new log. */
   public static final int FIRST = 1;
   /** From this level on, deciders reject proposals that older versions accepted but no node ever submitted. */
   public static final int OWN_KEYS = 3;

@@ -20,7 +20,6 @@ final class HeaderCodec {
 
   private HeaderCodec() {}
 
-  /** Bytes of the encoded header. */
   static int size(Header header) {
     return FIXED + 4 * header.scopes().size() + PART * header.parts().size();
   }

@@ -46,7 +46,6 @@ public final class Crypto {
     return bytes;
   }
 
-  /** A fresh random 32-byte key. */
   public static SecretBytes randomKey() {
     return SecretBytes.random(KEY, RANDOM);
   }
@@ -116,7 +115,6 @@ public final class Crypto {
       this.key = new SecretKeySpec(key, "AES");
     }
 
-    /** As {@link Crypto#encrypt}. */
     byte[] encrypt(byte[] aad, byte[] plaintext) {
       byte[] encrypted = new byte[NONCE + plaintext.length + TAG];
       System.arraycopy(random(NONCE), 0, encrypted, 0, NONCE);
@@ -129,7 +127,6 @@ public final class Crypto {
       }
     }
 
-    /** As {@link Crypto#decrypt}. */
     byte[] decrypt(byte[] aad, byte[] encrypted, int offset) throws UnopenableException {
       if (encrypted.length - offset < NONCE + TAG) {
         throw new UnopenableException("ciphertext is shorter than nonce and tag");
@@ -168,7 +165,6 @@ public final class Crypto {
     cipher.updateAAD(aad);
   }
 
-  /** SHA-256 over the parts in order. */
   public static byte[] sha256(byte[]... parts) {
     MessageDigest digest = sha256();
     for (byte[] part : parts) {
@@ -177,7 +173,6 @@ public final class Crypto {
     return digest.digest();
   }
 
-  /** A fresh SHA-256 digest. */
   public static MessageDigest sha256() {
     try {
       return (MessageDigest) EMPTY_SHA.clone();

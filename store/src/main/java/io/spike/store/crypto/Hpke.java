@@ -58,11 +58,7 @@ public final class Hpke {
     }
   }
 
-  /**
-   * Reverses {@link #encrypt}.
-   *
-   * @param pkcs8 the private key; the caller keeps ownership
-   */
+  /** Reverses {@link #encrypt}; the caller keeps ownership of the private key {@code pkcs8}. */
   public static byte[] decrypt(SecretBytes pkcs8, byte[] info, byte[] encrypted) throws UnopenableException {
     if (encrypted.length < PUBLIC_KEY + Crypto.TAG) {
       throw new UnopenableException("ciphertext is shorter than key and tag");

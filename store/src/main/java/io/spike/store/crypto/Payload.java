@@ -34,7 +34,6 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
    * The context that a payload is bound to; decryption fails on any difference.
    *
    * @param clusterId 16 bytes
-   * @param tenant tenant number
    * @param stream blinded name
    * @param kind the entry's kind
    * @param part which of the entry's payloads

@@ -53,7 +53,6 @@ public final class RootKey implements AutoCloseable {
     return MessageDigest.isEqual(keyCheck, keyCheck(key, clusterId, epoch));
   }
 
-  /** Wraps a key of the given kind under this root key. */
   public WrappedKey wrap(WrappedKey.Type type, int tenant, int keyEpoch, SecretBytes secret) {
     return WrappedKey.wrap(wrapping(type), clusterId, type, tenant, keyEpoch, epoch, secret);
   }

@@ -54,11 +54,7 @@ public final class RootKeys implements AutoCloseable {
     return current;
   }
 
-  /**
-   * The root key of an epoch; still owned by this object.
-   *
-   * @throws UnopenableException if the epoch is unknown
-   */
+  /** The root key of an epoch, still owned by this object; throws if the epoch is unknown. */
   public RootKey of(int epoch) throws UnopenableException {
     if (epoch == current.epoch()) {
       return current;

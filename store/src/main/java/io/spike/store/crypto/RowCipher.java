@@ -18,7 +18,6 @@ public final class RowCipher {
     return cipher.encrypt(place, content);
   }
 
-  /** Decrypts what {@link #encrypt} made, from {@code offset} to the end of {@code encrypted}. */
   public byte[] decrypt(byte[] place, byte[] encrypted, int offset) throws UnopenableException {
     return cipher.decrypt(place, encrypted, offset);
   }

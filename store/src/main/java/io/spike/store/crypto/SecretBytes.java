@@ -46,7 +46,6 @@ public final class SecretBytes implements AutoCloseable {
     }
   }
 
-  /** {@code length} random bytes. */
   public static SecretBytes random(int length, SecureRandom random) {
     byte[] bytes = new byte[length];
     random.nextBytes(bytes);

@@ -71,12 +71,10 @@ public final class TenantKeys implements AutoCloseable {
     this(tenant, name, new TreeMap<>(Map.of(epoch, EpochKeys.of(clusterId, tenantKey))));
   }
 
-  /** The tenant's number. */
   public int tenant() {
     return tenant;
   }
 
-  /** Epoch of the current tenant key. */
   public int epoch() {
     return epochs.lastKey();
   }
@@ -86,11 +84,7 @@ public final class TenantKeys implements AutoCloseable {
     return epochs.lastEntry().getValue().of(subject);
   }
 
-  /**
-   * The key of one epoch for payloads about {@code subject}; still owned by this object.
-   *
-   * @throws UnopenableException if that epoch's tenant key is not available
-   */
+  /** The key of one epoch for {@code subject}, still owned by this object; throws if it is not available. */
   public SecretBytes payloadKey(Subject subject, int epoch) throws UnopenableException {
     EpochKeys keys = epochs.get(epoch);
     if (keys == null) {
@@ -144,7 +138,6 @@ public final class TenantKeys implements AutoCloseable {
     }
   }
 
-  /** Decrypts what {@link #encryptWaiting} made. */
   public byte[] decryptWaiting(byte[] encrypted) throws UnopenableException {
     byte[] id = Arrays.copyOf(encrypted, WAITING_ID);
     byte[] key = Crypto.hmac(name, Labels.JOURNAL.bytes(), id);

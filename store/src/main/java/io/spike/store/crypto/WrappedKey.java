@@ -9,7 +9,6 @@ import java.util.List;
 /**
  * A key encrypted with the root key. An entry's keys payload (part 3) is a list of these.
  *
- * @param type the key's purpose
  * @param tenant the key's tenant, 0 for the system tenant and for cluster keys
  * @param keyEpoch epoch of the key itself, 0 if it has none
  * @param rootEpoch epoch of the root key that wraps it
@@ -45,7 +44,6 @@ public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byt
       this.code = code;
     }
 
-    /** The stored code. */
     public int code() {
       return code;
     }
@@ -116,7 +114,6 @@ public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byt
     }
   }
 
-  /** Reads what {@link #encode} wrote. */
   public static List<WrappedKey> decode(byte[] content) {
     ByteBuffer in = ByteBuffer.wrap(content);
     List<WrappedKey> keys = new ArrayList<>();

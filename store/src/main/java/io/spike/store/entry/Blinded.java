@@ -13,7 +13,6 @@ public record Blinded(long high, long low) {
 
   /** Bytes on the wire and on disk. */
   public static final int BYTES = 16;
-  /** All zero: none. */
   public static final Blinded NONE = new Blinded(0, 0);
 
   /** The first 16 of {@code bytes}, which has at least as many. */
@@ -22,17 +21,14 @@ public record Blinded(long high, long low) {
     return new Blinded(in.getLong(), in.getLong());
   }
 
-  /** Reads 16 bytes. */
   public static Blinded read(ByteBuffer in) {
     return new Blinded(in.getLong(), in.getLong());
   }
 
-  /** Appends 16 bytes. */
   public void write(ByteBuffer out) {
     out.putLong(high).putLong(low);
   }
 
-  /** The 16 bytes. */
   public byte[] bytes() {
     return ByteBuffer.allocate(BYTES).putLong(high).putLong(low).array();
   }

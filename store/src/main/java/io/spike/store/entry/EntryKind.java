@@ -29,9 +29,7 @@ public enum EntryKind {
   /** An operator adds or removes a voting member. Control entry. */
   MEMBER_CHANGED(10, Subject.CLUSTER, Content.DESCRIPTOR, true, 3),
   /** The log continues from a backup; earlier positions are valid up to the last entry kept. Control entry. */
-  EPOCH_STARTED(12, Subject.CLUSTER, Content.NOTHING, true, 3),
-  /** A tenant was created. */
-  TENANT_CREATED(16, Subject.TENANT, Content.KEYS, false),
+  EPOCH_STARTED(12, Subject.CLUSTER, Content.NOTHING, true, 3), TENANT_CREATED(16, Subject.TENANT, Content.KEYS, false),
   /** A new key encrypts the tenant's writes from now on. */
   TENANT_KEY_ROTATED(17, Subject.TENANT, Content.KEYS, false),
   /** A tenant can decrypt what another deployment encrypted. */
@@ -138,12 +136,10 @@ public enum EntryKind {
     return code;
   }
 
-  /** What entries of this kind are about. */
   public Subject subject() {
     return subject;
   }
 
-  /** What entries of this kind hold besides their facts. */
   public Content content() {
     return content;
   }

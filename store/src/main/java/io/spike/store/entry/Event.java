@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Event {
 
-  /** The kind of entry that holds this. */
   EntryKind kind();
 
   /** The bytes of the facts, without their length, as docs/verify.md lays them out under the kind. */

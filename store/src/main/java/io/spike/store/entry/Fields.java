@@ -20,7 +20,6 @@ public final class Fields {
     }
   }
 
-  /** How many bytes {@link #putNumbers} takes. */
   public static int size(List<Long> numbers) {
     return 4 + 8 * numbers.size();
   }
@@ -32,7 +31,6 @@ public final class Fields {
     return out;
   }
 
-  /** Reads what {@link #putNumbers} wrote. */
   public static List<Long> numbers(ByteBuffer in) {
     int n = in.getInt();
     if (n < 0 || n > in.remaining() / 8) {
@@ -69,7 +67,6 @@ public final class Fields {
     return new String(bytes(in, length), US_ASCII);
   }
 
-  /** Reads {@code length} bytes. */
   public static byte[] bytes(ByteBuffer in, int length) {
     byte[] bytes = new byte[length];
     in.get(bytes);

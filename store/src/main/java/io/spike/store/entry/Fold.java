@@ -29,13 +29,10 @@ public interface Fold {
   /** The stored head of another stream in the system tenant; null before its first entry. */
   void put(Subject subject, Blinded stream, byte[] head);
 
-  /** Removes an entry's value. */
   void removeValue(long entry);
 
-  /** Removes an entry's descriptor. */
   void removeDescriptor(long entry);
 
-  /** Removes an entry's keys. */
   void removeKeys(long entry);
 
   /** Removes all of a tenant's payloads in the entries from {@code first} to {@code last}. */

@@ -5,7 +5,6 @@ import java.util.Arrays;
 /**
  * A header's description of one payload: enough to verify it, but nothing of its content.
  *
- * @param part which payload
  * @param size bytes of the padded plaintext
  * @param commitment SHA-256(0x02 ‖ u8 part ‖ salt ‖ u32 length ‖ content), 32 bytes, not copied
  */

@@ -3,7 +3,6 @@ package io.spike.store.entry;
 /**
  * Identifies one payload of an entry.
  *
- * @param sequence the entry's sequence
  * @param part {@link Part#DESCRIPTOR} or {@link Part#VALUE}
  */
 public record PayloadKey(long sequence, Part part) {}

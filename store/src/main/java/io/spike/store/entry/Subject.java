@@ -5,11 +5,7 @@ public enum Subject {
   /** The cluster: initialization, keys, seal. One stream, in tenant 0. */
   CLUSTER(1),
   /** A tenant's record; its stream is in tenant 0, under the blinded tenant name. */
-  TENANT(2),
-  /** A secret. */
-  SECRET(3),
-  /** A policy. */
-  POLICY(4),
+  TENANT(2), SECRET(3), POLICY(4),
   /** A tenant folder with its own usage counters; its stream is named by its number. */
   SCOPE(5),
   /** Audit records of a tenant. */

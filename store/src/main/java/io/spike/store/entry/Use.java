@@ -13,16 +13,13 @@ import java.nio.ByteBuffer;
  */
 public record Use(long secrets, long versions, long bytes, long policies) {
 
-  /** No usage. */
   public static final Use NONE = new Use(0, 0, 0, 0);
   private static final int FORMAT = 1;
 
-  /** The sum. */
   public Use plus(Use other) {
     return new Use(secrets + other.secrets, versions + other.versions, bytes + other.bytes, policies + other.policies);
   }
 
-  /** The difference. */
   public Use minus(Use other) {
     return new Use(secrets - other.secrets, versions - other.versions, bytes - other.bytes, policies - other.policies);
   }

@@ -33,7 +33,6 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
   private static final int SYSTEM = 0;
   private static final String POLICY = "policy ";
 
-  /** Matches everything. */
   public static final AuditFilter ALL = new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0);
 
   /** Requests that succeeded between two times, in one tenant or, for null, in all. */

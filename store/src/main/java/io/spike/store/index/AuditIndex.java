@@ -58,7 +58,6 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private final MissedTenants missed;
   private final Removals removals;
   private volatile long position;
-  /** Number of rebuilds. */
   private volatile int builds;
   /** Log time of the entry at that position, to detect a log that was replaced while the index was closed. */
   private long time;

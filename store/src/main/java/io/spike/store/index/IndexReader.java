@@ -43,12 +43,7 @@ public final class IndexReader {
   private final Names names;
   private final Map<Integer, Optional<RowCipher>> ciphers = new HashMap<>();
 
-  /**
-   * Creates a reader for one query.
-   *
-   * @param tenants all tenant numbers
-   * @param behind tenants with entries that are not indexed yet
-   */
+  /** For one query; {@code tenants} has all tenant numbers, {@code behind} those with unindexed entries. */
   IndexReader(SortedRows rows, Unsealed open, Set<Integer> tenants, Set<Integer> behind) {
     this.lacking = new HashSet<>(behind);
     tenants.stream().filter(open::isClosed).forEach(lacking::add);
@@ -159,7 +154,6 @@ public final class IndexReader {
     return end;
   }
 
-  /** All records of an entry. */
   List<Indexed> ofEntry(long sequence) {
     List<Indexed.Place> places = new ArrayList<>();
     byte[] prefix = RecordBlock.prefix(sequence);
@@ -286,11 +280,7 @@ public final class IndexReader {
     }
   }
 
-  /**
-   * A page of secret uses.
-   *
-   * @param next the cursor for further uses to add to these; null at the end
-   */
+  /** A page of secret uses; {@code next} is the cursor for further uses to add to these, null at the end. */
   public record Uses(List<SummedUse> uses, Indexed.@Nullable Place next) {}
 
   /**

@@ -6,8 +6,6 @@ import java.util.Comparator;
 /**
  * An indexed audit record: an action or a denial.
  *
- * @param place its position
- * @param tenant tenant number
  * @param node the node that responded; empty for a record derived from an entry that names no node
  * @param what who, what, when and why; a secret's path is the full SPIKE path
  * @param target for a system tenant record about another tenant, such as one that an operator sealed, that tenant's
@@ -42,7 +40,6 @@ public record Indexed(Place place, int tenant, String node, AccessRecord what, S
    */
   public record Place(long time, long sequence, int ordinal) {
 
-    /** Newest first. */
     static final Comparator<Place> NEWEST_FIRST = Comparator.comparingLong(Place::time)
         .thenComparingLong(Place::sequence).thenComparingInt(Place::ordinal).reversed();
 

@@ -73,7 +73,6 @@ record Lane(byte table, long id) {
         .putLong(~place.sequence()).array();
   }
 
-  /** Which moment a time is in. */
   static long moment(long time) {
     return time >> MOMENT;
   }
@@ -87,7 +86,6 @@ record Lane(byte table, long id) {
     return out.array();
   }
 
-  /** The tenant of a row. */
   static int tenant(byte[] row) {
     return ByteBuffer.wrap(row).getInt();
   }

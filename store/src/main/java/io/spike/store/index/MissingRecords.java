@@ -7,12 +7,7 @@ import io.spike.store.entry.Header;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
-/**
- * A gap in a node's access record numbers between two of its log entries.
- *
- * @param first the first missing number
- * @param last the last missing number, at least {@code first}
- */
+/** A gap in a node's access record numbers between two of its log entries; both ends are inclusive. */
 record MissingRecords(long first, long last) {
 
   /** The gap before an entry; empty if there is none. */

@@ -22,11 +22,7 @@ public final class OperationWords {
 
   private OperationWords() {}
 
-  /**
-   * The operation name of an entry.
-   *
-   * @param path the path in its descriptor
-   */
+  /** The operation name of an entry whose descriptor holds {@code path}. */
   public static String of(Event event, String path) {
     return switch (event) {
       case TenantEvent.TenantChanged changed -> of(changed.changes());
@@ -35,7 +31,6 @@ public final class OperationWords {
     };
   }
 
-  /** All operation names that entries can have. */
   public static Set<String> all() {
     Set<String> words = new TreeSet<>(List.of("tenant return-key", "tenant suspend", "tenant resume", "tenant seal",
         "tenant unseal", "tenant close", "tenant open", "tenant break-glass", "tenant terms", "token change"));

@@ -11,7 +11,6 @@ package io.spike.store.index;
  */
 public record SummedUse(Indexed newest, long count, long first, boolean presented) {
 
-  /** Uses by the record's actor. */
   public SummedUse(Indexed newest, long count, long first) {
     this(newest, count, first, false);
   }

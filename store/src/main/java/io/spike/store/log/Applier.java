@@ -50,11 +50,7 @@ final class Applier {
   private LogState state;
   private LogCommand.@Nullable RecordStateRoot comparison;
 
-  /**
-   * Starts a batch on this state.
-   *
-   * @param newest the highest feature level that this version supports
-   */
+  /** Starts a batch on this state; {@code newest} is the highest feature level that this version supports. */
   Applier(int newest, LogState state, long stamp, Window window, Transaction batch) {
     this.newest = newest;
     this.state = state;
@@ -63,7 +59,6 @@ final class Applier {
     this.batch = batch;
   }
 
-  /** The state after all proposals so far. */
   LogState state() {
     return state;
   }
@@ -180,11 +175,7 @@ final class Applier {
     return use == null ? Use.NONE : Use.decode(use);
   }
 
-  /**
-   * Starts the new cluster epoch of a restored log; no proposal can do this.
-   *
-   * @param request the same on all nodes
-   */
+  /** Starts the new cluster epoch of a restored log; no proposal can. {@code request} is the same on all nodes. */
   void beginEpoch(Blinded request) {
     Cluster cluster = state.initialized();
     ClusterEvent event = ClusterEvent.epochAfter(cluster, state.sequence());

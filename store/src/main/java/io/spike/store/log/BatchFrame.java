@@ -41,7 +41,6 @@ public final class BatchFrame {
     return out.array();
   }
 
-  /** Reads what {@link #reply} wrote. */
   public static List<byte[]> outcomes(byte[] reply) {
     List<byte[]> outcomes = new ArrayList<>();
     ByteBuffer in = ByteBuffer.wrap(reply);

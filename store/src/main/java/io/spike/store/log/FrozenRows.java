@@ -59,7 +59,6 @@ public final class FrozenRows implements AutoCloseable {
     }
   }
 
-  /** Whether the snapshot can still be read. */
   public boolean isOpen() {
     return frozen.get() != null;
   }

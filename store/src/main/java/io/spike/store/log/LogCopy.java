@@ -45,7 +45,6 @@ public final class LogCopy implements AutoCloseable {
   /** Receives the chunks in order. */
   @FunctionalInterface
   public interface Sink {
-    /** Receives the next chunk. */
     void take(LogPart part) throws IOException;
   }
 
@@ -101,7 +100,6 @@ public final class LogCopy implements AutoCloseable {
     }
   }
 
-  /** The log state at the time of the copy. */
   public LogState state() {
     return state;
   }

@@ -25,7 +25,6 @@ public record LogPart(byte[] backup, long number, List<Change> rows, byte[] stat
   /** Length of a backup ID in bytes. */
   public static final int ID = 32;
 
-  /** Whether it is the last. */
   public boolean isLast() {
     return state.length > 0;
   }
@@ -64,7 +63,6 @@ public record LogPart(byte[] backup, long number, List<Change> rows, byte[] stat
     }
   }
 
-  /** As {@link #decode(ByteString)}. */
   public static Optional<LogPart> decode(byte[] proposal) {
     return decode(UnsafeByteOperations.unsafeWrap(proposal));
   }

@@ -22,7 +22,6 @@ public record LogPosition(long clusterEpoch, long sequence) {
     throw new IllegalArgumentException("position '" + text + "' is not of the form <cluster epoch>.<sequence>");
   }
 
-  /** {@code <cluster epoch>.<sequence>}. */
   @Override
   public String toString() {
     return Long.toUnsignedString(clusterEpoch) + "." + Long.toUnsignedString(sequence);

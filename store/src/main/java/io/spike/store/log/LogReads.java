@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class LogReads {
 
-  /** The underlying rows. */
   final Rows rows;
 
   LogReads(Rows rows) {
@@ -47,11 +46,7 @@ public abstract class LogReads {
     return stored(sequence).map(EntryCodec::decode);
   }
 
-  /**
-   * The entry at {@code sequence}, which the log is known to hold.
-   *
-   * @throws IllegalStateException when it does not
-   */
+  /** The entry at {@code sequence}; throws {@link IllegalStateException} if the log does not hold it. */
   public Entry requireEntry(long sequence) {
     return entry(sequence)
         .orElseThrow(() -> new IllegalStateException("entry " + sequence + " is missing from the log"));
@@ -119,7 +114,6 @@ public abstract class LogReads {
     return rows.has(part == Part.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.part(sequence, part));
   }
 
-  /** The head of a secret's stream. */
   public Optional<Secret> secret(int tenant, Blinded stream) {
     return Optional.ofNullable(rows.get(Family.HEADS, Keys.head(tenant, Subject.SECRET, stream)))
         .map(Secret::decode);
@@ -132,11 +126,7 @@ public abstract class LogReads {
     void see(Header header, byte @Nullable [] descriptor);
   }
 
-  /**
-   * Visits existing entries in order. This blocks closing the store, so keep it short.
-   *
-   * @param sequences ascending
-   */
+  /** Visits existing entries by ascending {@code sequences}. This blocks closing the store, so keep it short. */
   public void described(long[] sequences, Described each) {
     rows.read(database -> {
       try (Walk entries = database.walk(Family.ENTRIES); Walk payloads = database.walk(Family.PAYLOADS)) {
@@ -254,7 +244,6 @@ public abstract class LogReads {
     return erasures;
   }
 
-  /** The head of the stream of state roots. */
   public StateRootHead stateRootHead() {
     byte[] head = rows.get(Family.HEADS, Keys.head(0, Subject.LOG, StateRootHead.STREAM));
     return head == null ? StateRootHead.EMPTY : StateRootHead.decode(head);

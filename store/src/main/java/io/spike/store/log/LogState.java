@@ -28,7 +28,6 @@ public record LogState(RaftPosition raft, long sequence, long logTime, byte[] ro
     Map<Integer, Tenant> tenants, long keyRows, long permissions) {
 
   private static final int FORMAT = 1;
-  /** Before the first entry. */
   public static final LogState EMPTY = new LogState(RaftPosition.NONE, 0, 0, new byte[32], null, Map.of(), 0, 0);
 
   /** Never keeps a map that the caller could modify. */
@@ -36,11 +35,7 @@ public record LogState(RaftPosition raft, long sequence, long logTime, byte[] ro
     tenants = TenantTable.of(tenants);
   }
 
-  /**
-   * The head of the cluster's stream.
-   *
-   * @throws IllegalStateException before *Initialized*
-   */
+  /** The head of the cluster's stream; throws {@link IllegalStateException} before *Initialized*. */
   public Cluster initialized() {
     if (cluster == null) {
       throw new IllegalStateException("the cluster is not initialized");

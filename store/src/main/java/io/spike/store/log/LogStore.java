@@ -92,7 +92,6 @@ public final class LogStore extends LogReads implements Replica {
     return open(directory, FeatureLevel.NEWEST, DiskWatch.NONE);
   }
 
-  /** As {@link #open(Path)}; {@code watch} sees every change of its files. */
   public static LogStore open(Path directory, DiskWatch watch) throws IOException {
     return open(directory, FeatureLevel.NEWEST, watch);
   }
@@ -204,7 +203,6 @@ public final class LogStore extends LogReads implements Replica {
     comparing = next;
   }
 
-  /** The newest view. */
   public LogState state() {
     return state;
   }

@@ -54,11 +54,7 @@ final class NewRequests {
     }
   }
 
-  /**
-   * Starts with no filters.
-   *
-   * @param sequence the newest entry in the store
-   */
+  /** Starts with no filters; {@code sequence} is the newest entry in the store. */
   NewRequests(long sequence) {
     this(sequence, RECORDS, FILTERS);
   }

@@ -98,11 +98,7 @@ public final class PartsCheck {
     state = new LogState(row.raft(), row.sequence(), row.logTime(), row.root(), cluster, Map.of(), 0, 0);
   }
 
-  /**
-   * The backup's log state, with the cluster but without tenants.
-   *
-   * @throws DamagedException if the last chunk is missing
-   */
+  /** The backup's log state, with the cluster but without tenants; throws if the last chunk is missing. */
   public LogState state() throws DamagedException {
     if (state == null) {
       throw damaged("the final chunk is missing");

@@ -16,7 +16,6 @@ public interface Replica extends AutoCloseable {
 
   /** A position in the Raft log; the first entry has index 0 or greater. */
   record RaftPosition(long term, long index) {
-    /** Nothing has been applied yet. */
     public static final RaftPosition NONE = new RaftPosition(0, -1);
   }
 
@@ -39,7 +38,6 @@ public interface Replica extends AutoCloseable {
    */
   byte[] apply(RaftPosition at, byte[] batch, Consumer<byte[]> decided) throws IOException;
 
-  /** Applies without early notification. */
   default byte[] apply(RaftPosition at, byte[] batch) throws IOException {
     return apply(at, batch, _ -> {});
   }

@@ -95,7 +95,6 @@ final class Rows {
     }
   }
 
-  /** As {@link Database#get}. */
   byte @Nullable [] get(Family family, byte[] key) {
     handle.readLock().lock();
     try {
@@ -105,17 +104,14 @@ final class Rows {
     }
   }
 
-  /** As {@link Database#getAll}. */
   List<byte @Nullable []> getAll(Family family, List<byte[]> keys) {
     return read(rows -> rows.getAll(family, keys));
   }
 
-  /** As {@link Database#has}. */
   boolean has(Family family, byte[] key) {
     return read(rows -> rows.has(family, key));
   }
 
-  /** As {@link Database#scan}. */
   void scan(Family family, byte[] prefix, byte[] from, Database.Row row) {
     handle.readLock().lock();
     try {
@@ -125,17 +121,14 @@ final class Rows {
     }
   }
 
-  /** As {@link Database#write}. */
   void write(List<Change> changes) throws IOException {
     beside(() -> open().write(changes));
   }
 
-  /** As {@link Database#flush}. */
   void flush() throws IOException {
     beside(() -> open().flush());
   }
 
-  /** As {@link Database#copyTo}. */
   void copyTo(Path copy) throws IOException {
     beside(() -> open().copyTo(copy));
   }
@@ -149,7 +142,6 @@ final class Rows {
     }
   }
 
-  /** Whether a snapshot is open. */
   boolean isFrozen() {
     FrozenRows held = frozen;
     return held != null && held.isOpen();
@@ -170,7 +162,6 @@ final class Rows {
     }
   }
 
-  /** As {@link LogStore#dropRemoved}. */
   void dropRemoved() throws IOException {
     awaitNothingFrozen();
     beside(() -> {

@@ -14,7 +14,6 @@ public interface StoredEntry {
   /** One stored payload; empty if the entry never had it or it was removed. */
   Optional<byte[]> stored(Part part);
 
-  /** The entry's header. */
   default Header header() {
     return entry().header();
   }

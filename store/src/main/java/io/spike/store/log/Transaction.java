@@ -30,11 +30,7 @@ final class Transaction {
     });
   }
 
-  /**
-   * For whole batches.
-   *
-   * @param rows scans the rows as they were before the transaction
-   */
+  /** For whole batches; {@code rows} scans the rows as they were before the transaction. */
   Transaction(BiFunction<Family, byte[], byte @Nullable []> below, Window.Scan rows) {
     this.below = below;
     this.rows = rows;

@@ -21,7 +21,6 @@ final class TreeFill {
 
   private TreeFill() {}
 
-  /** The tree whose nodes this transaction sees. */
   static MerkleTree tree(Transaction view) {
     return new MerkleTree((level, index) -> view.get(Family.MERKLE, Keys.node(level, index)));
   }

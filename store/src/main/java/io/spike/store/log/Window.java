@@ -17,7 +17,6 @@ final class Window {
   static final long LENGTH = 20L * 60 * 1_000_000_000;
   /** Maximum records removed per entry. */
   static final int PER_ENTRY = 64;
-  /** How many records are read ahead. */
   static final int FETCH = 1024;
 
   /**

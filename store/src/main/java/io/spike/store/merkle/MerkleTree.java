@@ -40,7 +40,6 @@ public final class MerkleTree {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Node(int level, long index, byte[] hash) {}
 
-  /** A tree of these nodes. */
   public MerkleTree(Nodes nodes) {
     this.nodes = nodes;
   }

@@ -45,7 +45,6 @@ public sealed interface MetadataCommand extends Command {
     }
   }
 
-  /** Reads what {@link #write} wrote. */
   static MetadataCommand read(io.spike.store.proto.Command in) {
     require(in.hasWriteNote());
     return new WriteNote(in.getWriteNote().getExpected());

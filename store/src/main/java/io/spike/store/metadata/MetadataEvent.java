@@ -32,7 +32,6 @@ public sealed interface MetadataEvent extends Event {
     fold.put(MetadataHead.encode(header.sequence()));
   }
 
-  /** Decodes the {@link #facts} of a metadata entry kind. */
   static MetadataEvent read(EntryKind kind) {
     if (kind != EntryKind.NOTE_WRITTEN) {
       throw new IllegalArgumentException("kind " + kind + " is not a metadata event");

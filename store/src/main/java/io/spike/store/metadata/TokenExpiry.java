@@ -22,7 +22,6 @@ public record TokenExpiry(long until) {
     return io.spike.store.proto.TokenTerm.newBuilder().setUntil(until).build().toByteArray();
   }
 
-  /** Reads what {@link #encode} wrote. */
   public static TokenExpiry decode(byte[] content) throws UnopenableException {
     try {
       return new TokenExpiry(io.spike.store.proto.TokenTerm.parseFrom(content).getUntil());

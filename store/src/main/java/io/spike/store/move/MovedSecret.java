@@ -8,7 +8,6 @@ import java.util.Optional;
  * A secret in a tenant export, with some or all of its versions. Times are nanoseconds since 1970.
  *
  * @param path relative to its tenant
- * @param created creation time
  * @param maxVersions number of versions kept
  * @param metadata its encoded metadata; not copied, empty for none
  * @param versions ascending
@@ -18,7 +17,6 @@ public record MovedSecret(String path, long created, int maxVersions, byte[] met
 
   /** The state of a version. */
   public enum State {
-    /** Readable. */
     LIVE,
     /** Soft-deleted; can be undeleted. */
     HIDDEN,

@@ -38,7 +38,6 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
     List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
     SortedMap<String, TenantSettings> scopes, byte[] history, MovedControls controls) implements AutoCloseable {
 
-  /** A chunk with default controls. */
   public TenantPart(Origin origin, long number, boolean last, TenantDescription description, byte[] metadata,
       List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
       SortedMap<String, TenantSettings> scopes, byte[] history) {

@@ -70,7 +70,6 @@ public sealed interface NodeEvent extends Event, Command {
     }
   }
 
-  /** Decodes the {@link #facts} of a node entry kind. */
   static NodeEvent read(EntryKind kind, ByteBuffer in) {
     if (kind != EntryKind.NODE_ERASED) {
       throw new IllegalArgumentException("kind " + kind + " is not a node event");
@@ -79,7 +78,6 @@ public sealed interface NodeEvent extends Event, Command {
     return new NodeErased(Fields.name(in), upTo);
   }
 
-  /** Reads what {@link #write} wrote. */
   static NodeEvent read(io.spike.store.proto.Command in) {
     require(in.hasRecordErasure() && NodeErasure.isName(in.getRecordErasure().getNode()));
     return new NodeErased(in.getRecordErasure().getNode(), in.getRecordErasure().getUpTo());

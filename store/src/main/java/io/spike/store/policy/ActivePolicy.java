@@ -54,7 +54,6 @@ public final class ActivePolicy {
     this.reserved = same.reserved;
   }
 
-  /** A copy with another creation time. */
   public ActivePolicy withCreated(long time) {
     return new ActivePolicy(this, time);
   }
@@ -84,7 +83,6 @@ public final class ActivePolicy {
     return updated;
   }
 
-  /** Its patterns and permissions. */
   public PolicyText text() {
     return text;
   }

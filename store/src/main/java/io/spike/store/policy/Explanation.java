@@ -14,7 +14,6 @@ import java.util.Optional;
  */
 public record Explanation(Optional<ActivePolicy> allowing, List<Near> near) {
 
-  /** Maximum number of near misses reported. */
   public static final int MAX_NEAR = 20;
 
   /** The single condition that a policy fails. */

@@ -13,7 +13,6 @@ public enum PatternForm {
     this.code = code;
   }
 
-  /** The stored code. */
   public int code() {
     return code;
   }

@@ -43,7 +43,6 @@ public sealed interface PatternReach {
     }
   }
 
-  /** The prefix of full tenant paths. */
   String TENANTS = "tenants/";
 
   /** The search state: everything that determines how a text can continue. */

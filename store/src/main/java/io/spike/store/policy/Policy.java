@@ -20,7 +20,6 @@ public record Policy(long current, long highest, long text, long created, long u
 
   private static final int FORMAT = 1;
 
-  /** Whether it is active. */
   public boolean inForce() {
     return current != 0;
   }

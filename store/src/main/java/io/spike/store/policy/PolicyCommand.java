@@ -52,7 +52,6 @@ public sealed interface PolicyCommand extends Command {
     return PolicyDecider.decide(this, log);
   }
 
-  /** Reads what {@link #write} wrote. */
   static PolicyCommand read(io.spike.store.proto.Command in) {
     return switch (in.getBodyCase()) {
       case WRITE_POLICY -> new WritePolicy(expected(in.getWritePolicy()));

@@ -59,7 +59,6 @@ public sealed interface PolicyEvent extends Event {
     fold.changeRights(header.tenant());
   }
 
-  /** Decodes the {@link #facts} of a policy entry kind. */
   static PolicyEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case POLICY_WRITTEN -> new PolicyWritten();

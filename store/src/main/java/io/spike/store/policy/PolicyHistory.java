@@ -18,14 +18,11 @@ public record PolicyHistory(List<Change> changes, long next) {
   /**
    * One entry of the policy's stream.
    *
-   * @param version the version written or deleted
-   * @param sequence the entry's sequence
    * @param time its log time, nanoseconds since 1970
    * @param deleted whether it deleted that version instead of writing it
    */
   public record Change(long version, long sequence, long time, boolean deleted) {}
 
-  /** Copies the list. */
   public PolicyHistory {
     changes = List.copyOf(changes);
   }

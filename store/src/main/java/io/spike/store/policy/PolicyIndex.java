@@ -13,11 +13,7 @@ final class PolicyIndex {
   private final Prefixes byCaller;
   private final Prefixes byPath;
 
-  /**
-   * Indexes these policies and keeps their order.
-   *
-   * @param root the prefix of every full path in their tenant
-   */
+  /** Keeps the order of the policies; {@code root} is the prefix of every full path in their tenant. */
   PolicyIndex(List<ActivePolicy> policies, String root) {
     all = policies;
     byCaller = new Prefixes(policies, ActivePolicy::callerPrefix);
@@ -26,7 +22,6 @@ final class PolicyIndex {
         : root + policy.pathPrefix());
   }
 
-  /** All of them, in their order. */
   List<ActivePolicy> all() {
     return all;
   }

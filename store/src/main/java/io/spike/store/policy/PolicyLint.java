@@ -43,7 +43,6 @@ public final class PolicyLint {
   /**
    * One finding.
    *
-   * @param policy the policy's name
    * @param text one sentence without a full stop
    */
   public record Finding(String policy, Rule rule, String text) {}

@@ -28,11 +28,7 @@ public final class PolicySet {
     this.byName = byName;
   }
 
-  /**
-   * A set of policies with distinct names.
-   *
-   * @param tenant name of their tenant, "" for the system tenant
-   */
+  /** The policies must have distinct names; {@code tenant} is "" for the system tenant. */
   public static PolicySet of(String tenant, Collection<ActivePolicy> policies) {
     Map<String, ActivePolicy> byName = HashMap.newHashMap(policies.size());
     policies.forEach(policy -> byName.put(policy.name(), policy));
@@ -51,14 +47,12 @@ public final class PolicySet {
     return new PolicySet(root, next);
   }
 
-  /** This set without the one of that name. */
   public PolicySet without(String name) {
     Map<String, ActivePolicy> next = new HashMap<>(byName);
     next.remove(name);
     return new PolicySet(root, next);
   }
 
-  /** The policy of that name. */
   public Optional<ActivePolicy> policy(String name) {
     return Optional.ofNullable(byName.get(name));
   }
@@ -73,7 +67,6 @@ public final class PolicySet {
     return root.isEmpty();
   }
 
-  /** How many there are. */
   public int size() {
     return byName.size();
   }

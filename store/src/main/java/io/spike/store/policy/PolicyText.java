@@ -20,7 +20,6 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
     return out.build().toByteArray();
   }
 
-  /** Reads what {@link #encode} wrote. */
   public static PolicyText decode(byte[] content) throws UnopenableException {
     try {
       var in = io.spike.store.proto.PolicyText.parseFrom(content);

@@ -26,7 +26,6 @@ public final class EntryOpener {
     this.keys = keys;
   }
 
-  /** Decrypts an entry's descriptor. */
   public Descriptor descriptor(Header header, byte[] stored) throws UnopenableException {
     return parsed(header, openSalted(header, Part.DESCRIPTOR, stored).content());
   }

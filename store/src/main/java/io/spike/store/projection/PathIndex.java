@@ -135,12 +135,10 @@ final class PathIndex {
     }
   }
 
-  /** How many arrays there are. */
   int arrays() {
     return view.sorted.size();
   }
 
-  /** As {@link KnownPaths#find}. */
   List<String> find(String prefix, long upTo) {
     List<String> found = new ArrayList<>();
     search(prefix, prefix, path -> {
@@ -152,12 +150,10 @@ final class PathIndex {
     return found;
   }
 
-  /** As {@link KnownPaths#anyMatch}. */
   boolean anyMatch(String prefix, Predicate<String> condition) {
     return search(prefix, prefix, path -> condition.test(path.full()));
   }
 
-  /** As {@link KnownPaths#first}. */
   Optional<String> first(String prefix, String from, long upTo) {
     List<String> found = new ArrayList<>();
     search(prefix, from.compareTo(prefix) < 0 ? prefix : from,

@@ -24,11 +24,7 @@ final class PathRun {
     this.firsts = firsts;
   }
 
-  /**
-   * The first {@code count} of {@code paths}, which it sorts.
-   *
-   * @throws IllegalArgumentException for more than {@link #MAX}
-   */
+  /** Sorts the first {@code count} paths; throws {@link IllegalArgumentException} for more than {@link #MAX}. */
   public static PathRun of(SecretPath[] paths, int count) {
     if (count > MAX) {
       throw new IllegalArgumentException("a run holds at most " + MAX + " paths, not " + count);

@@ -13,7 +13,6 @@ public final class Projections implements LogStore.Follower, AutoCloseable {
   private final LogStore log;
   private final List<ProjectionFeed> feeds = new CopyOnWriteArrayList<>();
 
-  /** Starts with no projections. */
   public Projections(LogStore log) {
     this.log = log;
   }
@@ -32,7 +31,6 @@ public final class Projections implements LogStore.Follower, AutoCloseable {
     feed.start();
   }
 
-  /** The progress of each projection. */
   public List<ProjectionProgress> progress() {
     return feeds.stream().map(ProjectionFeed::progress).toList();
   }
@@ -47,7 +45,6 @@ public final class Projections implements LogStore.Follower, AutoCloseable {
     feeds.forEach(ProjectionFeed::replaced);
   }
 
-  /** Stops feeding all projections. */
   @Override
   public void close() {
     feeds.forEach(ProjectionFeed::close);

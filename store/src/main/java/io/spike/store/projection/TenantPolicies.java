@@ -40,12 +40,10 @@ public final class TenantPolicies extends KeyedProjection {
     return "policies";
   }
 
-  /** One tenant's active policies. */
   public PolicySet of(int tenant) {
     return sets.of(tenant, names.name(tenant).orElse(""));
   }
 
-  /** As {@link ActivePolicies#allowing}. */
   public Optional<ActivePolicy> allowing(String caller, String path, int tenant, Permission wanted) {
     return sets.allowing(caller, path, tenant, wanted);
   }

@@ -46,42 +46,34 @@ public final class Unsealed implements AutoCloseable {
     all = List.of(keys, scopes, tenants, policies, secrets, metadata);
   }
 
-  /** Root keys, tenants' keys. */
   public KeyRing keys() {
     return keys;
   }
 
-  /** Decrypts payloads with these keys. */
   public EntryOpener opener() {
     return opener;
   }
 
-  /** Names of tenants. */
   public TenantNames tenants() {
     return tenants;
   }
 
-  /** Active policies. */
   public TenantPolicies policies() {
     return policies;
   }
 
-  /** Scopes of tenants. */
   public TenantScopes scopes() {
     return scopes;
   }
 
-  /** Paths of secrets. */
   public KnownPaths secrets() {
     return secrets;
   }
 
-  /** What the metadata of secrets adds to usage. */
   public MetadataUse metadata() {
     return metadata;
   }
 
-  /** The entries that these projections skip. */
   public SkippedEntries skipped() {
     return skipped;
   }

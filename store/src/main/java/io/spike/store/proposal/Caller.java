@@ -3,14 +3,12 @@ package io.spike.store.proposal;
 /**
  * The requester, as recorded in the descriptor.
  *
- * @param spiffeId the caller's SPIFFE ID
  * @param policy the policy or built-in role that allowed or denied the request
  * @param address the peer's address as the node saw it, may be empty
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  */
 public record Caller(String spiffeId, String policy, String address, String presenter) {
 
-  /** A caller who presents its own credential. */
   public Caller(String spiffeId, String policy, String address) {
     this(spiffeId, policy, address, "");
   }

@@ -67,13 +67,11 @@ public interface Command {
    * The request fields covered by its fingerprint. A retry may see a different log state, so nothing that {@link
    * #completed} adds is included.
    *
-   * @param kind the command's kind
    * @param numbers usually version numbers
    * @param expectedVersion the version that the caller saw; empty for none
    */
   record RequestFingerprint(EntryKind kind, List<Long> numbers, OptionalLong expectedVersion) {
 
-    /** Without an expected version. */
     public static RequestFingerprint of(EntryKind kind, List<Long> numbers) {
       return new RequestFingerprint(kind, numbers, OptionalLong.empty());
     }

@@ -70,7 +70,6 @@ record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, B
     return part(Part.KEYS, Payload.clear(Part.KEYS, WrappedKey.encode(keys)));
   }
 
-  /** The fingerprint of the request. */
   static EncryptedPart request(byte[] fingerprint) {
     return part(Part.REQUEST, Payload.clear(Part.REQUEST, fingerprint));
   }

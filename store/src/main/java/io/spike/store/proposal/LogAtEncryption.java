@@ -5,7 +5,6 @@ import java.util.List;
 /** Log state that is needed to encrypt a command but unknown to the requester. */
 public interface LogAtEncryption {
 
-  /** A log with nothing in it. */
   LogAtEncryption EMPTY = new LogAtEncryption() {
     @Override
     public int featureLevel() {
@@ -33,7 +32,6 @@ public interface LogAtEncryption {
     }
   };
 
-  /** The log's feature level. */
   int featureLevel();
 
   /** The number that a new tenant takes. */

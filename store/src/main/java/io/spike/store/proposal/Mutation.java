@@ -30,11 +30,7 @@ public interface Mutation {
     return "";
   }
 
-  /**
-   * The wrapped keys, for kinds that have some.
-   *
-   * @param command this mutation's completed command
-   */
+  /** The wrapped keys, for kinds that have some; {@code command} is this mutation's completed command. */
   default List<WrappedKey> keys(KeyWrapping wrapping, Command command) {
     return List.of();
   }
@@ -54,7 +50,6 @@ public interface Mutation {
     return new Plain(path, command, value);
   }
 
-  /** A mutation with a reason. */
   static Mutation because(String reason, String path, Command command) {
     return because(reason, path, command, Plain.NOTHING);
   }

@@ -48,7 +48,6 @@ public sealed interface Outcome {
     };
   }
 
-  /** Reads what {@link #encode} wrote. */
   static Outcome decode(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     int kind = in.get();

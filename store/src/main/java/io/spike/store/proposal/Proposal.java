@@ -12,7 +12,6 @@ import java.util.Optional;
 /**
  * One or more encrypted commands of one tenant, applied atomically. Times are nanoseconds since 1970-01-01T00:00:00Z.
  *
- * @param tenant tenant number
  * @param actor blinded SPIFFE ID
  * @param request blinded request ID
  * @param validUntil 0 for control entries
@@ -38,7 +37,6 @@ public record Proposal(int tenant, Blinded actor, Blinded request, long validUnt
   public record EncryptedCommand(Command command, Blinded stream, int keyEpoch, List<Integer> scopes,
       List<EncryptedPart> parts) {
 
-    /** The payload, if this command has it. */
     public Optional<EncryptedPart> part(Part part) {
       for (EncryptedPart each : parts) {
         if (each.info().part() == part) {
@@ -52,7 +50,6 @@ public record Proposal(int tenant, Blinded actor, Blinded request, long validUnt
   /**
    * One payload in a proposal.
    *
-   * @param info its description for the header
    * @param stored the stored payload, not copied
    */
   public record EncryptedPart(PartInfo info, byte[] stored) {}

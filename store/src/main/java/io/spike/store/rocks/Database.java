@@ -90,7 +90,6 @@ public final class Database implements AutoCloseable {
     return open(directory, _ -> {});
   }
 
-  /** As {@link #open(Path, Consumer, DiskWatch)}, without a watch. */
   public static Database open(Path directory, Consumer<DamagedException> damage) throws IOException {
     return open(directory, damage, DiskWatch.NONE);
   }
@@ -275,7 +274,6 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Takes a snapshot. */
   public Frozen freeze() {
     return new Frozen(this, db);
   }

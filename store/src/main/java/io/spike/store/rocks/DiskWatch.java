@@ -9,7 +9,6 @@ import java.io.IOException;
 @FunctionalInterface
 public interface DiskWatch {
 
-  /** Does nothing. */
   DiskWatch NONE = _ -> {};
 
   /** Called at {@code step}; throw {@link IOException} to simulate a disk error. */

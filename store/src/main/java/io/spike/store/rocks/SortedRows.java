@@ -61,15 +61,10 @@ public final class SortedRows implements AutoCloseable {
   /** Closed permanently; guarded by files. */
   private boolean closed;
 
-  /**
-   * One write. Arrays are not copied.
-   *
-   * @param value null to delete the row
-   */
+  /** One write; a null value deletes the row. Arrays are not copied. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Row(byte[] key, byte @Nullable [] value) {
 
-    /** A deletion. */
     public static Row gone(byte[] key) {
       return new Row(key, null);
     }

@@ -36,11 +36,7 @@ public sealed interface ScopeEvent extends Event, Command {
   /** Number of the scope in its tenant, from 1. */
   int scope();
 
-  /**
-   * The scope's limits changed. The first such entry creates the scope.
-   *
-   * @param changes the limits that changed
-   */
+  /** The limits in {@code changes} changed. The first such entry creates the scope. */
   record ScopeLimited(int scope, TenantSettings changes) implements ScopeEvent {
 
     /** In a mutation, refers to the scope at the mutation's path, which may have no number yet. */
@@ -155,7 +151,6 @@ public sealed interface ScopeEvent extends Event, Command {
     }
   }
 
-  /** Decodes the {@link #facts} of a scope entry kind. */
   static ScopeEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case SCOPE_LIMITED -> new ScopeLimited(in.getInt(), TenantSettings.read(in));
@@ -164,7 +159,6 @@ public sealed interface ScopeEvent extends Event, Command {
     };
   }
 
-  /** Reads what {@link #write} wrote. */
   static ScopeEvent read(io.spike.store.proto.Command in) {
     return switch (in.getBodyCase()) {
       case LIMIT_SCOPE -> {

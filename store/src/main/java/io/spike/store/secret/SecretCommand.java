@@ -108,7 +108,6 @@ public sealed interface SecretCommand extends Command {
    */
   record DestroyVersions(List<Long> versions, List<Long> entries) implements SecretCommand {
 
-    /** As requested by a caller, without entries. */
     public DestroyVersions(List<Long> versions) {
       this(versions, List.of());
     }
@@ -278,7 +277,6 @@ public sealed interface SecretCommand extends Command {
     return SecretDecider.decide(this, log);
   }
 
-  /** Reads what {@link #write} wrote. */
   static SecretCommand read(io.spike.store.proto.Command in) {
     SecretCommand command = in.hasExpectedHighest() ? new IfNewest(in.getExpectedHighest(), body(in)) : body(in);
     return in.hasExpectedVersion() ? new IfCurrent(in.getExpectedVersion(), command) : command;

@@ -194,7 +194,6 @@ public sealed interface SecretEvent extends Event {
     }
   }
 
-  /** Decodes the {@link #facts} of a secret entry kind. */
   static SecretEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case SECRET_WRITTEN -> new SecretWritten(in.getInt(), Fields.numbers(in));

@@ -107,7 +107,6 @@ public final class SecretPast {
     return version(meant).filter(Version::live);
   }
 
-  /** The whole state. */
   public Secret state() {
     if (touched.isEmpty() && next == head.last()) {
       return head;

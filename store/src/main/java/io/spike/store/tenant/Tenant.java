@@ -43,7 +43,6 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
   public record Life(TenantSettings settings, long described, long erased, long cleared, long certified,
       Holders holders) {
 
-    /** The initial state. */
     public static final Life UNTOUCHED = new Life(TenantSettings.NONE, 0, 0, 0, 0, Holders.NONE);
   }
 
@@ -60,7 +59,6 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
     public static final Holders NONE = new Holders(0, 0, 0);
   }
 
-  /** A new tenant with its first keys. */
   public static Tenant created(int number, long created, int keyEpoch, int cipherEpoch, long named, long sequence) {
     return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, sequence, 0, 0, Life.UNTOUCHED);
   }
@@ -103,7 +101,6 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
     return reencrypted < rotated && state() != State.ERASED;
   }
 
-  /** Its lifecycle state. */
   public State state() {
     if (life.erased != 0) {
       return State.ERASED;

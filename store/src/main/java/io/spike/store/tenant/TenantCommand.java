@@ -103,11 +103,7 @@ public sealed interface TenantCommand extends Command
    */
   record EncryptAnew(int tenant, int epoch, long upTo, List<Renewed> payloads) implements TenantCommand {
 
-    /**
-     * One re-encrypted payload.
-     *
-     * @param stored its new stored form, not copied
-     */
+    /** One re-encrypted payload in its new stored form, not copied. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Renewed(PayloadKey payload, byte[] stored) {}
 
@@ -134,7 +130,6 @@ public sealed interface TenantCommand extends Command
     return TenantDecider.decide(this, log);
   }
 
-  /** Reads what {@link #write} wrote. */
   static TenantCommand read(io.spike.store.proto.Command in) {
     return switch (in.getBodyCase()) {
       case CREATE_TENANT -> new TenantEvent.TenantCreated(in.getCreateTenant().getNumber());

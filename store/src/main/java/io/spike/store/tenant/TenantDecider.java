@@ -87,11 +87,7 @@ public final class TenantDecider {
         .orElse(Decision.refuse(new Refusal.TenantUnknown()));
   }
 
-  /**
-   * Creates a tenant whose name is not taken.
-   *
-   * @param keys its initial keys
-   */
+  /** Creates a tenant whose name is not taken, with these initial keys. */
   private static Decision create(Cluster cluster, TenantEvent.TenantCreated event, List<WrappedKey> keys) {
     int largest = cluster.largestTenant();
     boolean strict = cluster.featureLevel() >= FeatureLevel.OWN_KEYS;

@@ -10,11 +10,9 @@ import java.util.TreeMap;
  * A tenant's description. It is encrypted and affects no decision.
  *
  * @param tenantClass such as {@code enterprise}; empty for none
- * @param labels by name
  */
 public record TenantDescription(String tenantClass, Map<String, String> labels) {
 
-  /** The empty description. */
   public static final TenantDescription NONE = new TenantDescription("", Map.of());
 
   /** Sorts the labels by name. */
@@ -29,7 +27,6 @@ public record TenantDescription(String tenantClass, Map<String, String> labels) 
     return out.build().toByteArray();
   }
 
-  /** Reads what {@link #encode} wrote. */
   public static TenantDescription decode(byte[] content) throws UnopenableException {
     try {
       var in = io.spike.store.proto.TenantDescription.parseFrom(content);

@@ -234,7 +234,6 @@ public sealed interface TenantEvent extends Event {
   /** The cleanup steps for an erased tenant. */
   sealed interface OfErased extends TenantEvent, TenantCommand {
 
-    /** Its number. */
     int tenant();
   }
 
@@ -342,7 +341,6 @@ public sealed interface TenantEvent extends Event {
     }
   }
 
-  /** Decodes the {@link #facts} of a tenant entry kind. */
   static TenantEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case TENANT_CREATED -> new TenantCreated(in.getInt());

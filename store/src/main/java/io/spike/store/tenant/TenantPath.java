@@ -50,7 +50,6 @@ public record TenantPath(String tenant, String path) {
     return tenant.isEmpty() ? path : "tenants/" + tenant + "/" + path;
   }
 
-  /** The SPIKE path of {@code path} inside {@code tenant}. */
   @Override
   public String toString() {
     return full();

@@ -11,7 +11,6 @@ import java.util.Map;
 /** A tenant's settings, or changes to some of them. Immutable. */
 public record TenantSettings(Map<TenantSetting, Long> values) {
 
-  /** Nothing was ever set. */
   public static final TenantSettings NONE = new TenantSettings(Map.of());
 
   /** Sorts by code; throws {@link IllegalArgumentException} for an invalid value. */
@@ -26,7 +25,6 @@ public record TenantSettings(Map<TenantSetting, Long> values) {
     values = Collections.unmodifiableMap(sorted);
   }
 
-  /** A single setting. */
   public static TenantSettings of(TenantSetting setting, long value) {
     return new TenantSettings(Map.of(setting, value));
   }
@@ -50,7 +48,6 @@ public record TenantSettings(Map<TenantSetting, Long> values) {
     return new TenantSettings(next);
   }
 
-  /** How many bytes {@link #put} takes. */
   public int size() {
     return 2 + (2 + 8) * values.size();
   }
@@ -62,7 +59,6 @@ public record TenantSettings(Map<TenantSetting, Long> values) {
     return out;
   }
 
-  /** Reads what {@link #put} wrote. */
   public static TenantSettings read(ByteBuffer in) {
     Map<TenantSetting, Long> values = new EnumMap<>(TenantSetting.class);
     for (int n = Short.toUnsignedInt(in.getShort()); n > 0; n--) {

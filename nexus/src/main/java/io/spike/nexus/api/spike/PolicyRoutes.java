@@ -50,7 +50,6 @@ public final class PolicyRoutes {
             .checked(PolicyRoutes::fault));
   }
 
-  /** Converts the request to the service's form. */
   static PolicyDraft draft(PutPolicyRequest request) {
     return new PolicyDraft(request.name(), request.spiffeIdPattern(), request.pathPattern(), request.permissions());
   }

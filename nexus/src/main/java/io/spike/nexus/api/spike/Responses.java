@@ -31,7 +31,6 @@ final class Responses {
     return new HttpResponse(status, JSON, body, position);
   }
 
-  /** A success without data. */
   static HttpResponse done(LogPosition position) {
     return json(EmptyCodecs.ANSWER.encode(EmptyAnswer.OK), position);
   }
@@ -44,16 +43,11 @@ final class Responses {
     return new HttpResponse(OK, OCTETS, body, position);
   }
 
-  /** A streamed JSON Lines response. */
   static HttpResponse lines(Lines<?> lines, LogPosition position) {
     return new HttpResponse(OK, JSON_LINES, new HttpResponse.Streamed(-1, lines), position);
   }
 
-  /**
-   * A 400 with one line of plain text, as Go's {@code http.Error} writes it.
-   *
-   * @param message a human-readable message in printable ASCII
-   */
+  /** A 400 with one line of plain text, as Go's {@code http.Error} writes it; {@code message} is printable ASCII. */
   static HttpResponse refusal(String line, String message) {
     return new HttpResponse(BAD_REQUEST, TEXT, (line + "\n").getBytes(UTF_8), null).because(line, message);
   }

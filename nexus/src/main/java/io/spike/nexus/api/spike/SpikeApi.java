@@ -37,7 +37,6 @@ public final class SpikeApi implements Api {
   private final List<SpikeRoute<?>> all;
   private final PathTable<List<SpikeRoute<?>>> table;
 
-  /** Serves these routes; rejects duplicates. */
   public SpikeApi(List<SpikeRoute<?>> routes) {
     this.all = List.copyOf(routes);
     Map<String, List<SpikeRoute<?>>> byPath = new HashMap<>();

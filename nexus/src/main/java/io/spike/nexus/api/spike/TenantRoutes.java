@@ -141,7 +141,6 @@ public final class TenantRoutes {
     return null;
   }
 
-  /** Converts named limits to their stored form. */
   static TenantSettings settings(Map<String, Long> limits) {
     Map<TenantSetting, Long> settings = new EnumMap<>(TenantSetting.class);
     limits.forEach((name, value) -> settings.put(setting(name), value));

@@ -35,7 +35,6 @@ record Credentials(Tokens tokens, JwtAuthenticator authenticator, VerifiedJwts v
         : Tokens.isOne(sent.get()) ? tokens.read(sent.get()).map(Token::tenant).orElse("") : authenticator.tenant();
   }
 
-  /** Authenticates the caller. */
   SpiffeId caller(HttpRequest request) throws Exception {
     Optional<String> sent = sent(request);
     if (sent.isEmpty()) {
@@ -87,7 +86,6 @@ record Credentials(Tokens tokens, JwtAuthenticator authenticator, VerifiedJwts v
     return certified(request).orElse(NOBODY);
   }
 
-  /** The SPIFFE ID in the client certificate. */
   static Optional<SpiffeId> certified(HttpRequest request) {
     try {
       return Optional.of(request.peer());

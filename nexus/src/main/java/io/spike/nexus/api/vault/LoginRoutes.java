@@ -40,7 +40,6 @@ final class LoginRoutes {
     }
   }
 
-  /** The routes, by path and method. */
   static Map<String, Map<String, Route<?>>> of(Credentials credentials) {
     LoginRoutes routes = new LoginRoutes(credentials);
     Route<?> byCertificate = routes.login(routes::byCertificate);
@@ -136,7 +135,6 @@ final class LoginRoutes {
     return token.type() == Token.Type.BATCH ? "batch" : "service";
   }
 
-  /** The token in the request body. */
   private static Optional<String> named(VaultRequest asked) {
     return asked.text("token");
   }

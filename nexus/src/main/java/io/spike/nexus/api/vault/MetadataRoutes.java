@@ -37,7 +37,6 @@ final class MetadataRoutes {
     this.secrets = secrets;
   }
 
-  /** The routes, by path below the mount and by method. */
   static Map<String, Map<String, Route<?>>> of(SecretService secrets, Index index) {
     MetadataRoutes routes = new MetadataRoutes(secrets);
     Route<?> list = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::full,

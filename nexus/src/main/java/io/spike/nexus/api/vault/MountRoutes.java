@@ -12,7 +12,6 @@ import java.util.Set;
 /** Mount routes. There is one fixed mount: KV version 2 at {@code secret/}. */
 final class MountRoutes {
 
-  /** The mount's path prefix. */
   static final String MOUNT = "secret/";
 
   private static final long LEASE = 2_764_800;
@@ -21,7 +20,6 @@ final class MountRoutes {
 
   private MountRoutes() {}
 
-  /** The routes, by path and method. */
   static Map<String, Map<String, Route<?>>> of() {
     Route<?> mounts = VaultRequest.anybody(Operation.OFFER_READ,
         (Call call, VaultRequest asked) -> Envelope.twice(call, asked, out -> mount(out.name(MOUNT))));

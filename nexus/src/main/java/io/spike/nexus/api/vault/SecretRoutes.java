@@ -40,7 +40,6 @@ final class SecretRoutes {
     this.secrets = secrets;
   }
 
-  /** The routes, by path below the mount and by method. */
   static Map<String, Map<String, Route<?>>> of(SecretService secrets, Index index) {
     SecretRoutes routes = new SecretRoutes(secrets);
     Route<?> write = VaultRequest.secret(Operation.SECRET_PUT, routes::write);

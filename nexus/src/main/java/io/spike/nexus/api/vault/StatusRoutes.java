@@ -26,7 +26,6 @@ final class StatusRoutes {
     this.node = node;
   }
 
-  /** The routes, by path and method. */
   static Map<String, Map<String, Route<?>>> of(NodeState node) {
     StatusRoutes routes = new StatusRoutes(node);
     Route<?> health = always((_, asked) -> routes.health(asked));

@@ -26,7 +26,6 @@ final class TokenRoutes {
     this.node = node;
   }
 
-  /** The routes, by path and method. */
   static Map<String, Map<String, Route<?>>> of(NodeState node) {
     TokenRoutes routes = new TokenRoutes(node);
     return Map.of(

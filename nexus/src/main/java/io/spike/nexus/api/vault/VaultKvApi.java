@@ -50,11 +50,6 @@ public final class VaultKvApi implements Api {
   private final Webhook webhook;
   private final Set<String> others;
 
-  /**
-   * Serves {@code secrets} through the KV version 2 API.
-   *
-   * @param others first segments after {@code /v1/} that belong to another API
-   */
   public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtAuthenticator jwts,
       Set<String> others) {
     Index index = new Index(node, tokens);

@@ -35,9 +35,7 @@ import org.jspecify.annotations.Nullable;
 record VaultRequest(HttpRequest in, String namespace, String path, RawJson body, Set<String> unreadFields,
     Set<String> unreadQuery, List<String> notices) implements AutoCloseable {
 
-  /** The route variable that holds the namespace. */
   static final String NAMESPACE = "namespace";
-  /** The route variable that holds the rest of the path. */
   static final String PATH = "path";
 
   private static final Set<String> WRITES = Set.of("POST", "PUT", "PATCH");
@@ -98,7 +96,6 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     return path.endsWith("/") ? "cannot write to a path ending in '/'" : SecretPaths.fault(full());
   }
 
-  /** The secret's tenant and path. */
   TenantPath place() {
     return TenantPath.parse(full());
   }
@@ -132,13 +129,12 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     return body.isObject() ? body.members() : new java.util.LinkedHashMap<>();
   }
 
-  /** A number in the query; empty where it is not there, or has no value. */
+  /** A numeric query parameter; 0 if it is absent or empty. */
   long query(String name) throws Failure {
     String sent = queryText(name);
     return sent.isEmpty() ? 0 : number(name, sent);
   }
 
-  /** A number in a field. */
   OptionalLong number(String name) throws Failure {
     Optional<RawJson> sent = field(name);
     return sent.isEmpty() ? OptionalLong.empty() : OptionalLong.of(number(name, sent.get().text()));
@@ -152,7 +148,6 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     }
   }
 
-  /** A boolean field. */
   Optional<Boolean> truth(String name) throws Failure {
     Optional<RawJson> sent = field(name);
     if (sent.isEmpty()) {
@@ -190,7 +185,6 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     return versions;
   }
 
-  /** Adds a warning to the response. */
   void warn(String warning) {
     notices.add(warning);
   }
