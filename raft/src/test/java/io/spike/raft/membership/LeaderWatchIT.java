@@ -32,7 +32,13 @@ class LeaderWatchIT {
   }
 
   private static TestCluster patient(Path directory, Duration timeout) throws IOException {
-    return TestCluster.started(directory, settings -> settings.withElection(timeout, timeout.multipliedBy(2)));
+    TestCluster cluster = TestCluster.started(directory,
+        settings -> settings.withElection(timeout, timeout.multipliedBy(2)));
+    // A leader is ready once a majority follows it, but a node watches only a leader that it has heard from.
+    String leader = cluster.leader();
+    TestCluster.await("all nodes know the leader",
+        () -> cluster.running().stream().allMatch(name -> leader.equals(cluster.node(name).status().leader())));
+    return cluster;
   }
 
   private static int elections(TestCluster cluster) {
