@@ -24,7 +24,6 @@ public record AuditBundle(String format, String logKey, String checkpoint, long 
   /** The only format so far. */
   public static final String FORMAT = "spike-audit-bundle/1";
 
-  /** Copies the lists. */
   public AuditBundle {
     inclusion = List.copyOf(inclusion);
     parts = List.copyOf(parts);

@@ -17,7 +17,6 @@ public record AuditFindings(String format, String query, List<Found> found, Audi
   /** The current format. */
   public static final String FORMAT_2 = "spike-audit-findings/2";
 
-  /** Copies the list. */
   public AuditFindings {
     found = List.copyOf(found);
   }

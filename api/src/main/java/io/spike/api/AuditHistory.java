@@ -24,7 +24,6 @@ public record AuditHistory(String format, String logKey, String checkpoint, @Jso
   /** The only format so far. */
   public static final String FORMAT = "spike-audit-history/1";
 
-  /** Copies the lists. */
   public AuditHistory {
     beside = List.copyOf(beside);
     entries = List.copyOf(entries);

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 public record AuditPage(List<AuditRecord> records, @OmitEmpty List<Group> groups, String next, long first, long last,
     @Nullable ErrorCode err, @OmitEmpty List<AuditGap> gaps) {
 
-  /** Copies the lists. */
   public AuditPage {
     records = List.copyOf(records);
     groups = List.copyOf(groups);

@@ -24,7 +24,6 @@ public record AuditSpan(String format, String logKey, String checkpoint, long fi
   /** The format with supporting entries. */
   public static final String FORMAT_WITH_SUPPORT = "spike-audit-span/2";
 
-  /** Copies the lists. */
   public AuditSpan {
     beside = List.copyOf(beside);
     entries = List.copyOf(entries);
@@ -54,7 +53,6 @@ public record AuditSpan(String format, String logKey, String checkpoint, long fi
   @Json(strict = "a span")
   public record Entry(byte[] entry, List<OpenedPart> parts, byte[] seed, List<byte[]> answers) {
 
-    /** Copies the lists. */
     public Entry {
       parts = List.copyOf(parts);
       answers = List.copyOf(answers);
@@ -72,7 +70,6 @@ public record AuditSpan(String format, String logKey, String checkpoint, long fi
   @Json(strict = "a span")
   public record Support(byte[] entry, List<byte[]> inclusion, List<OpenedPart> parts) {
 
-    /** Copies the lists. */
     public Support {
       inclusion = List.copyOf(inclusion);
       parts = List.copyOf(parts);

@@ -24,7 +24,6 @@ public record Change(Position position, @OmitEmpty Instant time, @OmitEmpty Stri
   /** The kind of change when versions expire. Expiry has no log entry, so its position is that of the entry before it. */
   public static final String EXPIRED = "SecretExpired";
 
-  /** Copies the list. */
   public Change {
     versions = List.copyOf(versions);
   }
@@ -34,7 +33,6 @@ public record Change(Position position, @OmitEmpty Instant time, @OmitEmpty Stri
     return new Change(position, SecretMetadata.ZERO_TIME, "", "", "", "", List.of());
   }
 
-  /** Whether this is a heartbeat. */
   public boolean isNone() {
     return kind.isEmpty();
   }

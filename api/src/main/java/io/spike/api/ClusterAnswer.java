@@ -22,7 +22,6 @@ public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterN
     @Nullable Position position, @Nullable String leader, long term, @OmitEmpty @Nullable RootKeyStatus rootKey,
     @OmitEmpty @Nullable String backup, @OmitEmpty @Nullable String store) {
 
-  /** Copies the lists. */
   public ClusterAnswer {
     nodes = List.copyOf(nodes);
     keepers = List.copyOf(keepers);

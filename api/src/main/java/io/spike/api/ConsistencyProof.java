@@ -12,7 +12,6 @@ import java.util.List;
 @Json
 public record ConsistencyProof(String checkpoint, List<byte[]> consistency) {
 
-  /** Copies the list. */
   public ConsistencyProof {
     consistency = List.copyOf(consistency);
   }

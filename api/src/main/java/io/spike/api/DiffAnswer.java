@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 public record DiffAnswer(Position from, Position to, List<Difference> differences, @OmitEmpty long next,
     @Nullable ErrorCode err, @OmitEmpty List<AuditGap> gaps) {
 
-  /** Copies the lists. */
   public DiffAnswer {
     differences = List.copyOf(differences);
     gaps = List.copyOf(gaps);

@@ -25,7 +25,6 @@ public record Difference(@JsonField(oneOf = {
     String name, @OmitEmpty String tenant, String before, String after, List<String> kinds, List<String> actors,
     long entries, Position position, Instant time) {
 
-  /** Copies the lists. */
   public Difference {
     kinds = List.copyOf(kinds);
     actors = List.copyOf(actors);

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 @Json
 public record ListNamesAnswer(List<Name> names, String next, @Nullable ErrorCode err) {
 
-  /** Copies the list. */
   public ListNamesAnswer {
     names = List.copyOf(names);
   }

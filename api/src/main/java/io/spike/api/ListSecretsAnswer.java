@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 @Json
 public record ListSecretsAnswer(@Nullable List<String> keys, @Nullable ErrorCode err) {
 
-  /** Copies the list. */
   public ListSecretsAnswer {
     keys = keys == null ? null : List.copyOf(keys);
   }

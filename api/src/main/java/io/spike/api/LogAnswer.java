@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 @Json
 public record LogAnswer(List<LogEntry> entries, long next, long newest, @Nullable ErrorCode err) {
 
-  /** Copies the list. */
   public LogAnswer {
     entries = List.copyOf(entries);
   }

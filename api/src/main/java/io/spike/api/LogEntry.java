@@ -51,7 +51,6 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
   private static final int DESCRIPTOR_PART = 1;
   private static final int VALUE_PART = 2;
 
-  /** Copies the lists. */
   public LogEntry {
     parts = List.copyOf(parts);
     accesses = List.copyOf(accesses);

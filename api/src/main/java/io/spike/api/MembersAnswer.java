@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 @Json
 public record MembersAnswer(List<MemberDetails> members, @Nullable ErrorCode err) {
 
-  /** Copies the list. */
   public MembersAnswer {
     members = List.copyOf(members);
   }

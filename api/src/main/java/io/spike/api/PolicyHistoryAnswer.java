@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 @Json
 public record PolicyHistoryAnswer(List<Change> changes, @OmitEmpty long next, @Nullable ErrorCode err) {
 
-  /** Copies the list. */
   public PolicyHistoryAnswer {
     changes = List.copyOf(changes);
   }

@@ -15,7 +15,6 @@ import java.util.OptionalLong;
 public record RemoveVersionsRequest(String path, List<Long> versions, @OmitEmpty boolean all,
     @OmitEmpty OptionalLong cas) {
 
-  /** Copies the list. */
   public RemoveVersionsRequest {
     versions = List.copyOf(versions);
   }

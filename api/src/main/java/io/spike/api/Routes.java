@@ -127,15 +127,11 @@ public final class Routes {
   public static final String ACTION = "action";
   /** No {@code action} parameter. */
   public static final String ACTION_NONE = "";
-  /** {@code action=get}. */
   public static final String ACTION_GET = "get";
-  /** {@code action=delete}. */
   public static final String ACTION_DELETE = "delete";
-  /** {@code action=undelete}. */
   public static final String ACTION_UNDELETE = "undelete";
   /** {@code action=destroy}, extension: permanently removes values. */
   public static final String ACTION_DESTROY = "destroy";
-  /** {@code action=list}. */
   public static final String ACTION_LIST = "list";
   /** {@code action=update}, of tenants. */
   public static final String ACTION_UPDATE = "update";

@@ -30,7 +30,6 @@ public record SecretDetails(String path, long currentVersion, long maxVersions, 
     @OmitEmpty String deleteVersionAfter, @OmitEmpty Map<String, String> customMetadata, List<Version> versions,
     @Nullable ErrorCode err) {
 
-  /** Copies the collections. */
   public SecretDetails {
     customMetadata = Collections.unmodifiableMap(new TreeMap<>(customMetadata));
     versions = List.copyOf(versions);
@@ -64,7 +63,6 @@ public record SecretDetails(String path, long currentVersion, long maxVersions, 
   public record Version(@JsonField(name = "version") long number, State state, boolean restorable, Instant createdTime,
       @Nullable Instant endedTime, String writtenBy, List<String> keys, @OmitEmpty @Nullable Instant expiryTime) {
 
-    /** Copies the list. */
     public Version {
       keys = List.copyOf(keys);
     }

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public record SecretMetadataAnswer(@OmitEmpty @JsonField(kind = "VERSIONS") SortedMap<Long, SecretVersion> versions,
     SecretMetadata metadata, @Nullable ErrorCode err) {
 
-  /** Copies the map. */
   public SecretMetadataAnswer {
     versions = Collections.unmodifiableSortedMap(new TreeMap<>(versions));
   }

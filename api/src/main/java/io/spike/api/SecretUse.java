@@ -46,7 +46,6 @@ public record SecretUse(String path, String actor, boolean read, @OmitEmpty bool
   @Json
   public record Carried(long version, long keyCount, @OmitEmpty List<String> keys, boolean assumed) {
 
-    /** Copies the list. */
     public Carried {
       keys = List.copyOf(keys);
     }

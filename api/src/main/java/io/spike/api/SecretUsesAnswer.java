@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err,
     @OmitEmpty List<AuditGap> gaps) {
 
-  /** Copies the lists. */
   public SecretUsesAnswer {
     uses = List.copyOf(uses);
     gaps = List.copyOf(gaps);

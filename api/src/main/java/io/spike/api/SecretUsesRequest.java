@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 public record SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until,
     String after, List<String> ignoreKeys) {
 
-  /** Copies the list. */
   public SecretUsesRequest {
     ignoreKeys = List.copyOf(ignoreKeys);
   }

@@ -47,7 +47,6 @@ public final class SecretValues implements AutoCloseable {
     return Collections.unmodifiableSortedSet((SortedSet<String>) byName.keySet());
   }
 
-  /** Whether there are no keys. */
   public boolean isEmpty() {
     return byName.isEmpty();
   }

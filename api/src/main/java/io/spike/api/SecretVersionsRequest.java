@@ -11,7 +11,6 @@ import java.util.List;
 @Json(required = "path")
 public record SecretVersionsRequest(String path, List<Long> versions) {
 
-  /** Copies the list. */
   public SecretVersionsRequest {
     versions = List.copyOf(versions);
   }

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 public record SimulateAnswer(List<Effect> effects, long accesses, @OmitEmpty String next, @Nullable ErrorCode err,
     @OmitEmpty List<AuditGap> gaps) {
 
-  /** Copies the lists. */
   public SimulateAnswer {
     effects = List.copyOf(effects);
     gaps = List.copyOf(gaps);

@@ -16,7 +16,6 @@ import java.util.List;
 public record SimulateRequest(@JsonField(kind = "COPIED_POLICIES") List<PutPolicyRequest> policies,
     List<String> deleted, Instant since, @OmitEmpty String after) {
 
-  /** Copies the lists. */
   public SimulateRequest {
     policies = List.copyOf(policies);
     deleted = List.copyOf(deleted);

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public record UnusedAnswer(List<Unused> secrets, List<Unused> policies, String next, @Nullable ErrorCode err,
     @OmitEmpty List<AuditGap> gaps) {
 
-  /** Copies the lists. */
   public UnusedAnswer {
     secrets = List.copyOf(secrets);
     policies = List.copyOf(policies);

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nullable ErrorCode err,
     @OmitEmpty List<AuditGap> gaps) {
 
-  /** Copies the lists. */
   public WhoCanAnswer {
     identities = List.copyOf(identities);
     patterns = List.copyOf(patterns);

@@ -25,7 +25,6 @@ public record WhyAnswer(Position position, Instant time, String actor, String op
     long count, List<Near> near, @Nullable Lost lost, boolean allowedNow, @Nullable ErrorCode err,
     @OmitEmpty List<AuditGap> gaps) {
 
-  /** Copies the lists. */
   public WhyAnswer {
     near = List.copyOf(near);
     gaps = List.copyOf(gaps);

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 public record WriteSecretAnswer(long version, List<String> lostKeys, @OmitEmpty List<String> missingKeys,
     List<String> neighbours, @Nullable ErrorCode err) {
 
-  /** Copies the lists. */
   public WriteSecretAnswer {
     lostKeys = List.copyOf(lostKeys);
     missingKeys = List.copyOf(missingKeys);

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 public record WriteSecretRequest(String path, @Nullable SecretValues values, @OmitEmpty boolean patch,
     @OmitEmpty List<String> removedKeys, @OmitEmpty OptionalLong cas) implements AutoCloseable {
 
-  /** Copies the list. */
   public WriteSecretRequest {
     removedKeys = List.copyOf(removedKeys);
   }

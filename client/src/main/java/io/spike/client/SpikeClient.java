@@ -446,12 +446,10 @@ public final class SpikeClient implements AutoCloseable {
     return call(AuditEndpoints.AUDIT_CONSISTENCY, new ConsistencyRequest(size, to));
   }
 
-  /** Returns the reporting API. */
   public Reports reports() {
     return new Reports(this);
   }
 
-  /** Returns the watch API. */
   public Changes changes() {
     return new Changes(attempts, options);
   }
@@ -467,22 +465,18 @@ public final class SpikeClient implements AutoCloseable {
     return attempts.position();
   }
 
-  /** Returns the membership API. */
   public Members members() {
     return new Members(this);
   }
 
-  /** Returns the backup API. */
   public Backups backups() {
     return new Backups(this);
   }
 
-  /** Returns the tenant management API. */
   public Tenants tenants() {
     return new Tenants(this);
   }
 
-  /** Returns the audit API. */
   public Audit audit() {
     return new Audit(this);
   }

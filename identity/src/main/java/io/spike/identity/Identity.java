@@ -17,7 +17,6 @@ import java.util.Map;
 public record Identity(long generation, SpiffeId id, List<X509Certificate> chain, PrivateKey key,
     Map<String, List<X509Certificate>> bundles) {
 
-  /** Copies the collections. */
   public Identity {
     chain = List.copyOf(chain);
     bundles = Map.copyOf(bundles);

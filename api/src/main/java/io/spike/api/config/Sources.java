@@ -35,7 +35,6 @@ public final class Sources {
    */
   public record Known(List<? extends Option> options, String prefix, List<String> foreign) {
 
-    /** Copies the lists. */
     public Known {
       options = List.copyOf(options);
       foreign = List.copyOf(foreign);

@@ -268,7 +268,6 @@ final class JsonInput implements AutoCloseable {
     return true;
   }
 
-  /** Whether the current value is null. */
   boolean isNull() {
     return parser.currentToken() == JsonToken.VALUE_NULL;
   }

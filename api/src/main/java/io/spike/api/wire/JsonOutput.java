@@ -29,7 +29,6 @@ public final class JsonOutput {
     return close('}');
   }
 
-  /** Begins an array. */
   public JsonOutput beginArray() {
     return open('[');
   }
@@ -47,7 +46,6 @@ public final class JsonOutput {
     return this;
   }
 
-  /** A string. */
   public JsonOutput string(String value) {
     separate();
     quoted(value);
@@ -61,17 +59,14 @@ public final class JsonOutput {
     return this;
   }
 
-  /** A whole number. */
   public JsonOutput number(long value) {
     return raw(Long.toString(value).getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** True or false. */
   public JsonOutput bool(boolean value) {
     return raw((value ? "true" : "false").getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Null. */
   public JsonOutput nullValue() {
     return raw("null".getBytes(StandardCharsets.US_ASCII));
   }

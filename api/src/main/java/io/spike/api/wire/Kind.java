@@ -42,7 +42,6 @@ record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> wr
     V read(JsonInput in, String field, V old) throws BadMessageException;
   }
 
-  /** Writes a value. */
   @FunctionalInterface
   interface Writer<V extends @Nullable Object> {
     void write(JsonOutput out, V value);

@@ -18,7 +18,6 @@ import java.util.function.BiConsumer;
  */
 public final class RawJson implements AutoCloseable {
 
-  /** Null. */
   public static final RawJson NULL = new RawJson("null".getBytes(StandardCharsets.US_ASCII), 0, 4);
 
   private final byte[] json;
@@ -63,22 +62,18 @@ public final class RawJson implements AutoCloseable {
     return new RawJson(json, 0, json.length);
   }
 
-  /** Whether it is null. */
   public boolean isNull() {
     return json[start] == 'n';
   }
 
-  /** Whether it is an object. */
   public boolean isObject() {
     return json[start] == '{';
   }
 
-  /** Whether it is an array. */
   public boolean isArray() {
     return json[start] == '[';
   }
 
-  /** Whether it is a string. */
   public boolean isString() {
     return json[start] == '"';
   }
