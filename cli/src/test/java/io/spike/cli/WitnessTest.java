@@ -147,6 +147,6 @@ class WitnessTest {
     nexus.answer(CHECKPOINT, 200, log.checkpoints().getLast());
     assertThat(shell.run("audit checkpoint --witness " + witness.url() + "/no --witness-key " + witness.key()).err())
         .endsWith(
-            "refused to sign: HTTP status 404. Check that it is configured with the key from 'spike audit key'; a restore changes the log's origin.\n");
+            "refused to sign: HTTP status 404. Check that it is configured with the key from 'spike audit key'; a restore changes the log's name (origin).\n");
   }
 }

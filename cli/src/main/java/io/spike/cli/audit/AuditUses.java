@@ -58,7 +58,7 @@ public final class AuditUses extends ClusterVerb {
   public static AuditUses ofPath() {
     return new AuditUses(() -> Span.addTo(Command.named("who-read", "<path>",
         "Show who read a secret: which version, how often and under which policy.",
-        "GRANT is the log position at which the policy was written; 'spike operator log' shows its author."
+        "The GRANT column is the log position at which the policy was written; 'spike operator log' shows its author."
             + "\n\nExample:" + "\n  spike audit who-read tenants/acme/db/creds --since 7d")),
         1,
         "no reads of this secret are recorded",

@@ -25,7 +25,8 @@ public final class AuditWhoCan extends ClusterVerb {
   protected Command declare() {
     return ReadArguments.addTo(Rows.addTo(Command.named("who-can", "<path>",
         "Show who can access a secret: known identities, and patterns that match others.",
-        "GRANT is the log position at which the policy was written. Superusers do not need a policy." + "\n\nExample:"
+        "The GRANT column is the log position at which the policy was written. Superusers do not need a policy."
+            + "\n\nExample:"
             + "\n  spike audit who-can tenants/acme/db/creds --action write")
         .with(Flag.value("ACTION", "permission to check: read, write or list (default: read)", ACTION).withChoices(
             "read", "write",

@@ -151,7 +151,7 @@ final class Cosigning {
           "The witness " + name + " refused to sign: HTTP status "
               + reply.status
               + (reply.status == 403 || reply.status == 404
-                  ? ". Check that it is configured with the key from 'spike audit key'; a restore changes the log's origin."
+                  ? ". Check that it is configured with the key from 'spike audit key'; a restore changes the log's name (origin)."
                   : "."));
     return Long.parseLong(reply.text.strip());
   }

@@ -28,7 +28,7 @@ public final class RaftRecover implements Verb {
         "Stop each surviving node and run this on its machine. It reports where the node's log ends and what",
         "may be missing, and does not modify the node's data. Then restore the file into a new cluster with\n"
             + "'spike operator backup restore --unsigned'." + "\n\nExample:"
-            + "\n  spike operator raft recover nexus-1.backup --data-dir /var/lib/spike")
+            + "\n  spike operator raft recover nexus-1.backup --data-dir /var/lib/spike/nexus")
         .with(Flag.value("DIR", "the node's data directory (env: SPIKE_NEXUS_DATA_DIR)", DATA));
   }
 

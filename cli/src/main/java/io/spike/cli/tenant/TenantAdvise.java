@@ -18,8 +18,10 @@ public final class TenantAdvise implements Verb {
 
   @Override
   public Command command() {
-    return Command.named("advise", "", "Recommend an isolation model: separate deployments, scoped pilots or policies.",
-        "Each flag answers one question with yes or no. Prompts for any other answer that it needs.")
+    return Command
+        .named("advise", "",
+            "Recommend how to isolate tenants: separate deployments, tenant administrators or policies.",
+            "Each flag answers one question with yes or no. Prompts for any other answer that it needs.")
         .with(answer("do tenants require complete administrative isolation?", ISOLATION))
         .with(answer("are they external customers or competitors?", EXTERNAL))
         .with(answer("is a trusted central operator acceptable?", OPERATOR));

@@ -41,7 +41,7 @@ public final class TenantState extends ClusterVerb {
 
   public static TenantState open() {
     return new TenantState(Tenants::open, "open",
-        "Allow superusers to access a tenant's values again. Requires the tenant's pilot role.");
+        "Allow superusers to access a tenant's values again. Requires the tenant's administrator (pilot) role.");
   }
 
   public static TenantState seal() {
@@ -52,7 +52,7 @@ public final class TenantState extends ClusterVerb {
 
   public static TenantState returnKey() {
     return new TenantState(Tenants::returnKey, "return-key",
-        "Switch from a tenant-held key back to the cluster's key. Requires the tenant's pilot role.",
+        "Switch from a tenant-held key back to the cluster's key. Requires the tenant's administrator (pilot) role.",
         "Reverses 'spike tenant hold-key'. The key holders' shards stop working.");
   }
 

@@ -90,7 +90,7 @@ final class EntryClaims {
     if (isAnswers && !entry.answers().isEmpty()) {
       answers(entry, stored.sequence(), record);
     } else if (!isAnswers && !entry.answers().isEmpty()) {
-      throw new UnprovenException("access records are attached to an entry of another kind");
+      throw new UnprovenException("the proof attaches access records to an entry whose type cannot contain them");
     }
   }
 

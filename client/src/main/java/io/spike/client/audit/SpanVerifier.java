@@ -83,7 +83,7 @@ public final class SpanVerifier {
     for (AuditSpan.Support support : read.support()) {
       StoredEntry stored = StoredEntry.read(support.entry());
       if (!head.includes(support.entry(), stored.sequence() - 1, support.inclusion())) {
-        throw new UnprovenException("a supporting entry is not in the log");
+        throw new UnprovenException("the proof includes an entry from outside its range that is not in the log");
       }
       BundleVerifier.descriptor(support.parts(), stored);
       told.support(stored);

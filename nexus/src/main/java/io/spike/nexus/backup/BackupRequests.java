@@ -112,7 +112,7 @@ public final class BackupRequests {
             peer -> peer.reachable() && NodeStatus.decode(peer.facts()).featureLevel() >= FeatureLevel.EPOCHS);
     if (!all) {
       throw Failure.notReady(Reason.UNINITIALIZED,
-          "all nodes must be running a version that supports feature level " + FeatureLevel.EPOCHS);
+          "all nodes must be reachable and run a version that supports feature level " + FeatureLevel.EPOCHS);
     }
   }
 }

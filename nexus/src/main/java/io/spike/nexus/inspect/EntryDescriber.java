@@ -146,7 +146,7 @@ final class EntryDescriber {
       case LogEvent e -> facts(e);
       case MetadataEvent _ -> "";
       case ScopeEvent e -> facts(e);
-      default -> throw new IllegalArgumentException("no subject for entry kind " + event.kind());
+      default -> throw new IllegalArgumentException("cannot describe a log entry of kind " + event.kind());
     };
   }
 
