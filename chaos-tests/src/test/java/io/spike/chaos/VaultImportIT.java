@@ -41,7 +41,7 @@ class VaultImportIT {
     assertThat(Spike.run(environment, "secret", "get", "tenants/comes" + SECRET).status()).as("a rehearsal")
         .isNotZero();
     assertThat(moved(environment)).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1")
-        .contains("itisdeletedthere");
+        .contains("itisdeletedinthesource");
     assertThat(Spike.run(environment, "secret", "get", "tenants/comes" + SECRET).orFail().out()).contains("v: 3");
     assertThat(moved(environment)).contains("\"carried\":0,\"alreadyThere\":2,\"notCarried\":1");
   }
@@ -73,7 +73,7 @@ class VaultImportIT {
     assertThat(moved(environment, "--dry-run")).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1");
     assertThat(Spike.run(environment, "secret", "metadata", "get", old).status()).as("a rehearsal").isNotZero();
     assertThat(moved(environment)).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1")
-        .contains("hereitcountsasdestroyed");
+        .contains("itismarkedasdestroyedinthiscluster");
     assertThat(moved(environment)).contains("\"carried\":0,\"alreadyThere\":2,\"notCarried\":1");
     assertThat(Spike.run(environment, "secret", "get", old, "--version", "2").orFail().out()).contains("v: 2");
     Spike.run(environment, "secret", "put", old, "v=4").orFail();
@@ -92,8 +92,8 @@ class VaultImportIT {
     run(environment).orFail();
 
     vault(cluster, "comes", "{\"max_versions\":50,\"custom_metadata\":null}");
-    assertThat(moved(environment, "--dry-run")).contains("custom_metadata,max_versions=12;hereitdiffers,andstays");
-    assertThat(moved(environment)).contains("custom_metadata,max_versions=12;hereitdiffers,andstays");
+    assertThat(moved(environment, "--dry-run")).contains("custom_metadata,max_versions=12;thisclusterhasdifferent");
+    assertThat(moved(environment)).contains("custom_metadata,max_versions=12;thisclusterhasdifferent");
     assertThat(vault(cluster, "comes", "")).contains("\"max_versions\":50", "\"custom_metadata\":null");
   }
 
