@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the long forms of the fault tests, the benchmarks and the checks against third-party clients, and writes
-# target/nightly/report.md. With SPIRE_BIN set, it also runs scripts/spire.sh. Takes about two hours on two cores.
+# target/nightly/report.md. With SPIRE_BIN set, it also runs scripts/spire.sh. Takes more than an hour on two cores.
 # Exits with 1 if a step failed. Benchmark figures are reported, not enforced.
 set -euo pipefail
 

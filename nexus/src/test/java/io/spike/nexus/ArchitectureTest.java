@@ -1,8 +1,11 @@
 package io.spike.nexus;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.originOwner;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -20,7 +23,6 @@ import io.spike.nexus.access.Permissions;
 import io.spike.nexus.audit.Answer;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.Call;
-import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
@@ -66,7 +68,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule ONLY_THE_PIPELINE_MAKES_CALLS = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
-      .should().callConstructor(Call.class, Permissions.class, String.class, ReadMode.class, Instant.class)
+      .should().callConstructorWhere(target(owner(type(Call.class))).and(not(originOwner(type(Call.class)))))
       .orShould().callConstructor(Permissions.class, Authorizer.class, Access.class, String.class);
 
   @ArchTest

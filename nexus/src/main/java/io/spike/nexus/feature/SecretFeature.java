@@ -27,6 +27,7 @@ public final class SecretFeature {
     imports = new SecretImport(node.store(), node.tenants(), node.reader(), node.writer(), metadata, maxVersions);
     secrets = new SecretService(node.store(), node.tenants(), node.reader(), node.writer(), metadata, node.clock(),
         maxVersions, audit.trail::lastRead);
+    // Watches get a reader of their own, so that their scans do not evict the metadata that requests have cached.
     watches = new Watches(node.store(), node.reader(), new MetadataReader(node.store(), node.clock()),
         Watches.MAX_EXPIRING_SECRETS);
     lite = node.config().lite();

@@ -17,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads secrets together with their metadata from this node's store, now or as of an earlier moment. One per node; thread-safe. */
+/** Reads secrets together with their metadata from this node's store, now or as of an earlier moment. Thread-safe. */
 public final class MetadataReader {
 
   private static final int MAX_CACHED = 1000;
