@@ -55,8 +55,6 @@
     <tier.clients>off</tier.clients>
     <skipUnitTests>${skipTests}</skipUnitTests>
     <skipTests>false</skipTests>
-    <!-- Every build checks nullness. The other checks of Error Prone take most of the compile time, so only -Plint runs them. -->
-    <errorprone.checks>-XepDisableAllChecks</errorprone.checks>
     <!-- Test JVMs are too short-lived to repay the optimizing compiler. -->
     <test.jvm.flags>${jvm.flags} -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.flags>
     <!-- Flags every JVM that loads Netty, RocksDB or our own native calls is started with. -->
@@ -228,15 +226,7 @@
           <parameters>true</parameters>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile,-this-escape</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne ${errorprone.checks} -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:RemoveUnusedImports:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -251,9 +241,6 @@
             <endWithNewline/>
           </java>
         </configuration>
-        <executions>
-          <execution><phase>process-sources</phase><goals><goal>check</goal></goals></execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -289,9 +276,35 @@
   </build>
 
   <profiles>
+    <!-- Formatting, Error Prone and NullAway. They take several times as long as compiling, so other builds skip them. -->
     <profile>
       <id>lint</id>
-      <properties><errorprone.checks>-XepDisableWarningsInGeneratedCode</errorprone.checks></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:RemoveUnusedImports:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.children="append">
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution><phase>process-sources</phase><goals><goal>check</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>faults</id>
