@@ -5,8 +5,8 @@ import io.spike.client.ClientSettings;
 import io.spike.identity.IdentityUnavailableException;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
+import io.spike.identity.SvidConfig;
 import io.spike.identity.SvidSource;
-import io.spike.identity.WorkloadSvidSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,9 +44,8 @@ final class RunningCluster implements Cluster {
    */
   static Optional<Cluster> find(Map<String, String> environment, Path directory, List<String> addresses)
       throws BenchException {
-    String socket = environment.getOrDefault(SOCKET, "");
-    if (!socket.isBlank())
-      return Optional.of(ofEnvironment(environment, socket, directory, addresses));
+    if (SvidConfig.isSet(environment))
+      return Optional.of(ofEnvironment(environment, directory, addresses));
     Optional<DevFile> dev = devFile(directory);
     if (dev.isEmpty())
       return Optional.empty();
@@ -56,14 +55,15 @@ final class RunningCluster implements Cluster {
   /** The development cluster that {@code dev} describes, at these addresses. */
   static Cluster ofDev(DevFile dev, List<String> addresses) throws BenchException {
     Roles roles = Roles.from(Map.of(Roles.TRUST_ROOT, dev.trustRoot(), Role.NEXUS.variable(), dev.trustRoot()));
-    return open(dev.socket(), roles, addresses, dev.bundle().toAbsolutePath().resolveSibling(""), dev);
+    return open(SvidConfig.workloadApi(dev.socket()), roles, addresses,
+        dev.bundle().toAbsolutePath().resolveSibling(""), dev);
   }
 
-  private static Cluster ofEnvironment(Map<String, String> environment, String socket, Path directory,
+  private static Cluster ofEnvironment(Map<String, String> environment, Path directory,
       List<String> addresses) throws BenchException {
     List<String> chosen = addresses.isEmpty() ? addressesOf(environment) : addresses;
     try {
-      return open(socket, Roles.from(environment), chosen, directory, null);
+      return open(SvidConfig.from(environment), Roles.from(environment), chosen, directory, null);
     } catch (IllegalArgumentException e) {
       throw new BenchException(e.getMessage() == null ? e.toString() : e.getMessage(), e);
     }
@@ -76,7 +76,8 @@ final class RunningCluster implements Cluster {
       if (!found.isEmpty())
         return found;
     }
-    throw new BenchException(SOCKET + " is set, but the cluster address is not; use --addr or set SPIKE_ADDR");
+    throw new BenchException(
+        SOCKET + " or an SVID file is set, but the cluster address is not; use --addr or set SPIKE_ADDR");
   }
 
   private static Optional<DevFile> devFile(Path directory) throws BenchException {
@@ -87,10 +88,10 @@ final class RunningCluster implements Cluster {
     }
   }
 
-  private static Cluster open(String socket, Roles roles, List<String> addresses, Path directory,
+  private static Cluster open(SvidConfig svid, Roles roles, List<String> addresses, Path directory,
       @Nullable DevFile dev) throws BenchException {
     try {
-      SvidSource identity = WorkloadSvidSource.open(socket, IDENTITY_TIMEOUT, _ -> true);
+      SvidSource identity = svid.open(IDENTITY_TIMEOUT, _ -> true);
       ClientSettings settings = ClientSettings.of(addresses, identity, roles::isNexus);
       return new RunningCluster(identity, settings, String.join(", ", addresses), directory, dev);
     } catch (IdentityUnavailableException e) {

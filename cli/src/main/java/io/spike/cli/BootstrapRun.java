@@ -6,7 +6,7 @@ import io.spike.api.config.ForeignVariables;
 import io.spike.client.ClientSettings;
 import io.spike.identity.IdentityUnavailableException;
 import io.spike.identity.Role;
-import io.spike.identity.WorkloadSvidSource;
+import io.spike.identity.SvidSource;
 import io.spike.keeper.Bootstrap;
 import io.spike.keeper.BootstrapException;
 import java.net.URI;
@@ -41,8 +41,7 @@ final class BootstrapRun {
     Bootstrap.Settings settings = new Bootstrap.Settings(keepers(console), around.addresses(),
         number(console, "SPIKE_NEXUS_SHAMIR_SHARES", DEFAULT_SHARES),
         number(console, "SPIKE_NEXUS_SHAMIR_THRESHOLD", DEFAULT_THRESHOLD), force, timeout);
-    try (WorkloadSvidSource source = WorkloadSvidSource.open(around.socket(), identityTimeout,
-        around.roles()::isBootstrap)) {
+    try (SvidSource source = around.svid().open(identityTimeout, around.roles()::isBootstrap)) {
       new Bootstrap(source, around.roles(), settings, said).run();
       return ExitCode.OK;
     } catch (IdentityUnavailableException e) {

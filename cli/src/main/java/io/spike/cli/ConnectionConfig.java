@@ -3,6 +3,7 @@ package io.spike.cli;
 import io.spike.client.ClientSettings;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
+import io.spike.identity.SvidConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -12,31 +13,29 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of the Workload API and the cluster. In order of precedence: flags, the environment, a development
- * cluster in {@code .spike} here or in a parent directory (only if {@code SPIFFE_ENDPOINT_SOCKET} is unset), SPIKE's
+ * The SVID's source and the cluster's addresses. In order of precedence: flags, the environment, a development
+ * cluster in {@code .spike} here or in a parent directory (only if no socket or SVID file is set), SPIKE's
  * defaults.
  *
  * @param roles maps SPIFFE IDs to roles
  * @param addresses of Nexus nodes
  */
-record ConnectionConfig(String socket, Roles roles, List<URI> addresses) {
+record ConnectionConfig(SvidConfig svid, Roles roles, List<URI> addresses) {
 
   private static final String SOCKET = "SPIFFE_ENDPOINT_SOCKET";
-  private static final String DEFAULT_SOCKET = "unix:///tmp/spire-agent/public/api.sock";
   private static final String DEFAULT_ADDRESS = "https://localhost:8553";
 
   /** Resolves the configuration; {@code addresses} are from the command line and may be empty. */
   static ConnectionConfig of(Console console, List<String> addresses) throws CommandException {
-    String socket = console.variable(SOCKET);
-    DevFile cluster = socket.isEmpty() ? developmentCluster(console) : null;
+    DevFile cluster = SvidConfig.isSet(console.environment()) ? null : developmentCluster(console);
     if (cluster != null) {
-      socket = cluster.socket();
       console.hint("using the development cluster of process " + cluster.pid() + " (" + SOCKET + " is not set)");
-    } else if (socket.isEmpty()) {
-      socket = DEFAULT_SOCKET;
     }
     try {
-      return new ConnectionConfig(socket, roles(console, cluster),
+      SvidConfig svid = cluster == null
+          ? SvidConfig.from(console.environment())
+          : SvidConfig.workloadApi(cluster.socket());
+      return new ConnectionConfig(svid, roles(console, cluster),
           ClientSettings.parse(addresses(console, addresses, cluster)));
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");
@@ -46,7 +45,7 @@ record ConnectionConfig(String socket, Roles roles, List<URI> addresses) {
   /** Resolves the roles without printing which cluster is used. */
   static Roles rolesFor(Console console) throws CommandException {
     try {
-      return roles(console, console.variable(SOCKET).isEmpty() ? developmentCluster(console) : null);
+      return roles(console, SvidConfig.isSet(console.environment()) ? null : developmentCluster(console));
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");
     }

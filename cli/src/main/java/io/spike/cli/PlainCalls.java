@@ -3,7 +3,6 @@ package io.spike.cli;
 import io.spike.identity.IdentityUnavailableException;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Tls;
-import io.spike.identity.WorkloadSvidSource;
 import io.spike.cli.line.Parsed;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,7 +17,7 @@ public record PlainCalls(HttpClient client, URI address, SvidSource identity) im
   public static PlainCalls open(Console console, Parsed parsed) throws CommandException {
     ConnectionConfig around = ConnectionConfig.of(console, parsed.values(GlobalOptions.ADDR));
     try {
-      SvidSource identity = WorkloadSvidSource.open(around.socket(), TIMEOUT, _ -> true);
+      SvidSource identity = around.svid().open(TIMEOUT, _ -> true);
       HttpClient client = HttpClient.newBuilder().sslContext(Tls.client(identity, around.roles()::isNexus))
           .sslParameters(Tls.parameters()).connectTimeout(TIMEOUT).build();
       return new PlainCalls(client, around.addresses().getFirst(), identity);

@@ -6,21 +6,20 @@ import io.spike.identity.Identity;
 import io.spike.identity.IdentityUnavailableException;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
+import io.spike.identity.SvidConfig;
 import io.spike.identity.SvidSource;
-import io.spike.identity.WorkloadApi;
-import io.spike.identity.WorkloadSvidSource;
 import java.net.URI;
 import java.time.Duration;
 import java.util.function.Predicate;
 
-/** Connects with an identity from the Workload API. Avoids lambdas to keep start-up fast. */
+/** Connects with an identity from the Workload API or from files. Avoids lambdas to keep start-up fast. */
 final class WorkloadConnector implements Connector {
 
   @Override
   public SpikeClient connect(Console console, GlobalOptions options) throws CommandException {
     ConnectionConfig around = ConnectionConfig.of(console, options.addresses());
     try {
-      Identity identity = identity(around.socket(), options.timeout(), around.roles());
+      Identity identity = identity(around.svid(), options.timeout(), around.roles());
       return SpikeClient.open(ClientSettings.of(around.addresses(), identity, new IsNexus(around.roles()))
           .withZone(options.zone()));
     } catch (IdentityUnavailableException e) {
@@ -32,9 +31,9 @@ final class WorkloadConnector implements Connector {
   public SpikeClient connectForLong(Console console, GlobalOptions options) throws CommandException {
     ConnectionConfig around = ConnectionConfig.of(console, options.addresses());
     try {
-      SpiffeId chosen = identity(around.socket(), options.timeout(), around.roles()).id();
+      SpiffeId chosen = identity(around.svid(), options.timeout(), around.roles()).id();
       // Stays open until the process exits.
-      SvidSource source = WorkloadSvidSource.open(around.socket(), options.timeout(), chosen::equals);
+      SvidSource source = around.svid().open(options.timeout(), chosen::equals);
       return SpikeClient.open(ClientSettings.of(around.addresses().stream().map(URI::toString).toList(), source,
           new IsNexus(around.roles())).withZone(options.zone()));
     } catch (IdentityUnavailableException e) {
@@ -46,15 +45,15 @@ final class WorkloadConnector implements Connector {
    * Prefers the superuser SVID if the Workload API offers several. Otherwise uses the first and leaves authorization to
    * the server.
    */
-  private static Identity identity(String socket, Duration timeout, Roles roles) throws IdentityUnavailableException {
+  private static Identity identity(SvidConfig svid, Duration timeout, Roles roles) throws IdentityUnavailableException {
     Preferred preferred = new Preferred(roles);
     try {
-      return WorkloadApi.fetch(socket, timeout, preferred);
+      return svid.fetch(timeout, preferred);
     } catch (IdentityUnavailableException e) {
       if (!preferred.refusedOne)
         throw e;
       preferred.choosy = false;
-      return WorkloadApi.fetch(socket, timeout, preferred);
+      return svid.fetch(timeout, preferred);
     }
   }
 

@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.spike.cli.Shell.Result;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevWorkloadApi;
+import io.spike.identity.dev.IssuedSvid;
 import io.spike.identity.dev.Registrations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -60,6 +62,30 @@ class WorkloadConnectorTest {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
     shell.environment.put("SPIKE_NEXUS_API_URL", nexus.address().toString());
     assertThat(shell.run("secret list")).isEqualTo(new Result(ExitCode.OK, "- a\n", ""));
+  }
+
+  @Test
+  void svidFilesTakePrecedenceOverTheSocketAndTheDevelopmentCluster() throws Exception {
+    IssuedSvid svid = FakeNexus.AUTHORITY.issue(PILOT);
+    Path both = Files.writeString(directory.resolve("svid.pem"),
+        pem("CERTIFICATE", svid.chain().getFirst().getEncoded()) + pem("PRIVATE KEY", svid.key().getEncoded()));
+    Path bundle = Files.writeString(directory.resolve("ca.pem"),
+        pem("CERTIFICATE", FakeNexus.AUTHORITY.x509Bundle().getFirst().getEncoded()));
+    writeDevFile(ProcessHandle.current().pid());
+    shell.environment.put("SPIKE_ADDR", nexus.address().toString());
+    shell.environment.put("SPIKE_SVID_CERT_FILE", both.toString());
+    shell.environment.put("SPIKE_SVID_KEY_FILE", both.toString());
+    assertThat(shell.run("secret list")).isEqualTo(new Result(ExitCode.USAGE, "",
+        "Error: SPIKE_SVID_BUNDLE_FILE is not set; to read the SVID from files, set SPIKE_SVID_CERT_FILE,"
+            + " SPIKE_SVID_KEY_FILE and SPIKE_SVID_BUNDLE_FILE together.\n"));
+    shell.environment.put("SPIKE_SVID_BUNDLE_FILE", bundle.toString());
+    shell.environment.put("SPIFFE_ENDPOINT_SOCKET", "unix://" + directory.resolve("none.sock"));
+    assertThat(shell.run("secret list")).isEqualTo(new Result(ExitCode.OK, "- a\n", ""));
+  }
+
+  private static String pem(String label, byte[] der) {
+    return "-----BEGIN " + label + "-----\n" + Base64.getMimeEncoder().encodeToString(der) + "\n-----END " + label
+        + "-----\n";
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.spike.api.wire.SecretCodecs;
 import io.spike.api.config.ForeignAgents;
 import io.spike.cli.StartupTraining;
 import io.spike.identity.SpiffeId;
+import io.spike.identity.SvidConfig;
 import io.spike.identity.SvidSource;
 import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.DevSocket;
@@ -65,6 +66,7 @@ final class AotTraining {
       builder.environment().putAll(Map.of("SPIFFE_ENDPOINT_SOCKET", socket.endpoint(), "SPIKE_ADDR",
           "https://127.0.0.1:" + server.port()));
       builder.environment().keySet().removeAll(ForeignAgents.VARIABLES);
+      builder.environment().keySet().removeAll(SvidConfig.FILE_VARIABLES);
       train(builder);
     } finally {
       Files.deleteIfExists(sockets);

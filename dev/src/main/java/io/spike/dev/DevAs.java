@@ -6,6 +6,7 @@ import io.spike.cli.DevFile;
 import io.spike.cli.PassedSignals;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
+import io.spike.identity.SvidConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -38,6 +39,7 @@ final class DevAs implements DevVerb {
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     CallersEnvironment.giveBack(builder.environment());
     builder.environment().putAll(DevEnv.variables(cluster));
+    builder.environment().keySet().removeAll(SvidConfig.FILE_VARIABLES);
     builder.environment().put("SPIFFE_ENDPOINT_SOCKET", socket);
     // Replace the superuser token from 'spike dev env', but leave a token for another Vault alone.
     if (!cluster.vault().isEmpty() && cluster.vault().equals(builder.environment().get("VAULT_ADDR"))

@@ -5,6 +5,7 @@ import io.spike.cli.ExitCode;
 import io.spike.cli.ShellWord;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
+import io.spike.identity.SvidConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Map;
@@ -25,6 +26,9 @@ final class DevEnv implements DevVerb {
     if (!cluster.vault().isEmpty()) {
       variables.putAll(VaultLogin.variables(cluster, cluster.socket(), err));
     }
+    // SVID files would take precedence over the cluster's socket.
+    SvidConfig.FILE_VARIABLES.stream().filter(System.getenv()::containsKey)
+        .forEach(name -> out.println("unset " + name));
     variables.forEach((name, value) -> out.println("export " + name + "=" + ShellWord.quoted(value)));
     return ExitCode.OK;
   }

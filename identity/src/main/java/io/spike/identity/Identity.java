@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One consistent response of the Workload API: our SVID with its key, and the bundles for verifying peers. Immutable.
+ * One consistent state of an {@link SvidSource}: our SVID with its key, and the bundles for verifying peers. Immutable.
  *
  * @param generation starts at 1 and increases by one with every change
  * @param id the SPIFFE ID in the leaf of {@code chain}

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -31,6 +32,9 @@ final class PemFiles {
 
   private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN CERTIFICATE-----([^-]+)-----END");
   private static final Pattern KEY = Pattern.compile("-----BEGIN (RSA |EC )?PRIVATE KEY-----([^-]+)-----END");
+  private static final Pattern BEGIN = Pattern.compile("-----BEGIN [^-]+-----");
+  private static final Pattern END = Pattern.compile("-----END [^-]+-----");
+  private static final int MAX_BYTES = 16 << 20;
   private static final int SEQUENCE = 0x30;
   private static final int OCTET_STRING = 0x04;
 
@@ -38,7 +42,28 @@ final class PemFiles {
 
   /** At least one. Other PEM blocks in the file are skipped; a file without any is read as DER. */
   static List<X509Certificate> certificates(Path file) throws IOException {
+    return certificates(file, read(file));
+  }
+
+  /** Like {@link #certificates(Path)}, but rejects a file that is empty or ends within a PEM block. */
+  static List<X509Certificate> completeCertificates(Path file) throws IOException {
     byte[] content = read(file);
+    boolean inBlock = false;
+    for (String line : new String(content, ISO_8859_1).lines().map(String::strip).toList()) {
+      if (line.startsWith("-")) {
+        if (!(inBlock ? END : BEGIN).matcher(line).matches()) {
+          throw new IOException("'" + file + "' contains an incomplete PEM block");
+        }
+        inBlock = !inBlock;
+      }
+    }
+    if (inBlock || content.length == 0) {
+      throw new IOException("'" + file + (inBlock ? "' contains an incomplete PEM block" : "' is empty"));
+    }
+    return certificates(file, content);
+  }
+
+  private static List<X509Certificate> certificates(Path file, byte[] content) throws IOException {
     List<X509Certificate> certificates = new ArrayList<>();
     try {
       CertificateFactory factory = CertificateFactory.getInstance("X.509");
@@ -61,7 +86,7 @@ final class PemFiles {
     if (!block.find()) {
       throw new IOException("'" + file + "' contains no unencrypted PEM private key");
     }
-    String mismatch = "the private key in '" + file + "' does not match the client certificate";
+    String mismatch = "the private key in '" + file + "' does not match the certificate";
     try {
       byte[] der = Base64.getMimeDecoder().decode(block.group(2));
       PrivateKey key = KeyFactory.getInstance(owner.getAlgorithm())
@@ -112,9 +137,13 @@ final class PemFiles {
     return out.put((byte) content.length).put(content).array();
   }
 
-  private static byte[] read(Path file) throws IOException {
-    try {
-      return Files.readAllBytes(file);
+  static byte[] read(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] content = in.readNBytes(MAX_BYTES + 1);
+      if (content.length > MAX_BYTES) {
+        throw new IOException("it is larger than 16 MiB");
+      }
+      return content;
     } catch (IOException e) {
       throw new IOException("'" + file + "' cannot be read: " + switch (e) {
         case NoSuchFileException _ -> "no such file";

@@ -5,6 +5,7 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,20 @@ final class SpiffeCertificates {
       return SpiffeId.parse(uri);
     } catch (IllegalArgumentException e) {
       throw new CertificateException("the certificate's URI SAN is not a SPIFFE ID: " + e.getMessage(), e);
+    }
+  }
+
+  /** The trust domain that a CA certificate names in its SPIFFE ID; null if it has none, which the standard allows. */
+  static @Nullable String trustDomainOf(X509Certificate authority) {
+    try {
+      for (List<?> name : Objects.requireNonNullElse(namesOf(authority), List.<List<?>>of())) {
+        if (name.get(0).equals(SAN_URI) && name.get(1) instanceof String uri && uri.startsWith("spiffe://")) {
+          return uri.split("/", -1)[2];
+        }
+      }
+      return null;
+    } catch (CertificateException _) {
+      return null;
     }
   }
 

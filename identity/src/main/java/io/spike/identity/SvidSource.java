@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 public interface SvidSource extends AutoCloseable {
 
   /**
-   * Returns the latest identity; never blocks. It may be expired if the Workload API has been unavailable for too long,
-   * or withdrawn by it. No connection can then be made, and no peer is trusted.
+   * Returns the latest identity; never blocks. It may be expired if it has not been renewed in time, or withdrawn by
+   * the Workload API. No connection can then be made, and no peer is trusted.
    */
   Identity current();
 

@@ -64,7 +64,7 @@ class ExternalTlsTest {
     Path file = pem(algorithm + " PRIVATE KEY", traditional);
     assertThat(PemFiles.privateKey(file, pair.getPublic())).isEqualTo(pair.getPrivate());
     assertThatThrownBy(() -> PemFiles.privateKey(file, generator.generateKeyPair().getPublic()))
-        .hasMessageContaining("does not match the client certificate");
+        .hasMessageContaining("does not match the certificate");
     assertThatThrownBy(() -> PemFiles.privateKey(pem("ENCRYPTED PRIVATE KEY", pkcs8), pair.getPublic()))
         .hasMessageContaining("no unencrypted PEM private key");
   }

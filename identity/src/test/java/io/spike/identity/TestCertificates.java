@@ -72,7 +72,7 @@ final class TestCertificates {
 
   /** What a certificate is to look like; a proper SVID unless told otherwise. */
   static final class Shape {
-    final KeyPair keys = newKeys();
+    KeyPair keys = newKeys();
     private X500Principal subject = new X500Principal("O=test");
     private boolean ca;
     private int keyUsage = KeyUsage.digitalSignature;

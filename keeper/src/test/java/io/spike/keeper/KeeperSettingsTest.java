@@ -25,7 +25,7 @@ class KeeperSettingsTest {
     assertThat(settings.health()).isNull();
     assertThat(settings.common().development()).isFalse();
     assertThat(settings.common().identityTimeout()).isEqualTo(Duration.ofSeconds(30));
-    assertThat(KeeperSettings.parse(List.of(), Map.of()).common().endpointSocket())
+    assertThat(KeeperSettings.parse(List.of(), Map.of()).common().svid().toString())
         .isEqualTo("unix:///tmp/spire-agent/public/api.sock");
   }
 

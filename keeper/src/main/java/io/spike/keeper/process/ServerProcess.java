@@ -9,7 +9,6 @@ import io.spike.api.config.Option;
 import io.spike.api.wire.StandardError;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Role;
-import io.spike.identity.WorkloadSvidSource;
 import io.spike.store.crypto.ProcessHardening;
 import io.spike.store.crypto.SecretBytes;
 import java.io.IOException;
@@ -113,8 +112,8 @@ public abstract class ServerProcess<C> {
     // If memory cannot be locked, fail now instead of at the first key.
     SecretBytes.copyOf(new byte[1]).close();
     describe(settings, log);
-    WorkloadSvidSource identity = WorkloadSvidSource.open(common.endpointSocket(), common.identityTimeout(),
-        id -> common.roles().has(id, role));
+    log.info("loading the SVID from {}", common.svid());
+    SvidSource identity = common.svid().open(common.identityTimeout(), id -> common.roles().has(id, role));
     if (!common.development()) {
       ProcessHardening.forbidDumping();
     }

@@ -1,6 +1,7 @@
 package io.spike.keeper.process;
 
 import io.spike.api.config.Option;
+import io.spike.identity.SvidConfig;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ public record ServerSetting(String variable, String flag, @Nullable String fallb
 
   /** Where the Workload API listens. SPIKE's name and default. */
   static final ServerSetting ENDPOINT_SOCKET = new ServerSetting("SPIFFE_ENDPOINT_SOCKET", "--socket",
-      "unix:///tmp/spire-agent/public/api.sock");
+      SvidConfig.DEFAULT_SOCKET);
   /** How long to wait for the first identity; SPIKE's name, its SDK's default. */
   static final ServerSetting IDENTITY_TIMEOUT = new ServerSetting("SPIKE_SPIFFE_SOURCE_TIMEOUT", "--identity-timeout",
       "30s");
@@ -27,6 +28,10 @@ public record ServerSetting(String variable, String flag, @Nullable String fallb
 
   private static final List<ServerSetting> COMMON = List.of(ENDPOINT_SOCKET, IDENTITY_TIMEOUT, LOG_LEVEL, LOG_FORMAT,
       DEVELOPMENT,
+      new ServerSetting(SvidConfig.CERT_FILE, "--svid-cert-file", null),
+      new ServerSetting(SvidConfig.KEY_FILE, "--svid-key-file", null),
+      new ServerSetting(SvidConfig.BUNDLE_FILE, "--svid-bundle-file", null),
+      new ServerSetting(SvidConfig.FEDERATED_BUNDLES, "--svid-federated-bundles", null),
       trustRoot("SPIKE_TRUST_ROOT", "--trust-root"),
       trustRoot("SPIKE_TRUST_ROOT_NEXUS", "--trust-root-nexus"),
       trustRoot("SPIKE_TRUST_ROOT_KEEPER", "--trust-root-keeper"),

@@ -4,6 +4,7 @@ import io.spike.api.config.ConfigException;
 import io.spike.api.config.Option;
 import io.spike.api.config.Sources;
 import io.spike.identity.Roles;
+import io.spike.identity.SvidConfig;
 import io.spike.identity.http.ListenAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings shared by all servers. Immutable.
  *
- * @param endpointSocket the Workload API socket, {@code unix:///path}
+ * @param svid the Workload API or the files that provide the identity
  * @param roles the built-in SPIFFE IDs
  * @param logLevel the level of our own loggers, upper case
  * @param logFormat {@code text} or {@code json}
  * @param development whether {@code spike dev} started this process
  */
-public record ServerSettings(String endpointSocket, Duration identityTimeout, Roles roles, String logLevel,
+public record ServerSettings(SvidConfig svid, Duration identityTimeout, Roles roles, String logLevel,
     String logFormat, boolean development) {
 
   /** Reads them; throws with one sentence that names the flag or variable at fault. */
   public static ServerSettings read(Sources sources) throws ConfigException {
     try {
       return new ServerSettings(
-          sources.required(ServerSetting.ENDPOINT_SOCKET),
+          svid(sources),
           sources.duration(ServerSetting.IDENTITY_TIMEOUT),
           Roles.from(sources.byVariable()),
           sources.logLevel(ServerSetting.LOG_LEVEL),
@@ -36,6 +37,15 @@ public record ServerSettings(String endpointSocket, Duration identityTimeout, Ro
     } catch (IllegalArgumentException e) {
       throw new ConfigException(String.valueOf(e.getMessage()));
     }
+  }
+
+  private static SvidConfig svid(Sources sources) throws ConfigException {
+    SvidConfig svid = SvidConfig.from(sources.byVariable());
+    String socketFlag = ServerSetting.ENDPOINT_SOCKET.flag();
+    if (svid.usesFiles() && sources.nameOf(ServerSetting.ENDPOINT_SOCKET).equals(socketFlag)) {
+      throw new ConfigException(socketFlag + " cannot be used with " + SvidConfig.CERT_FILE + "; remove one of them");
+    }
+    return svid;
   }
 
   /** Where to serve mTLS; a bare port binds all addresses. */

@@ -106,6 +106,10 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
       throw new ConfigException(Setting.JWT_AUDIENCE.variable() + " and " + Setting.JWT_TENANT.variable()
           + " must be set together: JWT login accepts one audience for one tenant");
     }
+    if (!audience.isEmpty() && ServerSettings.read(sources).svid().usesFiles()) {
+      throw new ConfigException(sources.nameOf(Setting.JWT_AUDIENCE) + " cannot be used with SVID files, because"
+          + " JWT-SVIDs are validated by the Workload API; unset it, or use a Workload API socket");
+    }
     if (!tenant.isEmpty() && !TenantPath.NAME.matcher(tenant).matches()) {
       throw new ConfigException(Setting.JWT_TENANT.variable() + " '" + tenant + "' is not a valid tenant name");
     }

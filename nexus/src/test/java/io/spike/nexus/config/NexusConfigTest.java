@@ -33,6 +33,19 @@ class NexusConfigTest {
   }
 
   @Test
+  void svid_files_exclude_the_socket_flag_and_jwt_svid_login() throws Exception {
+    Map<String, String> files = Map.of("SPIKE_SVID_CERT_FILE", "c", "SPIKE_SVID_KEY_FILE", "k",
+        "SPIFFE_ENDPOINT_SOCKET", "unix:///preset");
+    assertThat(read(files, "--svid-bundle-file=b").common().svid().usesFiles()).isTrue();
+    assertThatThrownBy(() -> read(files)).isInstanceOf(ConfigException.class)
+        .hasMessageStartingWith("SPIKE_SVID_BUNDLE_FILE is not set");
+    assertThatThrownBy(() -> read(files, "--svid-bundle-file=b", "--socket=unix:///s"))
+        .isInstanceOf(ConfigException.class).hasMessageStartingWith("--socket cannot be used with");
+    assertThatThrownBy(() -> read(files, "--svid-bundle-file=b", "--jwt-audience=a", "--jwt-tenant=t"))
+        .isInstanceOf(ConfigException.class).hasMessageStartingWith("--jwt-audience cannot be used with SVID files");
+  }
+
+  @Test
   void an_unknown_variable_of_ours_is_refused_by_name_and_those_of_others_are_not() throws Exception {
     assertThatThrownBy(() -> read(Map.of("SPIKE_NEXUS_BOGUS", "1"))).isInstanceOf(ConfigException.class)
         .hasMessageContaining("SPIKE_NEXUS_BOGUS");
@@ -56,7 +69,7 @@ class NexusConfigTest {
   void the_defaults_are_those_of_SPIKE() throws Exception {
     NexusConfig config = read(Map.of());
 
-    assertThat(config.common().endpointSocket()).isEqualTo("unix:///tmp/spire-agent/public/api.sock");
+    assertThat(config.common().svid().toString()).isEqualTo("unix:///tmp/spire-agent/public/api.sock");
     assertThat(config.common().identityTimeout()).isEqualTo(Duration.ofSeconds(30));
     assertThat(config.dataDirectory()).isEqualTo(Path.of(System.getProperty("user.home"), ".spike", "data"));
     assertThat(config.bind().getPort()).isEqualTo(8553);
