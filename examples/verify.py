@@ -10,7 +10,7 @@ Usage: verify.py KEY|@FILE [--witness KEY|@FILE] [--removed] BUNDLE...
 Prints one line per file. Exit codes: 0 all proofs are valid, 1 missing key or file, 8 a proof is invalid, 9 a query result
 cannot be fully recomputed. Needs Python 3.8 or newer and only the standard library.
 """
-import base64, bisect, collections, datetime, hashlib, json, math, re, struct, sys
+import base64, bisect, collections, datetime, fnmatch, hashlib, json, math, re, struct, sys
 
 KINDS = {1: "Initialized", 2: "ShardsDistributed", 3: "FeatureLevelRaised", 4: "Sealed", 5: "Unsealed", 6: "RecoveryShardsGiven", 7: "RootRotationStarted",
          8: "KeysRewrapped", 9: "RootRotationClosed", 10: "MemberChanged", 12: "EpochStarted", 16: "TenantCreated", 17: "TenantKeyRotated", 18: "CipherKeyImported", 19: "PayloadsResealed",
@@ -205,6 +205,10 @@ def opened(parts, commitments, text=False):
         said = descriptor(content) if number == 1 else said
     return said
 
+def descriptor_field(parts, field):
+    """Return a string field of a descriptor that opened() has verified; empty if absent."""
+    return message(unbase64(parts[0]["content"])).get(field, b"").decode() if parts else ""
+
 def verify(data, key):
     """Verify a file. Return a summary and whether the result is incomplete."""
     name, key_hash, public = key
@@ -227,7 +231,8 @@ def verify(data, key):
     proven.update(zip(("actor", "path", "policy", "reason", "address", "operation"), said))
     record = bundle["record"]
     need(record == proven and whole(record["tenant"]) and whole(record["version"]), "the record is not the entry's")
-    return "entry %d of %s: %s" % (sequence, name, json.dumps(proven)), False
+    login = descriptor_field(bundle["parts"], 8)
+    return "entry %d of %s: %s" % (sequence, name, json.dumps({**proven, "login": login} if login else proven)), False
 
 # ---- spans
 
@@ -329,10 +334,10 @@ OPERATIONS = {1: "bootstrap verify", 4: "operator seal", 5: "operator unseal", 6
               35: "secret destroy", 36: "secret import", 38: "secret destroy", 48: "policy put", 49: "policy delete", 76: "tenant update",
               112: "tenant part update"}
 SETTINGS = {1: ("resume", "suspend"), 2: ("unseal", "seal"), 3: ("open", "close"), 8: ("break-glass", "break-glass")}
-FLAG = "--(actor|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) "
+FLAG = "--(actor|login|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) "
 FLAGS = {False: re.compile(FLAG + r"(?:'((?:[^']|'\\'')*)'|([0-9T:.Z-]+))(?: |\Z)"),
          True: re.compile(FLAG + r"(?:'(.*?)'|([0-9T:.Z-]+))(?: (?=--[a-z]+ )|\Z)", re.DOTALL)}
-Record = collections.namedtuple("Record", "place tenant target actor operation path inner policy outcome node request time presenter")
+Record = collections.namedtuple("Record", "place tenant target actor operation path inner policy outcome node request time presenter login")
 
 def tenant_of(path):
     named = re.match("tenants/([a-z0-9][a-z0-9-]{0,62})/", path)
@@ -360,19 +365,19 @@ def records_of(one):
                 (actor, operation, path, policy, _, request), fields = descriptor(answer), message(answer)
                 time = int.from_bytes(fields.get(11, b""), "little") or int.from_bytes(fields.get(7, b""), "little")
                 yield Record((sequence, ordinal), tenant, target(operation, path), actor, operation, path, False, policy,
-                             fields.get(8, b"").decode(), facts[58:].decode(), request or None, time, fields.get(12, b"").decode())
+                             fields.get(8, b"").decode(), facts[58:].decode(), request or None, time, fields.get(12, b"").decode(), fields.get(13, b"").decode())
     elif one["parts"] and subject not in (7, 8):
         actor, path, policy, reason, _, operation = opened(one["parts"], commitments)
-        presenter = message(unbase64(one["parts"][0]["content"])).get(7, b"").decode()
+        presenter, login = (descriptor_field(one["parts"], field) for field in (7, 8))
         if kind in (64, 65):
             yield Record((sequence, 0), tenant, target(operation, path), actor, operation, path, True, policy, "denied",
-                         facts[22:].decode(), reason or None, struct.unpack_from(">Q", facts, 12)[0], presenter)
+                         facts[22:].decode(), reason or None, struct.unpack_from(">Q", facts, 12)[0], presenter, login)
             return
         operation, inner = operation_of(kind, facts, path), subject in (3, 5)
         if operation in ("tenant terms", "secret terms"):
             path, inner = "spike/system/secret" if path == "secrets" else path[len("secret/"):], True
         yield Record((sequence, 0), tenant, path if subject == 2 else "", actor, operation, path, inner, policy, "", "", None,
-                     struct.unpack_from(">Q", data, 87)[0], presenter)
+                     struct.unpack_from(">Q", data, 87)[0], presenter, login)
 
 def nanos(time):
     seconds, fraction = re.fullmatch(r"(.{19})(?:\.([0-9]{1,9}))?Z", time).groups("")
@@ -411,6 +416,7 @@ class Query:
         qualified = not self.old and (target or tenant) and record.policy.startswith("policy ")
         return bool(("tenant" not in self.flags or self["tenant"] in (tenant, target or tenant))
                     and self["actor"] in ("", record.actor, record.presenter) and self["path"] in ("", path) and path.startswith(self["prefix"])
+                    and (not self["login"] or record.login and fnmatch.fnmatchcase(record.login, re.sub(r"([?\[])", r"[\1]", self["login"])))
                     and (not self["operation"] or (record.operation + " ").startswith(self["operation"] + " "))
                     and outcomes.get(self["outcome"], self["outcome"] in ("", record.outcome))
                     and (self.is_rule(record.policy) or qualified and self.is_rule("policy %s/%s" % (target or tenant, record.policy[7:])))

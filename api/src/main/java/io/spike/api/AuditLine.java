@@ -22,10 +22,19 @@ import java.time.Instant;
  * @param error the stable error code and any message; empty on success
  * @param position the log position that the response reflects; empty if none
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
+ * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
  */
 public record AuditLine(String component, String trail, Instant begun, Duration took, String user, String address,
     String action, String path, String resource, String tenant, int status, String rule, String error,
-    String position, String presenter) {
+    String position, String presenter, String login) {
+
+  /** Without a login. */
+  public AuditLine(String component, String trail, Instant begun, Duration took, String user, String address,
+      String action, String path, String resource, String tenant, int status, String rule, String error,
+      String position, String presenter) {
+    this(component, trail, begun, took, user, address, action, path, resource, tenant, status, rule, error, position,
+        presenter, "");
+  }
 
   /** Without a presenter. */
   public AuditLine(String component, String trail, Instant begun, Duration took, String user, String address,
@@ -44,7 +53,7 @@ public record AuditLine(String component, String trail, Instant begun, Duration 
   /** Returns a copy without the resource. */
   public AuditLine withoutResource() {
     return new AuditLine(component, trail, begun, took, user, address, action, path, "", tenant, status, rule, error,
-        position, presenter);
+        position, presenter, login);
   }
 
   /** Omits the resource. */

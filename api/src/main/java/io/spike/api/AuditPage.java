@@ -16,15 +16,22 @@ import org.jspecify.annotations.Nullable;
  *     after the response
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
+ * @param login the query's login filter; empty if it has none, and from nodes of earlier versions, which ignore it
  */
 @Json
 public record AuditPage(List<AuditRecord> records, @OmitEmpty List<Group> groups, String next, long first, long last,
-    @Nullable ErrorCode err, @OmitEmpty List<AuditGap> gaps) {
+    @Nullable ErrorCode err, @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login) {
 
   public AuditPage {
     records = List.copyOf(records);
     groups = List.copyOf(groups);
     gaps = List.copyOf(gaps);
+  }
+
+  /** A result without a login filter. */
+  public AuditPage(List<AuditRecord> records, List<Group> groups, String next, long first, long last,
+      @Nullable ErrorCode err, List<AuditGap> gaps) {
+    this(records, groups, next, first, last, err, gaps, "");
   }
 
   /** A complete result. */

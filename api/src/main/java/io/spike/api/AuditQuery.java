@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param after {@code next} of the previous page
  * @param limit the page size; at most, and for 0, {@link Limits#MAX_AUDIT_RECORDS}
  * @param groupBy one of {@link #GROUPS}, to count records instead of listing them
+ * @param login the caller's {@code ISSUER:SUBJECT}, in which {@code *} matches any text
  */
 @Json
 @OmitEmpty
@@ -31,22 +32,37 @@ public record AuditQuery(@Nullable String tenant, String actor, String path, Str
     String outcome, String policy, String request, String node, @Nullable Instant since, @Nullable Instant until,
     long from, long to, String after, @JsonField(min = 0, max = Limits.MAX_AUDIT_RECORDS) long limit,
     @JsonField(oneOf = {
-        "", "all", "actor", "path", "tenant", "operation", "outcome", "policy", "node", "day",
-        "hour"}) String groupBy) {
+        "", "all", "actor", "login", "path", "tenant", "operation", "outcome", "policy", "node", "day",
+        "hour"}) String groupBy,
+    String login) {
 
   /** Counts all records as one group. */
   public static final String ALL = "all";
   /** The fields that records can be grouped by. */
-  public static final List<String> GROUPS = List.of(ALL, "actor", "path", "tenant", "operation",
+  public static final List<String> GROUPS = List.of(ALL, "actor", "login", "path", "tenant", "operation",
       "outcome", "policy", "node", "day", "hour");
 
   /** Everything, newest first. */
   public static final AuditQuery EVERYTHING = new AuditQuery(null, "", "", "", "", "", "", "", "", null, null, 0, 0, "",
       0, "");
 
+  /** Without a login filter. */
+  public AuditQuery(@Nullable String tenant, String actor, String path, String prefix, String operation,
+      String outcome, String policy, String request, String node, @Nullable Instant since, @Nullable Instant until,
+      long from, long to, String after, long limit, String groupBy) {
+    this(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from, to, after, limit,
+        groupBy, "");
+  }
+
+  /** Returns this query restricted to the logins that match a {@linkplain LoginPattern pattern}. */
+  public AuditQuery withLogin(String pattern) {
+    return new AuditQuery(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, after, limit, groupBy, pattern);
+  }
+
   /** Returns this query continued at a page's cursor. */
   public AuditQuery after(String next) {
     return new AuditQuery(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, next, limit, groupBy);
+        to, next, limit, groupBy, login);
   }
 }

@@ -23,11 +23,20 @@ import java.time.Instant;
  *     that ID
  * @param address the caller's address
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
+ * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
  */
 @Json
 public record AuditRecord(Position position, @OmitEmpty long ordinal, Instant time, Instant last, long count,
     String tenant, String actor, String operation, String path, long version, String policy, String outcome,
-    String node, String request, String address, @OmitEmpty String presenter) {
+    String node, String request, String address, @OmitEmpty String presenter, @OmitEmpty String login) {
+
+  /** Without a login. */
+  public AuditRecord(Position position, long ordinal, Instant time, Instant last, long count, String tenant,
+      String actor, String operation, String path, long version, String policy, String outcome, String node,
+      String request, String address, String presenter) {
+    this(position, ordinal, time, last, count, tenant, actor, operation, path, version, policy, outcome, node, request,
+        address, presenter, "");
+  }
 
   /** Without a presenter. */
   public AuditRecord(Position position, long ordinal, Instant time, Instant last, long count, String tenant,

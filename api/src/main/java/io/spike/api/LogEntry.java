@@ -109,10 +109,17 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
    * @param address the caller's address
    * @param operation set if the kind does not imply it
    * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
+   * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
    */
   @Json
   public record Descriptor(String actor, String path, String policy, String reason, String address, String operation,
-      @OmitEmpty String presenter) {
+      @OmitEmpty String presenter, @OmitEmpty String login) {
+
+    /** Without a login. */
+    public Descriptor(String actor, String path, String policy, String reason, String address, String operation,
+        String presenter) {
+      this(actor, path, policy, reason, address, operation, presenter, "");
+    }
 
     /** Without a presenter. */
     public Descriptor(String actor, String path, String policy, String reason, String address, String operation) {
@@ -135,11 +142,18 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
    * @param version the secret version whose values were returned; 0 for none
    * @param count the number of identical responses that it stands for; the later ones have no record of their own
    * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
+   * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
    */
   @Json
   public record Access(long number, Instant time, String actor, String operation, String path, String policy,
       String address, String request, String outcome, @OmitEmpty long version,
-      @OmitEmpty @JsonField(absent = "1") long count, @OmitEmpty String presenter) {
+      @OmitEmpty @JsonField(absent = "1") long count, @OmitEmpty String presenter, @OmitEmpty String login) {
+
+    /** Without a login. */
+    public Access(long number, Instant time, String actor, String operation, String path, String policy, String address,
+        String request, String outcome, long version, long count, String presenter) {
+      this(number, time, actor, operation, path, policy, address, request, outcome, version, count, presenter, "");
+    }
 
     /** Without a presenter. */
     public Access(long number, Instant time, String actor, String operation, String path, String policy, String address,

@@ -19,15 +19,23 @@ import org.jspecify.annotations.Nullable;
  * @param allowedNow whether the same request is allowed now
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
+ * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
  */
 @Json
 public record WhyAnswer(Position position, Instant time, String actor, String operation, String path, String rule,
     long count, List<Near> near, @Nullable Lost lost, boolean allowedNow, @Nullable ErrorCode err,
-    @OmitEmpty List<AuditGap> gaps) {
+    @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login) {
 
   public WhyAnswer {
     near = List.copyOf(near);
     gaps = List.copyOf(gaps);
+  }
+
+  /** Without a login. */
+  public WhyAnswer(Position position, Instant time, String actor, String operation, String path, String rule,
+      long count, List<Near> near, @Nullable Lost lost, boolean allowedNow, @Nullable ErrorCode err,
+      List<AuditGap> gaps) {
+    this(position, time, actor, operation, path, rule, count, near, lost, allowedNow, err, gaps, "");
   }
 
   /** A complete result. */

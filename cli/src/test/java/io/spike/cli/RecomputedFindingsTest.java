@@ -7,6 +7,7 @@ import io.spike.api.AuditFindings;
 import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditSpan;
+import io.spike.api.Printable;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.audit.Bundles;
 import io.spike.client.audit.ProvenQuery;
@@ -89,6 +90,10 @@ class RecomputedFindingsTest {
     Random random = new Random(34);
     List<AuditQuery> asked = new ArrayList<>();
     asked.add(new AuditQuery(null, Bundles.PRESENTER, "", "", "", "", "", "", "", null, null, 4, 0, "", 0, ""));
+    List<String> logins = List.of(Bundles.LOGIN, "*", "*:o'neil[?]*@**.com");
+    for (String login : logins) {
+      asked.add(new AuditQuery(null, "", "", "", "", "", "", "", "", null, null, 4, 0, "", 0, "", login));
+    }
     for (String operation : OperationWords.all()) {
       asked.add(new AuditQuery(null, "", "", "", operation, "", "", "", "", null, null, 4, 0, "", 0, ""));
     }
@@ -118,8 +123,31 @@ class RecomputedFindingsTest {
       }
     }
     assertThat(results.getFirst()).as("by the presenter").hasSize(2);
+    assertThat(results.subList(1, 1 + logins.size())).as("by login").containsOnly(results.getFirst());
+    for (String other : List.of("tenants/pepsi/idp:", "*.com*.com", "*@*neil*", "idp:*")) {
+      String query = "--login '" + other + "' --from 4 --to " + log.size();
+      expect(PROVEN, AuditFindings.FORMAT_2, query, List.of(), span);
+    }
     assertThat(results).filteredOn(found -> !found.isEmpty()).hasSizeGreaterThan(40);
     assertBothVerifiers();
+  }
+
+  @Test
+  void bothVerifiersPrintTheLoginOfAProofAsText() throws Exception {
+    log.tenantActivity();
+    long write = log.found(List.of(AuditQuery.EVERYTHING.withLogin(Bundles.LOGIN)), directory.resolve("index"))
+        .getFirst().stream().mapToLong(Found::sequence).min().orElseThrow();
+    expect(PROVEN, AuditCodecs.BUNDLE.encode(log.bundle(write)));
+    expect(PROVEN, AuditCodecs.SPAN.encode(span(write, write + 1)));
+    assertBothVerifiers();
+
+    List<String> printed = expected.keySet().stream()
+        .map(file -> Shell.real().run("audit", "verify", file, "--log-key", log.key()).out()).toList();
+    String login = Printable.line(Bundles.LOGIN);
+    assertThat(printed.getFirst()).contains("\nLogin      " + login + "\n");
+    assertThat(printed.getLast().lines()).filteredOn(line -> line.contains("(login " + login + ")")).hasSize(2);
+    assertThat(directory.resolve("out")).content()
+        .contains("\"login\": \"tenants/pepsi/idp:o'neil[?]\\n\\ud83d\\ude00@example.com\"");
   }
 
   @Test

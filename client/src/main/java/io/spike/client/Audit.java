@@ -56,6 +56,10 @@ public final class Audit {
   /** One page of records, newest first. */
   public AuditPage page(AuditQuery query) {
     AuditPage page = client.call(AuditEndpoints.AUDIT_QUERY, query);
+    if (!page.login().equals(query.login())) {
+      // A node of an earlier version ignored the filter. Its log cannot contain a login, so nothing matches.
+      return new AuditPage(List.of(), List.of(), "", page.first(), page.last(), null, List.of(), query.login());
+    }
     page.gaps().forEach(gaps);
     return page;
   }

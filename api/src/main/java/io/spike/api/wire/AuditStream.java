@@ -100,6 +100,9 @@ public final class AuditStream implements AutoCloseable {
     if (!line.presenter().isEmpty()) {
       out.name("Presenter").string(line.presenter());
     }
+    if (!line.login().isEmpty()) {
+      out.name("Login").string(line.login());
+    }
     return out.endObject().endObject().finishLine();
   }
 }

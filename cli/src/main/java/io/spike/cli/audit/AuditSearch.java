@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class AuditSearch extends ClusterVerb {
 
   private static final String ACTOR = "--actor";
+  private static final String LOGIN = "--login";
   private static final String PATH = "--path";
   private static final String PREFIX = "--prefix";
   private static final String TENANT = "--tenant";
@@ -54,8 +55,10 @@ public final class AuditSearch extends ClusterVerb {
         "--prove also writes the results to a file, with all other records in the same range of log entries",
         "(at most 1000 entries), so omissions are detectable. Check it offline with 'spike audit verify'."
             + "\n\nExamples:" + "\n  spike audit query --path tenants/acme/db/creds --since 1h"
+            + "\n  spike audit query --login '*:alice@example.com' --since 1d"
             + "\n  spike audit query --outcome denied --since 1d --group-by actor")
         .with(Flag.value("SPIFFE-ID", "filter by caller", ACTOR))
+        .with(Flag.value("PATTERN", "filter by the caller's login, ISSUER:SUBJECT; * matches any text", LOGIN))
         .with(Flag.value("PATH", "filter by secret, policy or tenant", PATH))
         .with(Flag.value("PREFIX", "filter by path prefix", PREFIX))
         .with(Flag.value("NAME", "filter by tenant; '' for the system tenant", TENANT).orEmpty())
@@ -99,7 +102,8 @@ public final class AuditSearch extends ClusterVerb {
     AuditQuery query = new AuditQuery(parsed.has(TENANT) ? parsed.value(TENANT, "") : null, actor,
         parsed.value(PATH, ""), parsed.value(PREFIX, ""), parsed.value(OPERATION, ""), parsed.value(OUTCOME, ""),
         parsed.value(POLICY, ""), parsed.value(REQUEST, ""), parsed.value(NODE, ""), span.since(), span.until(),
-        from.sequence(), to.sequence(), "", group.isEmpty() && limit < 1000 ? limit : 0, group);
+        from.sequence(), to.sequence(), "", group.isEmpty() && limit < 1000 ? limit : 0, group,
+        parsed.value(LOGIN, ""));
     String file = parsed.value(PROVE, "");
     Cosigning witness = Cosigning.of(parsed, console);
     if (file.isEmpty() && witness != Cosigning.NONE)
@@ -136,7 +140,7 @@ public final class AuditSearch extends ClusterVerb {
 
   private static Rows rows(Console console, Format format) {
     return new Rows(console.out(), format, SHOWN, "time", "operation", "path", "version", "count", "outcome", "actor",
-        "policy", "position", "last", "tenant", "node", "request", "address", "presenter");
+        "policy", "position", "last", "tenant", "node", "request", "address", "presenter", "login");
   }
 
   private static int list(SpikeClient client, Console console, Format format, AuditQuery query, int limit)
@@ -159,13 +163,18 @@ public final class AuditSearch extends ClusterVerb {
   }
 
   private static void print(Rows rows, Format format, AuditRecord record) {
-    // The table has no column for the presenter.
-    String actor = format == Format.HUMAN && !record.presenter().isEmpty()
-        ? record.actor() + " (presented by " + record.presenter() + ")"
+    // The table has no column for the presenter or the login.
+    String actor = format == Format.HUMAN
+        ? record.actor() + remark("presented by", record.presenter()) + remark("login", record.login())
         : record.actor();
     rows.row(record.time(), record.operation(), record.path(), noneIfZero(record.version()), record.count(),
         record.outcome().isEmpty() ? "done" : record.outcome(), actor, record.policy(), record.position(),
-        record.last(), record.tenant(), record.node(), record.request(), record.address(), record.presenter());
+        record.last(), record.tenant(), record.node(), record.request(), record.address(), record.presenter(),
+        record.login());
+  }
+
+  private static String remark(String label, String value) {
+    return value.isEmpty() ? "" : " (" + label + " " + value + ")";
   }
 
   private static @Nullable Long noneIfZero(long number) {

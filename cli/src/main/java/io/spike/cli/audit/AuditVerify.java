@@ -145,7 +145,8 @@ public final class AuditVerify implements Verb {
     String mark = marks.apply(new Found(each.sequence(), each.ordinal()));
     line(out, each.sequence() + mark, Stream
         .of(record.time(), record.kind(), record.operation(), record.path(),
-            record.version() == 0 ? "" : "v" + record.version(), each.policyText(), record.actor(), record.policy(),
+            record.version() == 0 ? "" : "v" + record.version(), each.policyText(), record.actor(),
+            each.login().isEmpty() ? "" : "(login " + each.login() + ")", record.policy(),
             record.reason())
         .filter(text -> text != null && !text.isEmpty()).collect(Collectors.joining("  ")));
   }
@@ -159,6 +160,7 @@ public final class AuditVerify implements Verb {
     line(out, "Tenant", Long.toString(record.tenant()));
     line(out, "Version", record.version() == 0 ? "" : Long.toString(record.version()));
     line(out, "Actor", record.actor());
+    line(out, "Login", proven.login());
     line(out, "Path", record.path());
     line(out, "Policy", record.policy());
     line(out, "Reason", record.reason());

@@ -77,8 +77,7 @@ final class ProvenSearch {
   private static AuditQuery endingAt(AuditQuery query, long last) {
     return new AuditQuery(query.tenant(), query.actor(), query.path(), query.prefix(), query.operation(),
         query.outcome(), query.policy(), query.request(), query.node(), query.since(), query.until(), query.from(),
-        last,
-        "", 0, "");
+        last, "", 0, "", query.login());
   }
 
   /** A file that verifiers would reject is not written. */

@@ -73,6 +73,8 @@ public final class Why extends ClusterVerb {
   private static void print(PrintStream out, WhyAnswer answer) {
     out.println("Denied: " + answer.operation() + " of " + answer.path());
     out.println("  to " + answer.actor());
+    if (!answer.login().isEmpty())
+      out.println("  logged in as " + answer.login());
     out.println("  at " + answer.position() + ", " + answer.time().truncatedTo(ChronoUnit.SECONDS));
     out.println("  because " + answer.rule());
     if (answer.count() > 1)

@@ -143,7 +143,9 @@ public final class OperatorLog extends ClusterVerb {
 
   private static String actor(LogEntry entry) {
     LogEntry.Descriptor descriptor = entry.descriptor();
-    return descriptor == null || descriptor.actor().isEmpty() ? "-" : descriptor.actor();
+    if (descriptor == null || descriptor.actor().isEmpty())
+      return "-";
+    return descriptor.actor() + (descriptor.login().isEmpty() ? "" : " (login " + descriptor.login() + ")");
   }
 
   private static String reason(LogEntry entry) {

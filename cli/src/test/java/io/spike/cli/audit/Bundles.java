@@ -6,6 +6,7 @@ import io.spike.api.AuditBundle;
 import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditHistory;
 import io.spike.api.AuditQuery;
+import io.spike.api.LoginPattern;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.nexus.proof.Prover;
 import io.spike.store.EventStore;
@@ -49,6 +50,8 @@ public final class Bundles implements AutoCloseable {
 
   /** A certificate that presents other identities' tokens. */
   public static final String PRESENTER = "spiffe://spike.ist/presenter";
+  /** The login of one write and one read, with characters that are special in queries and terminals. */
+  public static final String LOGIN = "tenants/pepsi/idp:o'neil[?]\n\uD83D\uDE00@example.com";
 
   static final String VALUE = "{\"password\":\"canary\"}";
   private static final Caller SUPERUSER = new Caller("spiffe://spike.ist/spike/pilot/role/superuser",
@@ -216,11 +219,12 @@ public final class Bundles implements AutoCloseable {
       append(tenant, new DenialMutation(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",
           new AuditEvent.AccessDenied("nexus-2", 1, clock, clock)));
     }
-    propose(store.encrypt(pepsi, new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER), "presented",
-        clock + SECOND, store.state(), List.of(write("by-token"))));
+    propose(
+        store.encrypt(pepsi, new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER, LOGIN), "presented",
+            clock + SECOND, store.state(), List.of(write("by-token"))));
     propose(store.accesses().propose(pepsi, SUPERUSER, "nexus-3", START, 1, List.of(record("tenants/pepsi/db/creds"),
         new byte[0], new AccessRecord("spiffe://spike.ist/other", "secret get", "tenants/pepsi/db/none", "role r", "",
-            "other", START, "api_not_found", 0, 2, clock, PRESENTER).encode())));
+            "other", START, "api_not_found", 0, 2, clock, PRESENTER, LOGIN).encode())));
     sign();
   }
 
@@ -234,7 +238,8 @@ public final class Bundles implements AutoCloseable {
         String tenant = query.tenant();
         index.read().walk(new AuditFilter(tenant == null ? null : store.tenant(tenant).orElseThrow(), query.actor(),
             query.path(), query.prefix(), query.operation(), query.outcome(), query.policy(), query.request(),
-            query.node(), nanos(query.since()), nanos(query.until()), query.from(), query.to()), null, 1000,
+            query.node(), nanos(query.since()), nanos(query.until()), query.from(), query.to(),
+            login -> LoginPattern.selects(query.login(), login)), null, 1000,
             record -> found.add(new Found(record.place().sequence(), record.place().ordinal())));
         all.add(found);
       }

@@ -31,8 +31,15 @@ public final class BundleVerifier {
    * @param size the number of entries that the head covers
    * @param sequence the entry's sequence number
    * @param record the entry in readable form, fully covered by the signature
+   * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer, also covered by the signature;
+   *     otherwise empty
    */
-  public record Proven(String log, String head, long size, long sequence, AuditRecord record) {
+  public record Proven(String log, String head, long size, long sequence, AuditRecord record, String login) {
+
+    /** Creates a result without a login. */
+    public Proven(String log, String head, long size, long sequence, AuditRecord record) {
+      this(log, head, size, sequence, record, "");
+    }
 
     /** Creates a result without the head's text. */
     public Proven(String log, long size, long sequence, AuditRecord record) {
@@ -76,11 +83,13 @@ public final class BundleVerifier {
     if (entry.sequence() != bundle.sequence()) {
       throw new UnprovenException("the entry's sequence number does not match the bundle");
     }
-    AuditRecord proven = record(entry, descriptor(bundle.parts(), entry));
+    Descriptor descriptor = descriptor(bundle.parts(), entry);
+    AuditRecord proven = record(entry, descriptor);
     if (!proven.equals(bundle.record())) {
       throw new UnprovenException("the record does not match the entry");
     }
-    return new Proven(key.name(), bundle.checkpoint(), head.size(), bundle.sequence(), proven);
+    return new Proven(key.name(), bundle.checkpoint(), head.size(), bundle.sequence(), proven,
+        descriptor == null ? "" : descriptor.login());
   }
 
   static @Nullable Descriptor descriptor(List<OpenedPart> parts, StoredEntry entry) throws UnprovenException {

@@ -63,11 +63,12 @@ final class EntryClaims {
     boolean isPolicy = withTexts && stored.kind() == POLICY_WRITTEN;
     List<OpenedPart> parts = entry.parts();
     boolean hasText = isPolicy && parts.size() == 2;
-    AuditRecord record = BundleVerifier.record(stored,
-        BundleVerifier.descriptor(hasText ? parts.subList(0, 1) : parts, stored));
+    Descriptor descriptor = BundleVerifier.descriptor(hasText ? parts.subList(0, 1) : parts, stored);
+    AuditRecord record = BundleVerifier.record(stored, descriptor);
     boolean isAnswers = stored.kind() == ACCESS_RECORDED;
     records.add(new Numbered(stored.sequence(), isAnswers ? -1 : 0, record,
-        hasText ? PolicyWords.of(BundleVerifier.opened(parts.get(1), PolicyWords.PART, stored)) : ""));
+        hasText ? PolicyWords.of(BundleVerifier.opened(parts.get(1), PolicyWords.PART, stored)) : "",
+        descriptor == null ? "" : descriptor.login()));
     if (isAnswers) {
       Answers found = Answers.of(entry.entry());
       found.gapBehind(known.put(record.tenant() + " " + found.node, found), stored.previous() == 0)
@@ -141,7 +142,7 @@ final class EntryClaims {
           new AuditRecord(of.time(), of.tenant(), of.kind(), 0, told.text(1), told.text(3),
               told.text(4), told.text(8), told.text(5),
               told.text(2)),
-          ""));
+          "", told.text(13)));
     }
     if (leaves.size() != last - first + 1
         || !Arrays.equals(root, Subtrees.root(leaves, 0, leaves.size(), new ArrayDeque<>()))) {

@@ -1,6 +1,7 @@
 package io.spike.client.audit;
 
 import io.spike.api.AuditQuery;
+import io.spike.api.LoginPattern;
 import io.spike.api.wire.GoTime;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 /** The query of a file of findings, and which records it selects: docs/verify.md, section "Findings". Immutable. */
 public final class ProvenQuery {
 
-  private static final String NAME = "--(actor|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) ";
+  private static final String NAME = "--(actor|login|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) ";
   private static final Pattern FLAG = Pattern.compile(NAME + "(?:'((?:[^']++|'\\\\'')*+)'|([0-9T:.Z-]+))(?: |\\z)");
   /** The first format did not escape quotes. */
   private static final Pattern OLD_FLAG = Pattern.compile(NAME + "(?:'(.*?)'|([0-9T:.Z-]+))(?: (?=--[a-z]+ )|\\z)",
@@ -48,7 +49,8 @@ public final class ProvenQuery {
     String tenant = query.tenant();
     if (tenant != null)
       words.add(quoted("tenant", tenant));
-    Stream.of(Map.entry("actor", query.actor()), Map.entry("path", query.path()), Map.entry("prefix", query.prefix()),
+    Stream.of(Map.entry("actor", query.actor()), Map.entry("login", query.login()),
+        Map.entry("path", query.path()), Map.entry("prefix", query.prefix()),
         Map.entry("operation", query.operation()), Map.entry("outcome", query.outcome()),
         Map.entry("policy", query.policy()), Map.entry("request", query.request()), Map.entry("node", query.node()))
         .filter(flag -> !flag.getValue().isEmpty()).forEach(flag -> words.add(quoted(flag.getKey(), flag.getValue())));
@@ -133,7 +135,7 @@ public final class ProvenQuery {
     return (!flags.containsKey("tenant") || flag("tenant").equals(tenant)
         || (!target.isEmpty() && flag("tenant").equals(target)))
         && (is("actor", record.actor()) || is("actor", record.presenter())) && is("path", path)
-        && path.startsWith(flag("prefix"))
+        && path.startsWith(flag("prefix")) && LoginPattern.selects(flag("login"), record.login())
         && (is("operation", record.operation()) || record.operation().startsWith(flag("operation") + " "))
         && isOutcome(record.outcome()) && isPolicy(record.policy(), target.isEmpty() ? tenant : target)
         && (record.request() == null || is("request", record.request())) && is("node", record.node())

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param time of the last request that it stands for, nanoseconds since 1970
  */
 record SpanRecord(Found place, long tenant, String target, String actor, String operation, String path, boolean inner,
-    String policy, String outcome, String node, @Nullable String request, long time, String presenter) {
+    String policy, String outcome, String node, @Nullable String request, long time, String presenter, String login) {
 
   private static final Pattern IN_TENANT = Pattern.compile("tenants/([a-z0-9][a-z0-9-]{0,62})/");
   private static final int DENIED = 64;
@@ -66,7 +66,7 @@ record SpanRecord(Found place, long tenant, String target, String actor, String 
         records.add(new SpanRecord(new Found(stored.sequence(), i), stored.tenant(),
             target(stored, told.text(2), told.text(3)), told.text(1), told.text(2), told.text(3), false, told.text(4),
             told.text(8), node, told.text(6).isEmpty() ? null : told.text(6),
-            last == 0 ? told.numbers().getOrDefault(7L, 0L) : last, told.text(12)));
+            last == 0 ? told.numbers().getOrDefault(7L, 0L) : last, told.text(12), told.text(13)));
       }
     }
     return records;
@@ -78,7 +78,7 @@ record SpanRecord(Found place, long tenant, String target, String actor, String 
     return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(),
         target(stored, said.operation(), said.path()), said.actor(), said.operation(), said.path(), true, said.policy(),
         "denied", stored.kind() == DENIED ? "" : name(facts), said.reason().isEmpty() ? null : said.reason(), last,
-        said.presenter());
+        said.presenter(), said.login());
   }
 
   private static SpanRecord change(StoredEntry stored, Descriptor said) {
@@ -90,7 +90,7 @@ record SpanRecord(Found place, long tenant, String target, String actor, String 
     }
     return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(), stored.subject() == TENANT ? path : "",
         said.actor(), EntryOperations.of(stored, said.path()), path, inner, said.policy(), "", "", null, stored.time(),
-        said.presenter());
+        said.presenter(), said.login());
   }
 
   private static String target(StoredEntry stored, String operation, String path) {

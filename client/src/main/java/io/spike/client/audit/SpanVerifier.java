@@ -40,8 +40,15 @@ public final class SpanVerifier {
    * @param ordinal its index among the entry's access records, from 0; for the entry itself, -1 if it has access
    *     records and 0 otherwise
    * @param policyText the readable text of the policy that the entry wrote; empty for other entries and in spans
+   * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
    */
-  public record Numbered(long sequence, long ordinal, AuditRecord record, String policyText) {}
+  public record Numbered(long sequence, long ordinal, AuditRecord record, String policyText, String login) {
+
+    /** Without a login. */
+    public Numbered(long sequence, long ordinal, AuditRecord record, String policyText) {
+      this(sequence, ordinal, record, policyText, "");
+    }
+  }
 
   /**
    * Verifies a span and returns what it proves.

@@ -46,8 +46,15 @@ record Denial(String request, Caller caller, String operation, String resource, 
   }
 
   Denial presentedBy(String presenter) {
-    return new Denial(request, new Caller(caller.spiffeId(), caller.policy(), caller.address(), presenter), operation,
-        resource, count, first, last);
+    return by(new Caller(caller.spiffeId(), caller.policy(), caller.address(), presenter, caller.login()));
+  }
+
+  Denial withLogin(String login) {
+    return by(new Caller(caller.spiffeId(), caller.policy(), caller.address(), caller.presenter(), login));
+  }
+
+  private Denial by(Caller other) {
+    return new Denial(request, other, operation, resource, count, first, last);
   }
 
   boolean isOverflow() {

@@ -35,7 +35,10 @@ final class DenialWindows {
   private final Map<Source, Window> windows = new HashMap<>();
   private int pending;
 
-  /** Each presenter of a token counts as a caller of its own, so that overflow records can name it. */
+  /**
+   * Each presenter of a token counts as a caller of its own, so that overflow records can name it. A login does not,
+   * because an issuer can supply any number of subjects for one SPIFFE ID; overflow records therefore have no login.
+   */
   private record Source(String actor, String presenter) {
 
     static Source of(Caller caller) {

@@ -123,6 +123,9 @@ final class PendingDenials {
     for (Denial denial : denials) {
       out.writeUTF(denial.caller().presenter());
     }
+    for (Denial denial : denials) {
+      out.writeUTF(denial.caller().login());
+    }
     return bytes.toByteArray();
   }
 
@@ -135,6 +138,9 @@ final class PendingDenials {
     }
     for (int i = 0; i < denials.size() && in.available() > 0; i++) {
       denials.set(i, denials.get(i).presentedBy(in.readUTF()));
+    }
+    for (int i = 0; i < denials.size() && in.available() > 0; i++) {
+      denials.set(i, denials.get(i).withLogin(in.readUTF()));
     }
     return denials;
   }

@@ -86,8 +86,8 @@ final class RequestContext {
     return permissions == null || caller == null || given.reason() != null
         ? Optional.empty()
         : Optional.of(
-            new Answer(permissions, new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter()),
-                subject,
+            new Answer(permissions,
+                new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter(), caller.login()), subject,
                 id.value(), begun,
                 given.status() < FIRST_ERROR ? "" : code(given),
                 call == null || given.status() >= FIRST_ERROR ? 0 : call.version(), call == null ? "" : call.giver(),

@@ -6,6 +6,7 @@ import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
 import io.spike.api.Headers;
 import io.spike.api.Limits;
+import io.spike.api.LoginPattern;
 import io.spike.api.Position;
 import io.spike.api.Reason;
 import io.spike.nexus.access.Scope;
@@ -174,7 +175,7 @@ public final class AuditTrail {
   private static AuditFilter filter(@Nullable Integer tenant, AuditQuery query) {
     return new AuditFilter(tenant, query.actor(), query.path(), query.prefix(), query.operation(), query.outcome(),
         query.policy(), query.request(), query.node(), nanos(query.since()), nanos(query.until()), query.from(),
-        query.to());
+        query.to(), query.login().isEmpty() ? null : login -> LoginPattern.selects(query.login(), login));
   }
 
   static long nanos(@Nullable Instant time) {
@@ -189,7 +190,7 @@ public final class AuditTrail {
       return records.size() < limit;
     });
     return new AuditPage(records, List.of(), next(last), first(filter, state), last(filter, state), null,
-        gaps(filter, found));
+        gaps(filter, found), query.login());
   }
 
   /** Starts one entry before the requested range, to show that none is missing at its start. */
@@ -211,13 +212,14 @@ public final class AuditTrail {
     });
     return new AuditPage(List.of(),
         counts.entrySet().stream().map(each -> new AuditPage.Group(each.getKey(), each.getValue())).toList(),
-        next(last), 0, 0, null, gaps(filter, found));
+        next(last), 0, 0, null, gaps(filter, found), query.login());
   }
 
   private String key(String groupBy, Indexed record) {
     AccessRecord what = record.what();
     return switch (groupBy) {
       case "actor" -> what.actor();
+      case "login" -> what.login();
       case "path" -> what.path();
       case "tenant" -> tenant(record);
       case "operation" -> what.operation();
@@ -254,7 +256,7 @@ public final class AuditTrail {
     return new AuditRecord(new Position(store.state().position().clusterEpoch(), record.place().sequence()),
         record.place().ordinal(), Clocks.instant(what.time()), Clocks.instant(what.last()), what.count(),
         tenant(record), what.actor(), what.operation(), what.path(), what.version(),
-        what.policy(), what.outcome(), record.node(), what.request(), what.address(), what.presenter());
+        what.policy(), what.outcome(), record.node(), what.request(), what.address(), what.presenter(), what.login());
   }
 
   private String tenant(Indexed record) {

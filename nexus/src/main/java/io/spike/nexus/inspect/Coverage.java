@@ -42,7 +42,7 @@ final class Coverage {
    */
   List<AuditGap> gaps(AuditFilter filter, IndexReader found) {
     boolean byDetails = Stream.of(filter.operation(), filter.path(), filter.prefix(), filter.request(), filter.policy())
-        .anyMatch(detail -> !detail.isEmpty());
+        .anyMatch(detail -> !detail.isEmpty()) || filter.login() != null;
     return gaps(filter, found, byDetails && !filter.operation().startsWith("denial"));
   }
 
@@ -160,7 +160,7 @@ final class Coverage {
     Integer confined = filter.tenant();
     return new AuditGap(AuditGap.DENIALS_AGGREGATED, confined == null ? "" : name(confined),
         "a burst of denials at " + Clocks.instant(time)
-            + " was counted without paths and operations; --outcome done or a later --since gives a complete result");
+            + " was counted without paths, operations and logins; --outcome done or a later --since gives a complete result");
   }
 
   private long logTime(long sequence) {

@@ -98,7 +98,7 @@ final class EntryDescriber {
     }
     try {
       return store.descriptor(sequence).map(d -> new LogEntry.Descriptor(d.actor(), d.path(), d.policy(), d.reason(),
-          d.clientAddress(), d.operation(), d.presenter())).orElse(null);
+          d.clientAddress(), d.operation(), d.presenter(), d.login())).orElse(null);
     } catch (SealedException _) {
       return null;
     } catch (IllegalStateException e) {
@@ -126,7 +126,7 @@ final class EntryDescriber {
   private static LogEntry.Access access(long number, AccessRecord record) {
     return new LogEntry.Access(number, Clocks.instant(record.time()), record.actor(), record.operation(),
         record.path(), record.policy(), record.address(), record.request(), record.outcome(),
-        record.version(), record.count(), record.presenter());
+        record.version(), record.count(), record.presenter(), record.login());
   }
 
   private static String hex(Blinded name) {

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Rejects audit filters that no record can match: their empty result would read as "nothing happened". */
 public final class QueryRules {
 
+  /** Longer than any login; bounds the work per record. */
+  private static final int MAX_LOGIN_PATTERN = 512;
   private static final List<String> OUTCOMES = Stream.concat(
       Stream.of(AuditFilter.DONE, AuditFilter.FAILED, Indexed.DENIED, Indexed.MISSING, Indexed.LOST),
       Stream.of(ErrorCode.values()).map(ErrorCode::wire)).toList();
@@ -33,7 +35,8 @@ public final class QueryRules {
   /** Why a query is rejected; null if it is valid. */
   public static @Nullable String fault(AuditQuery query) {
     return first(paging(query), positions(query.from(), query.to()), times(query.since(), query.until()),
-        actor(query.actor()), outcome(query.outcome()), operation(query.operation()), place(query),
+        actor(query.actor()), login(query.login()), outcome(query.outcome()), operation(query.operation()),
+        place(query),
         query.request().isEmpty() ? null : Validation.requestId(query.request()));
   }
 
@@ -79,6 +82,15 @@ public final class QueryRules {
     } catch (IllegalArgumentException e) {
       return "actor must be a SPIFFE ID: " + e.getMessage();
     }
+  }
+
+  private static @Nullable String login(String pattern) {
+    if (pattern.length() > MAX_LOGIN_PATTERN) {
+      return "login must be at most " + MAX_LOGIN_PATTERN + " characters";
+    }
+    return pattern.isEmpty() || pattern.contains(":") || pattern.contains("*")
+        ? null
+        : "login must be ISSUER:SUBJECT; use 'ISSUER:*' or '*:SUBJECT' to match only one of them";
   }
 
   /** A failure without an error code is recorded with its HTTP status. */

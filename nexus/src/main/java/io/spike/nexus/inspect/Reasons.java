@@ -83,7 +83,7 @@ public final class Reasons {
           store::allowing) instanceof AuthorizationDecision.Allowed;
     }
     return new WhyAnswer(position(sequence), Clocks.instant(what.last()), what.actor(), what.operation(), what.path(),
-        what.policy(), what.count(), near, lost, allowedNow, null, closed.stream().toList());
+        what.policy(), what.count(), near, lost, allowedNow, null, closed.stream().toList(), what.login());
   }
 
   private boolean mayKnow(Call call, long sequence) {

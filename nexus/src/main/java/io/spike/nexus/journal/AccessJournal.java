@@ -48,7 +48,7 @@ public final class AccessJournal implements Audit.Responses {
         new AccessRecord(answer.caller().spiffeId(), answer.permissions().access().operation().word(),
             subject.length() > MAX_PATH ? subject.substring(0, MAX_PATH) : subject, answer.caller().policy(),
             answer.caller().address(), answer.request(), time, answer.outcome(), answer.version(), 1, time,
-            answer.caller().presenter()));
+            answer.caller().presenter(), answer.caller().login()));
     Waiting waiting = journal.append(record.tenant(), record.encrypted());
     if (modes.of(record.tenant()) == RecordingMode.STRICT && store.isUnsealed()) {
       task.bringNow(waiting, answer.deadline().plus(GRACE));

@@ -54,8 +54,10 @@ sealed interface SealTask {
         byte[] id = utf8(t.caller.spiffeId());
         byte[] rule = utf8(t.caller.policy());
         byte[] address = utf8(t.caller.address());
-        ByteBuffer out = ByteBuffer.allocate(1 + (t.tenant == 0 ? 0 : 4) + 2 + 8 + SECRET + 6 + id.length + rule.length
-            + address.length);
+        byte[] presenter = utf8(t.caller.presenter());
+        byte[] login = utf8(t.caller.login());
+        ByteBuffer out = ByteBuffer.allocate(1 + (t.tenant == 0 ? 0 : 4) + 2 + 8 + SECRET + 10 + id.length + rule.length
+            + address.length + presenter.length + login.length);
         if (t.tenant == 0) {
           out.put((byte) GIVE_SHARD);
         } else {
@@ -63,7 +65,7 @@ sealed interface SealTask {
         }
         out.putShort((short) t.index).putLong(t.millis);
         t.shard.use(out::put);
-        for (byte[] text : new byte[][]{id, rule, address}) {
+        for (byte[] text : new byte[][]{id, rule, address, presenter, login}) {
           out.putShort((short) text.length).put(text);
         }
         yield out.array();
@@ -89,7 +91,7 @@ sealed interface SealTask {
         long millis = in.readLong();
         byte[] shard = in.readNBytes(SECRET);
         try {
-          Caller caller = new Caller(in.readUTF(), in.readUTF(), in.readUTF());
+          Caller caller = new Caller(text(in), text(in), text(in), optionalText(in), optionalText(in));
           return new GiveShard(tenant, index, secret(shard), caller, millis);
         } finally {
           Arrays.fill(shard, (byte) 0);
@@ -118,7 +120,17 @@ sealed interface SealTask {
     return SecretBytes.take(bytes);
   }
 
-  /** SPIFFE IDs, roles and addresses are ASCII, for which Java's modified UTF-8 equals standard UTF-8. */
+  private static String text(DataInputStream in) throws IOException {
+    byte[] text = new byte[in.readUnsignedShort()];
+    in.readFully(text);
+    return new String(text, StandardCharsets.UTF_8);
+  }
+
+  /** A trailing field, which earlier versions neither send nor read. */
+  private static String optionalText(DataInputStream in) throws IOException {
+    return in.available() > 0 ? text(in) : "";
+  }
+
   private static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }

@@ -170,6 +170,20 @@ class DenialWindowsTest {
   }
 
   @Test
+  void logins_of_one_identity_share_its_limits_and_overflow_names_none() {
+    int admitted = 0;
+    for (int i = 0; i < 100; i++) {
+      admitted += windows.admit(denial("a", "secret get", "db").withLogin("idp:user" + i)) ? 1 : 0;
+    }
+
+    assertThat(admitted).isEqualTo(DenialWindows.SINGLE);
+    assertThat(windows.folds()).filteredOn(fold -> !fold.isOverflow()).extracting(fold -> fold.caller().login())
+        .hasSize(DenialWindows.MAX_AGGREGATES).doesNotHaveDuplicates().startsWith("idp:user10");
+    assertThat(windows.folds()).filteredOn(Denial::isOverflow).extracting(fold -> fold.caller().login(), Denial::count)
+        .containsExactly(tuple("", 100 - DenialWindows.SINGLE - DenialWindows.MAX_AGGREGATES));
+  }
+
+  @Test
   void a_scan_by_many_callers_stays_bounded_and_no_denial_is_lost() {
     int callers = DenialWindows.MAX_CALLERS + 10;
     for (int caller = 0; caller < callers; caller++) {

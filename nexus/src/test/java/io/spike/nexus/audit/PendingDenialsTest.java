@@ -38,6 +38,7 @@ class PendingDenialsTest {
     Path journal = directory.resolve("journal");
     List<Denial> denials = Stream.of("one", "two", "three")
         .map(path -> Denial.of(CALLER, "secret get", path, "request-" + path, 5))
+        .map(denial -> denial.resource().equals("two") ? denial.withLogin("idp:\uD83D\uDE00").presentedBy("b") : denial)
         .toList();
     try (EventStore store = EventStore.open(directory.resolve("store"));
         SecretBytes key = SecretBytes.take(Crypto.random(32));

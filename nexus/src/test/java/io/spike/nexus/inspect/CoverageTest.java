@@ -191,6 +191,15 @@ class CoverageTest {
   }
 
   @Test
+  void overflowIsAGapOfEveryLogin() throws IOException {
+    overflow(acme, new Caller(APP, Overflows.IN_TENANT, ""));
+    follow();
+    assertThat(gaps(new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0, "idp:alice"::equals)))
+        .containsExactly("denials_aggregated ");
+    assertThat(gaps(AuditFilter.ALL)).isEmpty();
+  }
+
+  @Test
   void theSearchForOverflowIsBoundedAndSkipsOtherTenantsAndActors() throws IOException {
     int other = createTenant("other");
     long before = clock;

@@ -37,6 +37,17 @@ class FrameTest {
   }
 
   @Test
+  void readsOfDifferentLoginsAreNeverFoldedTogether() throws Exception {
+    Frame frame = new Frame(true);
+    for (int i = 1; i <= 30; i++) {
+      frame.add(new AccessRecord("spiffe://a/b", "secret get", "db", "role r", "", "r" + i, i, "", 1, 1, i, "",
+          "idp:user" + i % 2).encode());
+    }
+    assertThat(frame.records()).map(AccessRecord::decode).filteredOn(record -> record.count() > 1)
+        .extracting(record -> record.login() + " " + record.count()).containsExactly("idp:user1 5", "idp:user0 5");
+  }
+
+  @Test
   void inFullEachHasARecord() throws Exception {
     assertThat(frame(false)).hasSize(31)
         .allSatisfy(record -> assertThat(AccessRecord.decode(record).count()).isEqualTo(1));

@@ -19,13 +19,14 @@ import io.spike.store.proto.Access;
  * @param count number of responses represented, which differ only in time and request ID; the ID is the first one's
  * @param last arrival time of the last of them
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
+ * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
  */
 public record AccessRecord(String actor, String operation, String path, String policy, String address, String request,
-    long time, String outcome, long version, int count, long last, String presenter) {
+    long time, String outcome, long version, int count, long last, String presenter, String login) {
 
   public AccessRecord(String actor, String operation, String path, String policy, String address, String request,
       long time, String outcome, long version, int count, long last) {
-    this(actor, operation, path, policy, address, request, time, outcome, version, count, last, "");
+    this(actor, operation, path, policy, address, request, time, outcome, version, count, last, "", "");
   }
 
   /** A single response that involves no version. */
@@ -38,7 +39,7 @@ public record AccessRecord(String actor, String operation, String path, String p
   public byte[] encode() {
     Access.Builder out = Access.newBuilder().setActor(actor).setOperation(operation).setPath(path).setPolicy(policy)
         .setClientAddress(address).setRequest(request).setTime(time).setOutcome(outcome).setVersion(version)
-        .setPresenter(presenter);
+        .setPresenter(presenter).setLogin(login);
     return (count == 1 ? out : out.setCount(count).setLast(last)).build().toByteArray();
   }
 
@@ -47,7 +48,7 @@ public record AccessRecord(String actor, String operation, String path, String p
       Access in = Access.parseFrom(record);
       return new AccessRecord(in.getActor(), in.getOperation(), in.getPath(), in.getPolicy(), in.getClientAddress(),
           in.getRequest(), in.getTime(), in.getOutcome(), in.getVersion(), Math.max(1, in.getCount()),
-          in.getLast() == 0 ? in.getTime() : in.getLast(), in.getPresenter());
+          in.getLast() == 0 ? in.getTime() : in.getLast(), in.getPresenter(), in.getLogin());
     } catch (InvalidProtocolBufferException _) {
       throw new UnopenableException("malformed access record");
     }
@@ -55,13 +56,13 @@ public record AccessRecord(String actor, String operation, String path, String p
 
   /** The fields that equivalent records share: all except time and request ID. */
   public AccessRecord kind() {
-    return new AccessRecord(actor, operation, path, policy, address, "", 0, outcome, version, 1, 0, presenter);
+    return new AccessRecord(actor, operation, path, policy, address, "", 0, outcome, version, 1, 0, presenter, login);
   }
 
   /** Merges two records of the same {@link #kind}, keeping this one's request ID. */
   public AccessRecord and(AccessRecord other) {
     return new AccessRecord(actor, operation, path, policy, address, request, Math.min(time, other.time), outcome,
-        version, count + other.count, Math.max(last, other.last), presenter);
+        version, count + other.count, Math.max(last, other.last), presenter, login);
   }
 
   /** Whether this identity made the request: as the actor, or by presenting the actor's token. */

@@ -2,6 +2,7 @@ package io.spike.store.index;
 
 import io.spike.store.projection.TenantNames;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +22,11 @@ import org.jspecify.annotations.Nullable;
  * @param until end time, exclusive
  * @param from sequence of the first entry
  * @param to sequence of the last entry
+ * @param login selects records by their login; null for all
  */
 public record AuditFilter(@Nullable Integer tenant, String actor, String path, String prefix, String operation,
-    String outcome, String policy, String request, String node, long since, long until, long from, long to) {
+    String outcome, String policy, String request, String node, long since, long until, long from, long to,
+    @Nullable Predicate<String> login) {
 
   /** Matches successful requests. */
   public static final String DONE = "done";
@@ -34,6 +37,12 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
   private static final String POLICY = "policy ";
 
   public static final AuditFilter ALL = new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0);
+
+  /** For any login. */
+  public AuditFilter(@Nullable Integer tenant, String actor, String path, String prefix, String operation,
+      String outcome, String policy, String request, String node, long since, long until, long from, long to) {
+    this(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from, to, null);
+  }
 
   /** Requests that succeeded between two times, in one tenant or, for null, in all. */
   public static AuditFilter done(@Nullable Integer tenant, long since, long until) {
@@ -51,7 +60,7 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
         && (tenant == null || tenant == record.tenant() || isTarget(record, tenants))
         && (actor.isEmpty() || what.isBy(actor)) && (path.isEmpty() || path.equals(what.path()))
         && what.path().startsWith(prefix) && (node.isEmpty() || node.equals(record.node()))
-        && what.last() >= since && (until == 0 || what.last() < until);
+        && what.last() >= since && (until == 0 || what.last() < until) && (login == null || login.test(what.login()));
   }
 
   private boolean isTarget(Indexed record, TenantNames tenants) {

@@ -87,7 +87,7 @@ final class EntryRecords {
         denied == null ? "" : told.getReason(),
         first,
         denied == null ? "" : Indexed.DENIED, header.version(), denied == null ? 1 : denied.count(), last,
-        told.getPresenter());
+        told.getPresenter(), told.getLogin());
     return new Indexed(new Indexed.Place(last, header.sequence(), 0), header.tenant(),
         denied == null ? "" : denied.node(), what, target(header, event, what), header.tenant());
   }

@@ -68,8 +68,8 @@ public record Indexed(Place place, int tenant, String node, AccessRecord what, S
   /** This record with the request ID that it was found by; an ordinary entry stores only the blinded ID. */
   Indexed ofRequest(String id) {
     return new Indexed(place, tenant, node, new AccessRecord(what.actor(), what.operation(), what.path(), what.policy(),
-        what.address(), id, what.time(), what.outcome(), what.version(), what.count(), what.last(), what.presenter()),
-        target,
+        what.address(), id, what.time(), what.outcome(), what.version(), what.count(), what.last(), what.presenter(),
+        what.login()), target,
         policyOwner);
   }
 

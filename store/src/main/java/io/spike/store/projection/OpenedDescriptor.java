@@ -16,13 +16,14 @@ import io.spike.store.crypto.Payload;
  * @param clientAddress as the node saw it
  * @param operation set if the kind does not imply it
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
+ * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
  */
 public record OpenedDescriptor(byte[] salt, byte[] content, String actor, String path, String policy, String reason,
-    String clientAddress, String operation, String presenter) {
+    String clientAddress, String operation, String presenter, String login) {
 
   static OpenedDescriptor of(Payload.Opened opened, Descriptor message) {
     return new OpenedDescriptor(opened.salt(), opened.content(), message.getActor(), message.getPath(),
         message.getPolicy(), message.getReason(), message.getClientAddress(), message.getOperation(),
-        message.getPresenter());
+        message.getPresenter(), message.getLogin());
   }
 }

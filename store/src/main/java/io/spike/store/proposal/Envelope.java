@@ -30,7 +30,7 @@ record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, B
   /** A descriptor with the caller and its policy; the encrypter adds the rest. */
   static Descriptor.Builder descriptor(Caller caller) {
     return Descriptor.newBuilder().setActor(caller.spiffeId()).setPolicy(caller.policy())
-        .setClientAddress(caller.address()).setPresenter(caller.presenter());
+        .setClientAddress(caller.address()).setPresenter(caller.presenter()).setLogin(caller.login());
   }
 
   EncryptedPart encrypted(Descriptor.Builder descriptor) {

@@ -1,0 +1,5 @@
+/** Tests. */
+@NullMarked
+package io.spike.nexus.seal;
+
+import org.jspecify.annotations.NullMarked;
