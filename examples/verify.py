@@ -19,7 +19,7 @@ KINDS = {1: "Initialized", 2: "ShardsDistributed", 3: "FeatureLevelRaised", 4: "
          32: "SecretWritten", 33: "SecretDeleted", 34: "SecretUndeleted", 35: "SecretDestroyed",
          36: "SecretImported", 37: "SecretPruned", 38: "SecretDestroyed", 39: "NoteWritten", 48: "PolicyWritten", 49: "PolicyDeleted", 64: "AccessDenied",
          65: "AccessDenied", 66: "AccessRecorded", 76: "RetentionChanged", 77: "RecordsRemoved", 80: "Checkpointed", 81: "StateRootRecorded", 96: "NodeErased",
-         112: "ScopeLimited", 113: "ScopeCounted"}
+         112: "ScopeLimited", 113: "ScopeCounted", 128: "IssuerWritten", 129: "IssuerDeleted"}
 BUNDLE = {"format", "logKey", "checkpoint", "sequence", "entry", "inclusion", "parts", "record"}
 SPAN = {"format", "logKey", "checkpoint", "first", "beside", "entries"}
 FINDINGS = {"format", "query", "found", "span"}
@@ -332,7 +332,7 @@ OPERATIONS = {1: "bootstrap verify", 4: "operator seal", 5: "operator unseal", 6
               12: "backup restore", 16: "tenant create", 17: "operator rotate", 18: "cipher key import", 19: "payloads encrypted anew",
               21: "operator rotate", 22: "tenant update", 23: "tenant erase", 32: "secret put", 33: "secret delete", 34: "secret undelete",
               35: "secret destroy", 36: "secret import", 38: "secret destroy", 48: "policy put", 49: "policy delete", 76: "tenant update",
-              112: "tenant part update"}
+              112: "tenant part update", 128: "issuer put", 129: "issuer delete"}
 SETTINGS = {1: ("resume", "suspend"), 2: ("unseal", "seal"), 3: ("open", "close"), 8: ("break-glass", "break-glass")}
 FLAG = "--(actor|login|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) "
 FLAGS = {False: re.compile(FLAG + r"(?:'((?:[^']|'\\'')*)'|([0-9T:.Z-]+))(?: |\Z)"),

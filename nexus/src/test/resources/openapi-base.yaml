@@ -4,15 +4,17 @@ info:
   title: SPIKE for Java
   version: 0.1.0
   summary: The SPIKE-compatible and native API of a Nexus node.
-  description: Every endpoint is served over mutual TLS. The caller is the SPIFFE ID in its X.509-SVID.
+  description: The caller is the SPIFFE ID in its X.509-SVID or, on the token listener, in its token.
   license: { name: Apache-2.0, identifier: Apache-2.0 }
 servers:
   - url: https://127.0.0.1:8553
 security:
   - svid: []
+  - token: []
 paths: {}
 components:
   securitySchemes:
+    token: {type: http, scheme: bearer, description: A token from a login; only on the token listener}
     svid: { type: mutualTLS, description: An X.509-SVID from a trust domain whose bundle the node has }
   parameters:
     RequestId:

@@ -6,10 +6,10 @@ import java.util.List;
 /**
  * The changes to one subject between two points in time. Contains no values.
  *
- * @param subject {@code secret}, {@code policy}, {@code tenant}, {@code key}, {@code member} or {@code cluster}
+ * @param subject {@code secret}, {@code policy}, {@code tenant}, {@code key}, {@code member}, {@code issuer} or {@code cluster}
  * @param name the secret's path as commands take it, or the policy's or tenant's name; empty if there is only one such
  *     subject
- * @param tenant the name of the policy's tenant; empty for the system tenant and for other subjects
+ * @param tenant the tenant of a policy or issuer; empty for the system tenant and for other subjects
  * @param before the earlier state: a secret's version, or a policy's version and text; empty for nothing. For a sealed
  *     or erased tenant it is reported as unknown, and names are withheld too
  * @param after the final state; for other subjects, what the latest entry says
@@ -21,7 +21,7 @@ import java.util.List;
  */
 @Json
 public record Difference(@JsonField(oneOf = {
-    "secret", "policy", "tenant", "key", "member", "cluster"}) String subject,
+    "secret", "policy", "tenant", "key", "member", "issuer", "cluster"}) String subject,
     String name, @OmitEmpty String tenant, String before, String after, List<String> kinds, List<String> actors,
     long entries, Position position, Instant time) {
 

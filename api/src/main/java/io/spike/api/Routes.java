@@ -30,6 +30,16 @@ public final class Routes {
   public static final String POLICY_HISTORY = "/v1/acl/history";
   /** {@code POST}, extension: checks policies for likely mistakes. For superuser and scoped pilots. */
   public static final String POLICY_LINT = "/v1/acl/lint";
+  /** Extension: put or replace ({@link #ACTION_NONE}), get, delete and list trusted issuers. */
+  public static final String ISSUERS = "/v1/acl/issuers";
+  /** {@code POST}, extension: exchanges a JWT for a token. */
+  public static final String LOGIN = "/v1/acl/login";
+  /** {@code POST}, extension: an issuer's settings for interactive login. */
+  public static final String LOGIN_OPTIONS = "/v1/acl/login-options";
+  /** {@code POST}, extension: revokes the caller's token. */
+  public static final String LOGOUT = "/v1/acl/logout";
+  /** {@code GET}, extension: describes the caller. */
+  public static final String WHOAMI = "/v1/acl/whoami";
   /** Encrypts under the cipher key of the caller's tenant. */
   public static final String CIPHER_ENCRYPT = "/v1/cipher/encrypt";
   /** Decrypts with the cipher keys of the caller's tenant. */

@@ -1,12 +1,17 @@
 package io.spike.identity;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,18 +48,29 @@ public final class ExternalTls {
     }
   }
 
+  /** A context that trusts only the certificates in the PEM text. */
+  public static SSLContext trusting(String pem) throws IOException {
+    try {
+      var authorities = CertificateFactory.getInstance("X.509")
+          .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
+      if (authorities.isEmpty() || pem.contains("PRIVATE KEY")) {
+        throw new IOException("expected only PEM certificates");
+      }
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, managersOf(storeOf(authorities)), null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IOException("expected only PEM certificates", e);
+    }
+  }
+
   /**
    * Trusts only the certificates in {@code ca}. Without that file, trusts the system's CA bundle ({@code SSL_CERT_FILE} overrides its
    * location) and the JVM's trust store, which is empty in the packaged runtime.
    */
   public static TrustManager[] trustManagers(@Nullable Path ca, Map<String, String> environment) throws IOException {
     try {
-      List<X509Certificate> authorities = ca == null ? systemAuthorities(environment) : PemFiles.certificates(ca);
-      KeyStore store = emptyStore();
-      for (X509Certificate authority : authorities) {
-        store.setCertificateEntry("ca-" + store.size(), authority);
-      }
-      return managersOf(store);
+      return managersOf(storeOf(ca == null ? systemAuthorities(environment) : PemFiles.certificates(ca)));
     } catch (GeneralSecurityException e) {
       throw new IOException("cannot use the CA certificates: " + e.getMessage(), e);
     }
@@ -97,6 +113,15 @@ public final class ExternalTls {
     KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     factory.init(store, noPassword);
     return factory.getKeyManagers();
+  }
+
+  private static KeyStore storeOf(Collection<? extends Certificate> authorities)
+      throws IOException, GeneralSecurityException {
+    KeyStore store = emptyStore();
+    for (Certificate authority : authorities) {
+      store.setCertificateEntry("ca-" + store.size(), authority);
+    }
+    return store;
   }
 
   private static KeyStore emptyStore() throws IOException, GeneralSecurityException {

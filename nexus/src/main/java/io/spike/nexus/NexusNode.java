@@ -38,6 +38,7 @@ import io.spike.nexus.erasure.IndexCompactionTask;
 import io.spike.nexus.erasure.PruningTask;
 import io.spike.nexus.erasure.RetentionTask;
 import io.spike.nexus.feature.AuditFeature;
+import io.spike.nexus.feature.AuthFeature;
 import io.spike.nexus.feature.CipherFeature;
 import io.spike.nexus.feature.KeyFeature;
 import io.spike.nexus.feature.NodeContext;
@@ -60,12 +61,11 @@ import io.spike.nexus.seal.RootRotations;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
 import io.spike.nexus.seal.Verification;
+import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.tenant.OperatorGrants;
 import io.spike.nexus.tenant.PartCounting;
 import io.spike.nexus.tenant.TenantErasing;
 import io.spike.nexus.tenant.Tenants;
-import io.spike.nexus.token.JwtAuthenticator;
-import io.spike.nexus.token.Tokens;
 import io.spike.raft.RaftNode;
 import io.spike.raft.Recovery;
 import io.spike.raft.model.Halt;
@@ -226,7 +226,10 @@ public final class NexusNode implements AutoCloseable {
     SecretFeature secrets = new SecretFeature(node, auditing);
     PolicyFeature policies = new PolicyFeature(node, authorizer);
     TenantFeature tenants = new TenantFeature(node);
-    spike = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), CipherFeature.routes(node),
+    AuthFeature auth = new AuthFeature(node, identity);
+    RunningTask keyRefresh = auth.startKeyRefresh();
+    parts.<AutoCloseable>add(keyRefresh::stop);
+    spike = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(), CipherFeature.routes(node),
         auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, partCounting),
         KeyFeature.routes(node, collector, unsealing, restoration, rotations, tenantRotations, tenants),
         ClusterRoutes.of(state,
@@ -238,14 +241,14 @@ public final class NexusNode implements AutoCloseable {
     if (!config.backups().target().isEmpty()) {
       metrics.backups(backupTask::proven);
     }
-    VaultKvApi vault = new VaultKvApi(state, secrets.service(),
-        new Tokens(store, reader, writer, clock, config.logins().tokenLife()),
-        new JwtAuthenticator(identity, config.logins().jwtAudience(), config.logins().jwtTenant()), spike.roots());
+    VaultKvApi vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
+        auth.chain(), spike.roots());
     Audit audit = new Audit(denials, new AccessJournal(store, journal, recording, modes));
-    Router router = new Router(config.lite() ? List.of(spike) : List.of(vault, spike), authorizer, audit, line -> {
-      told.tell(line);
-      metrics.answered(line);
-    }, state, reader::confirm);
+    Router router = new Router(config.lite() ? List.of(spike) : List.of(vault, spike), auth.chain(), authorizer, audit,
+        line -> {
+          told.tell(line);
+          metrics.answered(line);
+        }, state, reader::confirm);
 
     // Open the ports last, when everything is ready for requests.
     http = parts.add(MtlsServer
@@ -255,7 +258,7 @@ public final class NexusNode implements AutoCloseable {
         ? Optional.empty()
         : Optional.of(parts.add(MtlsServer.start(MtlsServer.Settings
             .of("nexus-vault", config.logins().vaultBind(), identity, _ -> true, Limits.MAX_BODY_BYTES)
-            .withStrangers(), router.beside(List.of(vault)))));
+            .withStrangers(), router.beside(List.of(vault, spike.forTokenListener())))));
     // Closed before the port, which waits for all responses to finish.
     parts.add(secrets.watches());
     parts.add(probes.attach(state, metrics));
@@ -313,7 +316,7 @@ public final class NexusNode implements AutoCloseable {
     return http.port();
   }
 
-  /** The port for Vault clients without a certificate; empty if disabled. */
+  /** The token listener, for clients without a certificate; empty if disabled. */
   public Optional<Integer> vaultPort() {
     return vaultHttp.map(MtlsServer::port);
   }

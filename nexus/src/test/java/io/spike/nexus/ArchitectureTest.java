@@ -72,8 +72,8 @@ class ArchitectureTest {
       .orShould().callConstructor(Permissions.class, Authorizer.class, Access.class, String.class);
 
   @ArchTest
-  static final ArchRule ONLY_RIGHTS_ASK_THE_AUTHORIZER = noClasses().that().doNotBelongToAnyOf(Permissions.class)
-      .should().callMethod(Authorizer.class, "judge", Access.class, LogState.class);
+  static final ArchRule ONLY_PERMISSIONS_CALL_THE_AUTHORIZER = noClasses().that().doNotBelongToAnyOf(Permissions.class)
+      .should().callMethod(Authorizer.class, "authorize", Access.class, LogState.class);
 
   @ArchTest
   static final ArchRule ONLY_THE_PIPELINE_CALLS_AUDIT = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
@@ -112,6 +112,10 @@ class ArchitectureTest {
           "io.spike.nexus.seal..", "io.spike.nexus.log..", "io.spike.nexus.call..", "io.spike.nexus.access..")
       .should().dependOnClassesThat().resideInAnyPackage(APIS, HTTP)
       .orShould().dependOnClassesThat(resideInAPackage(CODECS).and(not(type(GoTime.class))));
+
+  @ArchTest
+  static final ArchRule ISSUERS_DO_NOT_DEPEND_ON_APIS = noClasses().that().resideInAPackage("io.spike.nexus.issuer..")
+      .should().dependOnClassesThat().resideInAnyPackage(APIS, HTTP);
 
   @ArchTest
   static final ArchRule NO_RATIS_NO_ROCKSDB_NO_SPIFFE_LIBRARY = noClasses().should().dependOnClassesThat()

@@ -2,7 +2,9 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.Routes;
 import io.spike.identity.Role;
+import io.spike.identity.SpiffeId;
 import io.spike.nexus.RawHttps.Answer;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.api.spike.SpikeRoute;
@@ -134,6 +136,19 @@ class CrossTenantMatrixIT {
       IDS + "/tenant/" + OPEN + "/admin", SCOPES + OPEN + "/role/auditor", SCOPES + OPEN + "/part",
       SCOPES + "matrix-closed-archive", IDS + Role.LITE.path());
 
+  /** Tokens of the open tenant's issuer, and a superuser's JWT-SVID that is restricted to yet another tenant. */
+  private Map<String, String> tokens(TestCluster cluster) throws Exception {
+    TestIssuer issuer = new TestIssuer();
+    ok(superuser.post(Routes.ISSUERS, issuer.definition(OPEN, "matrix", """
+        {"name":"default","spiffeId":"/tenant/matrix-open/workload/{sub}"},
+        {"name":"pilot","spiffeId":"/spike/pilot/scope/tenants/matrix-open","boundClaims":{"sub":["app"]}}""")));
+    RawHttps anonymous = cluster.tokenClient(0, "");
+    return Map.of("a workload's token", TestIssuer.token(anonymous, OPEN, "matrix", "", issuer.jwt("app")),
+        "a pilot's token", TestIssuer.token(anonymous, OPEN, "matrix", "pilot", issuer.jwt("app")),
+        "a restricted superuser",
+        cluster.authority().issueJwt(SpiffeId.parse(TestCluster.SUPERUSER), List.of(TestCluster.JWT_AUDIENCE)));
+  }
+
   private static List<String> callers() {
     return NIGHTLY
         ? Stream.concat(CALLERS.stream(), Stream.of(Role.values())
@@ -175,10 +190,18 @@ class CrossTenantMatrixIT {
     List<Query> questions = Stream.concat(cluster.node(0).spike().routes().stream()
         .filter(route -> route.operation() != Operation.WATCH).map(CrossTenantMatrixIT::spike), VAULT.stream())
         .toList();
+    Map<String, RawHttps> withTokens = new TreeMap<>();
+    for (Map.Entry<String, String> token : tokens(cluster).entrySet()) {
+      withTokens.put(token.getKey(), cluster.tokenClient(withTokens.size(), token.getValue()));
+    }
     List<Future<Optional<String>>> cells = new ArrayList<>();
     // All at once: of one caller's denials a node records ten a second by themselves, and the others together.
     try (ExecutorService all = Executors.newFixedThreadPool(AT_ONCE)) {
       for (Query question : questions) {
+        for (String tenant : question.operation == Operation.TOKEN_CHANGE ? List.<String>of() : CLOSED) {
+          withTokens.forEach((caller, client) -> cells.add(all.submit(
+              () -> question.leak(tenant, sequence, client).map(what -> caller + " of '" + tenant + "': " + what))));
+        }
         for (String caller : callers()) {
           for (String tenant : CLOSED) {
             if (isTried(caller, question.operation, tenant)) {
@@ -195,8 +218,9 @@ class CrossTenantMatrixIT {
       cell.get().ifPresent(leaks::add);
     }
     Set<Operation> tried = questions.stream().map(Query::operation).collect(Collectors.toCollection(TreeSet::new));
-    System.out.println("cross-tenant matrix: " + callers().size() + " callers, " + tried.size() + " operations, "
-        + cells.size() + " cells tried, " + leaks.size() + " leaks");
+    System.out.println(
+        "cross-tenant matrix: " + (callers().size() + withTokens.size()) + " callers, " + tried.size() + " operations, "
+            + cells.size() + " cells tried, " + leaks.size() + " leaks");
     assertThat(leaks).isEmpty();
     assertThat(state()).as("nothing changed there").isEqualTo(before);
     assertThat(cells).hasSizeGreaterThan(400);

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class Invariant07DenialsOnRecordIT {
 
   private static final Set<Operation> OPEN_TO_ALL = EnumSet.of(Operation.HEALTH_READ, Operation.CHECKPOINT_READ,
-      Operation.SECRET_NAMES, Operation.WATCH);
+      Operation.SECRET_NAMES, Operation.WATCH, Operation.LOGIN, Operation.LOGIN_OPTIONS, Operation.TOKEN_CHANGE,
+      Operation.OFFER_READ);
 
   private static List<AuditEvent.AccessDenied> denialsSince(EventStore store, long sequence) {
     List<AuditEvent.AccessDenied> denials = new ArrayList<>();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.ErrorCode;
 import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -98,16 +99,20 @@ final class KvApi implements Api {
   }
 
   @Override
-  public SpiffeId caller(HttpRequest request) throws Exception {
+  public boolean acceptsTokens() {
+    return true;
+  }
+
+  Credential authenticate(HttpRequest request, Operation operation) throws Exception {
     Optional<String> token = request.header(TOKEN);
     if (token.isEmpty()) {
-      return request.peer();
+      return Credential.certificate(request.peer());
     }
     SpiffeId known = tokens.get(token.get());
     if (known == null) {
       throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "bad token");
     }
-    return known;
+    return new Credential(known, Credential.Method.TOKEN, "", null);
   }
 
   @Override

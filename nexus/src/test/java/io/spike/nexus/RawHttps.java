@@ -13,21 +13,28 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP/1.1 by hand over mTLS, one connection for each exchange: what is sent and what comes back, byte for byte. */
 final class RawHttps {
 
-  private final SvidSource identity;
-  private final Predicate<SpiffeId> server;
+  private final Supplier<SSLContext> tls;
   private final int port;
+  private final String credential;
 
   /** Of servers whose ID satisfies {@code server}. */
   RawHttps(SvidSource identity, Predicate<SpiffeId> server, int port) {
-    this.identity = identity;
-    this.server = server;
+    this(() -> Tls.client(identity, server), port, "");
+  }
+
+  /** @param token sent with every request; empty for none */
+  RawHttps(Supplier<SSLContext> tls, int port, String token) {
+    this.tls = tls;
     this.port = port;
+    this.credential = token.isEmpty() ? "" : "Authorization: Bearer " + token + "\r\n";
   }
 
   /** An answer: status, headers by lower-case name, body as text and as it came. */
@@ -83,7 +90,7 @@ final class RawHttps {
     for (String header : headers) {
       head.append(header).append("\r\n");
     }
-    head.append("Connection: close\r\n\r\n");
+    head.append(credential).append("Connection: close\r\n\r\n");
     return parse(raw(head.toString().getBytes(StandardCharsets.ISO_8859_1), body));
   }
 
@@ -137,7 +144,7 @@ final class RawHttps {
   /** Asks for an answer that goes on. */
   Lines lines(String target) throws IOException {
     SSLSocket socket = sent(
-        ("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+        ("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n" + credential + "\r\n").getBytes(StandardCharsets.UTF_8));
     return new Lines(socket,
         new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8)));
   }
@@ -148,7 +155,7 @@ final class RawHttps {
   }
 
   private SSLSocket sent(byte[]... parts) throws IOException {
-    SSLSocket socket = (SSLSocket) Tls.client(identity, server).getSocketFactory()
+    SSLSocket socket = (SSLSocket) tls.get().getSocketFactory()
         .createSocket(InetAddress.getLoopbackAddress(), port);
     socket.setSSLParameters(Tls.parameters());
     socket.setSoTimeout(60_000);

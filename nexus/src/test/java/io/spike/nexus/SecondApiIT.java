@@ -76,7 +76,7 @@ class SecondApiIT {
         writer,
         new MetadataReader(node.store(), Instant::now), Instant::now, 10, _ -> Optional.empty());
     KvApi kv = new KvApi(secrets, Map.of("s.1", SpiffeId.parse(TestCluster.SUPERUSER)));
-    Router router = new Router(List.of(kv, node.spike()),
+    Router router = new Router(List.of(kv, node.spike()), kv::authenticate,
         new Authorizer(cluster.roles, node.store()::allowing, node.store()::tenant),
         new Audit((denial, _, _) -> denied.add(denial.access().resource()), _ -> {}),
         line -> telling.accept(line), node.state(),

@@ -341,6 +341,12 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return new RawHttps(identity(id), roles::isNexus, port(index));
   }
 
+  /** A client of the token listener of node {@code index}, without a certificate; {@code token} may be empty. */
+  RawHttps tokenClient(int index, String token) throws GeneralSecurityException, IOException {
+    SSLContext tls = plainTls();
+    return new RawHttps(() -> tls, node(index).vaultPort().orElseThrow(), token);
+  }
+
   /** Any HTTP client, which knows the authority and nothing of SPIFFE, and shows no certificate. */
   HttpClient plainClient() throws GeneralSecurityException, IOException {
     return HttpClient.newBuilder().sslContext(plainTls()).build();

@@ -55,6 +55,7 @@ public final class EventStore implements AutoCloseable {
   private final StoredSecrets secrets;
   private final StoredPolicies policies;
   private final StoredMetadata notes;
+  private final StoredIssuers issuers;
   private final StoredScopes scopes;
   private final MetadataLimits metadataLimits;
   private final ControlProposals control;
@@ -75,6 +76,7 @@ public final class EventStore implements AutoCloseable {
     this.secrets = new StoredSecrets(log, unsealing);
     this.policies = new StoredPolicies(log, unsealing);
     this.notes = new StoredMetadata(log, unsealing);
+    this.issuers = new StoredIssuers(log, unsealing, notes);
     this.scopes = new StoredScopes(log, unsealing::open);
     this.metadataLimits = new MetadataLimits(log, unsealing::open);
     this.control = new ControlProposals(log, unsealing);
@@ -151,6 +153,10 @@ public final class EventStore implements AutoCloseable {
 
   public StoredMetadata notes() {
     return notes;
+  }
+
+  public StoredIssuers issuers() {
+    return issuers;
   }
 
   /** Usage and limits with the metadata of secrets included. */

@@ -20,6 +20,7 @@ import io.spike.nexus.api.spike.SpikeApi;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.config.ClusterMember;
+import io.spike.nexus.http.Authenticator;
 import io.spike.nexus.http.Router;
 import io.spike.nexus.journal.AccessJournal;
 import io.spike.nexus.journal.Journal;
@@ -136,7 +137,7 @@ final class RecordedReads implements AutoCloseable {
         kept.keep(answer);
       }
     });
-    return new Router(List.of(api),
+    return new Router(List.of(api), Authenticator.CERTIFICATES,
         new Authorizer(Roles.from(java.util.Map.of()), lone.store()::allowing, lone.store()::tenant), audit, _ -> {},
         new NodeState(self, List.of(self), lone.store(), InstantSource.system(), "", ""), reader::confirm);
   }

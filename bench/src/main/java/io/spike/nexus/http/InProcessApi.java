@@ -26,7 +26,7 @@ public final class InProcessApi {
   /** Serves {@code api} like the {@link Router} of a node that is always ready and up to date. */
   public InProcessApi(Api api, Authorizer authorizer, Audit audit, AuditStream told, Supplier<LogState> view) {
     this.api = api;
-    this.pipeline = new Pipeline(authorizer, audit, view, _ -> {}, Optional::empty);
+    this.pipeline = new Pipeline(Authenticator.CERTIFICATES, authorizer, audit, view, _ -> {}, Optional::empty);
     this.told = told;
   }
 

@@ -26,7 +26,8 @@ public final class EntryKinds {
       Map.entry(80, "Checkpointed"),
       Map.entry(81, "StateRootRecorded"),
       Map.entry(96, "NodeErased"),
-      Map.entry(112, "ScopeLimited"), Map.entry(113, "ScopeCounted"));
+      Map.entry(112, "ScopeLimited"), Map.entry(113, "ScopeCounted"), Map.entry(128, "IssuerWritten"),
+      Map.entry(129, "IssuerDeleted"));
 
   private EntryKinds() {}
 

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Makes all authorization decisions, for every route of every API. {@link Operation} declares the required permissions.
  * Immutable.
  *
- * <p>The caller's scope is checked first and no policy widens it; then built-in roles, then policies. The default is
- * deny. A decision uses the permissions of the given view or a newer one, never an older one, so a caller that binds
+ * <p>The credential's tenant restriction and the caller's scope are checked first, and no policy widens them; then
+ * built-in roles, then policies. The default is deny. A decision uses the permissions of the given view or a newer one, never an older one, so a caller that binds
  * its work to that view detects later permission changes.
  */
 public final class Authorizer {
@@ -63,6 +63,10 @@ public final class Authorizer {
     return Principal.of(trustRoots, id);
   }
 
+  public Principal principal(Credential credential) {
+    return Principal.of(trustRoots, credential);
+  }
+
   /**
    * Authorizes an access.
    *
@@ -89,6 +93,37 @@ public final class Authorizer {
 
   /** Authorizes the access, ignoring the tenant's state. */
   AuthorizationDecision authorize(Access access) {
+    Principal principal = access.principal();
+    if (principal.restriction().isEmpty()) {
+      return byIdentity(access);
+    }
+    if (!isWithinRestriction(access)) {
+      return new AuthorizationDecision.Denied("the token is confined to another tenant", true);
+    }
+    AuthorizationDecision decision = byIdentity(access);
+    // The permission to list all secrets still covers the names in the one tenant.
+    return decision instanceof AuthorizationDecision.Denied && access.operation() == Operation.SECRET_LIST
+        && principal.scope().isEmpty()
+            ? byIdentity(new Access(principal, Operation.SECRET_LIST, ReservedPaths.SECRETS))
+            : decision;
+  }
+
+  /** A restricted credential keeps a scope inside its tenant. Otherwise it covers that tenant's secrets and cipher. */
+  private static boolean isWithinRestriction(Access access) {
+    Principal principal = access.principal();
+    boolean isOwnTenant = principal.tenant().equals(principal.restriction());
+    return switch (access.operation()) {
+      case LOGIN, TOKEN_CHANGE, OFFER_READ, HEALTH_READ, CHECKPOINT_READ -> true;
+      case CIPHER_ENCRYPT, CIPHER_DECRYPT -> isOwnTenant;
+      // Each name and each change is authorized separately.
+      case SECRET_NAMES, WATCH -> isOwnTenant || principal.scope().isEmpty();
+      default -> principal.scope().isPresent()
+          ? isOwnTenant
+          : access.operation().isOfSecrets() && access.resource().startsWith(TENANTS + principal.restriction() + "/");
+    };
+  }
+
+  private AuthorizationDecision byIdentity(Access access) {
     Principal principal = access.principal();
     Operation operation = access.operation();
     Optional<Scope> scope = principal.scope();
@@ -165,6 +200,11 @@ public final class Authorizer {
       return cipher && !scope.auditor() && scope.isOfTenant() && !scope.isPart()
           ? byPolicies(principal, path, wanted, inForce)
           : decision(scope, !scope.auditor() && scope.covers(path));
+    }
+    // Otherwise a superuser could enter a closed tenant by issuing itself the ID of one of its workloads.
+    if (principal.isFromSystemIssuer()
+        && tenants.isClosedToOperators(cipher ? TENANTS + principal.tenant() + "/" + path : path)) {
+      return new AuthorizationDecision.Denied("the tenant is closed to operators, and so to system issuers", false);
     }
     return byPolicies(principal, path, wanted, inForce);
   }

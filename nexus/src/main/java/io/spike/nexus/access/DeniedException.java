@@ -10,20 +10,29 @@ public final class DeniedException extends Exception {
   private final transient Access access;
   private final transient Caller caller;
   private final boolean always;
-  private final boolean invalidToken;
+  private final Disclosure disclosure;
 
-  DeniedException(Access access, Caller caller, boolean always, boolean invalidToken) {
+  /** What the caller is told. */
+  public enum Disclosure {
+    /** Only that the request was denied. */
+    NOTHING,
+    /** That its token is the reason, so that a new login may help. */
+    INVALID_TOKEN,
+    /** The reason itself, which must reveal nothing that the caller cannot read. */
+    REASON
+  }
+
+  DeniedException(Access access, Caller caller, boolean always, Disclosure disclosure) {
     super(access.operation().word() + " denied for " + access.principal() + ": " + caller.policy(), null, false,
         false);
     this.access = access;
     this.caller = caller;
     this.always = always;
-    this.invalidToken = invalidToken;
+    this.disclosure = disclosure;
   }
 
-  /** Whether the reason is the token, not the permissions: a new login may help. */
-  public boolean isInvalidToken() {
-    return invalidToken;
+  public Disclosure disclosure() {
+    return disclosure;
   }
 
   /** Whether the denial holds on every later view of the log. */

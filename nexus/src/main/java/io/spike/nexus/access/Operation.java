@@ -141,6 +141,16 @@ public enum Operation {
   AUDIT_QUERY("audit query", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, AS_OF),
   /** Get a token for an authenticated identity. */
   LOGIN("login", RequiredPermissions.NOTHING, AS_OTHERS),
+  /** Read an issuer's settings for interactive login. */
+  LOGIN_OPTIONS("login options", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED),
+  /** Create or replace a trusted issuer. */
+  ISSUER_PUT("issuer put", role(Role.SUPERUSER), PILOT),
+  /** Read a trusted issuer. */
+  ISSUER_GET("issuer get", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR),
+  /** List trusted issuers. */
+  ISSUER_LIST("issuer list", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR),
+  /** Delete a trusted issuer. */
+  ISSUER_DELETE("issuer delete", role(Role.SUPERUSER), PILOT),
   /** Renew or revoke a token that the caller holds. */
   TOKEN_CHANGE("token change", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Read what an API offers, and the caller's own capabilities. */
@@ -247,6 +257,11 @@ public enum Operation {
 
   boolean isOfOneSecret() {
     return ofOneSecret;
+  }
+
+  /** Whether its resource is a path among a tenant's secrets. */
+  boolean isOfSecrets() {
+    return ofOneSecret || this == SECRET_LIST || this == TENANT_TERMS;
   }
 
   /** Whether a superuser needs a grant for it in a tenant that is closed to operators. */

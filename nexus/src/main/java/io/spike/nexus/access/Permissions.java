@@ -1,5 +1,6 @@
 package io.spike.nexus.access;
 
+import io.spike.nexus.access.DeniedException.Disclosure;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.tenant.Tenant;
@@ -40,7 +41,16 @@ public final class Permissions {
 
   /** Authorizes the access on {@code view} and returns the caller for the audit record. */
   public Caller on(LogState view) throws DeniedException, TenantClosedException {
+    requireValidCredential();
     return caller(authorizer.authorize(access, view));
+  }
+
+  /** Throws if the caller's token has expired or, in this node's current state, was revoked. */
+  public void requireValidCredential() throws DeniedException, TenantClosedException {
+    Optional<String> reason = access.principal().credential().validity().whyInvalid();
+    if (reason.isPresent()) {
+      throw invalidToken(reason.get());
+    }
   }
 
   /** The caller for the audit record, for an access that only the tenant's state prevents. */
@@ -101,16 +111,21 @@ public final class Permissions {
 
   /** The denial that {@link #deny} throws. */
   public DeniedException denial(String rule) {
-    return new DeniedException(access, caller(rule), true, false);
+    return new DeniedException(access, caller(rule), true, Disclosure.NOTHING);
+  }
+
+  /** A denial whose reason the caller is told. */
+  public DeniedException explainedDenial(String reason) {
+    return new DeniedException(access, caller(reason), true, Disclosure.REASON);
   }
 
   /** A denial because the caller's token is revoked, expired or unknown. */
   public DeniedException invalidToken(String reason) {
-    return new DeniedException(access, caller(reason), true, true);
+    return new DeniedException(access, caller(reason), true, Disclosure.INVALID_TOKEN);
   }
 
   private Caller caller(String rule) {
-    return new Caller(access.principal().toString(), rule, address, presenter);
+    return new Caller(access.principal().toString(), rule, address, presenter, access.principal().login());
   }
 
   private Caller caller(AuthorizationDecision decision) throws DeniedException, TenantClosedException {
@@ -118,7 +133,7 @@ public final class Permissions {
       case AuthorizationDecision.Allowed(String rule) -> caller(rule);
       case AuthorizationDecision.Closed(Tenant.State state) -> throw new TenantClosedException(state);
       case AuthorizationDecision.Denied(String rule, boolean always) ->
-        throw new DeniedException(access, caller(rule), always, false);
+        throw new DeniedException(access, caller(rule), always, Disclosure.NOTHING);
     };
   }
 }

@@ -8,30 +8,38 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authenticated caller. Derived once per request from only the SPIFFE ID and the trust roots, so nothing in a
- * request can select another tenant. Immutable.
+ * The authenticated caller. Derived once per request from only its credential and the trust roots, so nothing else in
+ * a request can select another tenant. Immutable.
  */
 public final class Principal {
 
   private static final String WORKLOADS = "/tenant/";
   private static final String PILOTS = Roles.SCOPES + "/";
 
+  private final Credential credential;
   private final String id;
   private final Set<Role> roles;
   private final @Nullable Scope scope;
   private final String tenant;
 
-  private Principal(SpiffeId id, Set<Role> roles, @Nullable Scope scope, String tenant) {
-    this.id = id.toString();
+  private Principal(Credential credential, Set<Role> roles, @Nullable Scope scope, String tenant) {
+    this.credential = credential;
+    this.id = credential.id().toString();
     this.roles = roles;
     this.scope = scope;
     this.tenant = tenant;
   }
 
+  /** The holder of a certificate with this ID. */
   public static Principal of(Roles trustRoots, SpiffeId id) {
+    return of(trustRoots, Credential.certificate(id));
+  }
+
+  public static Principal of(Roles trustRoots, Credential credential) {
+    SpiffeId id = credential.id();
     @Nullable
     Scope scope = trustRoots.belowScopes(id).map(Scope::of).orElse(null);
-    return new Principal(id, trustRoots.of(id), scope, scope == null ? named(id.path()) : scope.tenant());
+    return new Principal(credential, trustRoots.of(id), scope, scope == null ? named(id.path()) : scope.tenant());
   }
 
   /**
@@ -42,6 +50,32 @@ public final class Principal {
     int start = path.startsWith(WORKLOADS) ? WORKLOADS.length() : path.startsWith(PILOTS) ? PILOTS.length() : 0;
     int end = path.indexOf('/', start);
     return start == 0 ? "" : path.substring(start, end < 0 ? path.length() : end);
+  }
+
+  public Credential credential() {
+    return credential;
+  }
+
+  /** The only tenant that the credential gives access to, whatever the ID may do; empty for no such limit. */
+  public String restriction() {
+    return credential.tenant();
+  }
+
+  /** The issuer and subject for audit records, as {@code ISSUER:SUBJECT}; empty unless an issuer is involved. */
+  public String login() {
+    Credential.Login login = credential.login();
+    return login == null
+        ? ""
+        : (restriction().isEmpty() ? "" : "tenants/" + restriction() + "/") + login.issuer() + ":" + login.subject();
+  }
+
+  /** Whether the ID comes from a system issuer, and so was chosen by a superuser. */
+  boolean isFromSystemIssuer() {
+    return credential.login() != null && restriction().isEmpty();
+  }
+
+  public Set<Role> roles() {
+    return roles;
   }
 
   /** Whether the ID itself has {@code role}. */

@@ -15,6 +15,9 @@ public final class Failure extends Exception {
 
   @SuppressWarnings("StaticAssignmentOfThrowable") // immutable, without a stack trace
   public static final Failure INVALID_TOKEN = of(ErrorCode.ACCESS_UNAUTHORIZED, "invalid token");
+  @SuppressWarnings("StaticAssignmentOfThrowable") // likewise
+  public static final Failure NO_CREDENTIALS = of(ErrorCode.ACCESS_UNAUTHORIZED,
+      "invalid token: the request has neither a token nor a client certificate");
 
   private static final long serialVersionUID = 1L;
 

@@ -36,7 +36,7 @@ final class Setting {
   static final ServerSetting CLUSTER = new ServerSetting("SPIKE_NEXUS_CLUSTER", "--cluster", null);
   /** The plain HTTP port; off when unset. */
   static final ServerSetting HEALTH_PORT = new ServerSetting("SPIKE_NEXUS_HEALTH_PORT", "--health-port", null);
-  /** The port for Vault clients without a certificate; off when unset. */
+  /** The token listener, for clients without a certificate; off when unset. */
   static final ServerSetting VAULT_PORT = new ServerSetting("SPIKE_NEXUS_VAULT_PORT", "--vault-port", null);
   /** The token TTL, from login or renewal. */
   static final ServerSetting TOKEN_TTL = new ServerSetting("SPIKE_NEXUS_TOKEN_TTL", "--token-ttl", "1h");

@@ -1,6 +1,5 @@
 package io.spike.nexus.http;
 
-import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
@@ -9,8 +8,8 @@ import java.util.function.BiConsumer;
 
 /**
  * One HTTP API over the services: it selects routes, parses requests, and renders responses and failures.
- * Authorization, auditing and error mapping are shared by all APIs in the {@link Pipeline}. Thread-safe; only {@link
- * #caller} and a {@link Route} may block.
+ * Authentication, authorization, auditing and error mapping are shared by all APIs in the {@link Pipeline}. Thread-safe; only a
+ * {@link Route} may block.
  */
 public interface Api {
 
@@ -26,17 +25,9 @@ public interface Api {
    */
   Match<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure;
 
-  /**
-   * Authenticates the caller: by default the connection's verified peer, but an API may use a token. Any exception ends
-   * the request; a {@link RejectedCredentialException} is recorded as a denial.
-   */
-  default SpiffeId caller(HttpRequest request) throws Exception {
-    return request.peer();
-  }
-
-  /** The identity of the client certificate, if {@link #caller} can be another one; otherwise empty. */
-  default Optional<SpiffeId> certificate(HttpRequest request) {
-    return Optional.empty();
+  /** Whether callers go through the {@link Authenticator}. If not, each is the connection's verified peer. */
+  default boolean acceptsTokens() {
+    return false;
   }
 
   /** An ID for a request that came without one, in the form that this API's clients print, so that an audit query finds it. */
@@ -51,7 +42,7 @@ public interface Api {
 
   /**
    * Renders the status, content type and body of a failure outside a route; the rest is filled in. Failures from {@link
-   * #find} or {@link #caller} are passed unchanged, so an API can define its own for a status that no native code has.
+   * #find} are passed unchanged, so an API can define its own for a status that no native code has.
    */
   HttpResponse failed(Failure failure);
 

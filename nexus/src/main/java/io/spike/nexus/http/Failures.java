@@ -44,8 +44,11 @@ final class Failures {
       case IOException e -> outOfReach(e);
       case UncheckedIOException e -> outOfReach(e);
       case PeerRefusedException e -> refusedPeer(e);
-      case DeniedException e when e.isInvalidToken() -> Failure.INVALID_TOKEN;
-      case DeniedException _ -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
+      case DeniedException e -> switch (e.disclosure()) {
+        case NOTHING -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
+        case INVALID_TOKEN -> Failure.INVALID_TOKEN;
+        case REASON -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied: " + e.caller().policy());
+      };
       case TenantClosedException e -> closed(e.state());
       case RefusedException e -> of(e.refusal(), e.part());
       case PositionException e -> of(e);

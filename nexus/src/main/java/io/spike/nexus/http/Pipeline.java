@@ -4,6 +4,7 @@ import io.spike.api.ErrorCode;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.access.TenantClosedException;
@@ -40,6 +41,7 @@ final class Pipeline {
 
   private final TenantRates rates = new TenantRates();
   private final FairQueue turns = new FairQueue(Admission.MAX_REQUESTS, System::nanoTime);
+  private final Authenticator authenticator;
   private final Authorizer authorizer;
   private final Audit audit;
   private final Supplier<LogState> view;
@@ -47,8 +49,9 @@ final class Pipeline {
   private final Supplier<Optional<Failure>> notReady;
 
   /** @param notReady why the node cannot serve data now */
-  Pipeline(Authorizer authorizer, Audit audit, Supplier<LogState> view, Router.Confirmation confirmation,
-      Supplier<Optional<Failure>> notReady) {
+  Pipeline(Authenticator authenticator, Authorizer authorizer, Audit audit, Supplier<LogState> view,
+      Router.Confirmation confirmation, Supplier<Optional<Failure>> notReady) {
+    this.authenticator = authenticator;
     this.authorizer = authorizer;
     this.audit = audit;
     this.view = view;
@@ -96,7 +99,12 @@ final class Pipeline {
       }
     } catch (DeniedException e) {
       notes.deniedBecause(String.valueOf(e.getMessage()));
-      return denied(api, route, e, id, deadline);
+      return denied(api, route, e, e, id, deadline);
+    } catch (RejectedCredentialException e) {
+      DeniedException denial = permissions(e.caller(), route, e.resource(), in, notes)
+          .denial(String.valueOf(e.getMessage()));
+      notes.deniedBecause(String.valueOf(denial.getMessage()));
+      return denied(api, route, denial, e.response(), id, deadline);
     } catch (Throwable e) {
       // An Error, such as a stack overflow, fails only this request.
       return failed(api, route, e);
@@ -111,27 +119,28 @@ final class Pipeline {
     }
     notes.about(resource);
     try {
-      authorize(permissions(api, route, resource, in, notes), deadline);
+      authorize(permissions(authenticate(api, route, resource, in), route, resource, in, notes), deadline);
     } catch (Exception e) {
       discardBody(in);
       throw e;
     }
   }
 
-  private Permissions permissions(Api api, Route<?> route, String resource, HttpRequest in, RequestContext notes)
-      throws Exception {
+  private Credential authenticate(Api api, Route<?> route, String resource, HttpRequest in) throws Exception {
     try {
-      return permissions(api.caller(in), api, route, resource, in, notes);
+      return (api.acceptsTokens() ? authenticator : Authenticator.CERTIFICATES).authenticate(in, route.operation());
     } catch (RejectedCredentialException e) {
-      Permissions permissions = permissions(e.identity(), api, route, resource, in, notes);
-      throw e.isInvalid() ? permissions.invalidToken(e.reason()) : permissions.denial(e.reason());
+      throw e.on(resource);
     }
   }
 
-  private Permissions permissions(SpiffeId caller, Api api, Route<?> route, String resource, HttpRequest in,
+  private Permissions permissions(Credential caller, Route<?> route, String resource, HttpRequest in,
       RequestContext notes) {
     Access access = new Access(authorizer.principal(caller), route.operation(), resource);
-    String presenter = api.certificate(in).filter(peer -> !peer.equals(caller)).map(SpiffeId::toString).orElse("");
+    String presenter = caller.method() == Credential.Method.CERTIFICATE
+        ? ""
+        : Authenticator.certificate(in).map(Credential::id).filter(peer -> !peer.equals(caller.id()))
+            .map(SpiffeId::toString).orElse("");
     notes.judges(access, presenter);
     Permissions permissions = new Permissions(authorizer, access, in.address());
     return presenter.isEmpty() ? permissions : permissions.presentedBy(presenter);
@@ -156,13 +165,23 @@ final class Pipeline {
   private <Q> HttpResponse authorized(Api api, Route<Q> route, Q request, HttpRequest in, RequestId id,
       Instant deadline, RequestContext notes) throws Exception {
     notes.about(route.subject().apply(request));
-    Permissions permissions = permissions(api, route, route.resource().apply(request), in, notes);
+    String resource = route.resource().apply(request);
+    Function<Q, Optional<Credential>> own = route.credential();
+    Credential credential = own == null
+        ? authenticate(api, route, resource, in)
+        : own.apply(request).or(() -> Authenticator.certificate(in)).orElse(Credential.ANONYMOUS);
+    Permissions permissions = permissions(credential, route, resource, in, notes);
     try {
       notes.allowed(permissions, authorize(permissions, deadline));
     } catch (TenantClosedException e) {
       // Auditors must see who tried while it was suspended or sealed. An erased tenant's paths must not return to the log.
       if (e.state() != Tenant.State.ERASED) {
-        notes.allowed(permissions, permissions.ignoringTenantState());
+        try {
+          notes.allowed(permissions, permissions.ignoringTenantState());
+        } catch (DeniedException _) {
+          // The token's own tenant is sealed, and with it the policies that would allow the request.
+          throw new RejectedCredentialException(credential, resource, "the token's tenant is sealed", Failures.of(e));
+        }
       }
       throw e;
     }
@@ -203,11 +222,12 @@ final class Pipeline {
     }
   }
 
-  private HttpResponse denied(Api api, Route<?> route, DeniedException denial, RequestId id, Instant deadline) {
+  private HttpResponse denied(Api api, Route<?> route, DeniedException denial, Exception response, RequestId id,
+      Instant deadline) {
     try {
       // A streamed request may be denied on reauthorization, long after it began.
       audit.denied(denial, id.value(), route.streamed() ? Call.deadlineFromNow() : deadline);
-      return failed(api, route, denial);
+      return failed(api, route, response);
     } catch (Exception unrecorded) {
       return failed(api, route, unrecorded);
     }

@@ -1,45 +1,50 @@
 package io.spike.nexus.http;
 
-import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Credential;
+import io.spike.nexus.call.Failure;
 
 /**
- * Thrown when a known identity's credential is not accepted for this request. The {@link Pipeline} records it as a
- * denial. Has no stack trace.
+ * Thrown when a credential is rejected and the {@link Pipeline} must record that as a denial. The message is the
+ * recorded reason. Has no stack trace.
  */
 public final class RejectedCredentialException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  private final transient SpiffeId identity;
-  private final String reason;
-  private final boolean invalid;
+  private final transient Credential caller;
+  private final String resource;
+  private final Failure response;
 
-  private RejectedCredentialException(SpiffeId identity, String reason, boolean invalid) {
+  /**
+   * @param caller who the denial is attributed to
+   * @param resource what was denied; an {@link Authenticator} leaves this to the pipeline
+   * @param response what the client is told
+   */
+  public RejectedCredentialException(Credential caller, String resource, String reason, Failure response) {
     super(reason, null, false, false);
-    this.identity = identity;
-    this.reason = reason;
-    this.invalid = invalid;
+    this.caller = caller;
+    this.resource = resource;
+    this.response = response;
   }
 
-  /** The credential is valid for no request: the client should log in again. */
-  public static RejectedCredentialException invalid(SpiffeId identity, String reason) {
-    return new RejectedCredentialException(identity, reason, true);
+  /** The token is valid for no request: the client should log in again. */
+  public static RejectedCredentialException invalidToken(Credential caller, String reason) {
+    return new RejectedCredentialException(caller, "", reason, Failure.INVALID_TOKEN);
   }
 
-  /** The credential is valid, but not for this request. */
-  public static RejectedCredentialException outOfScope(SpiffeId identity, String reason) {
-    return new RejectedCredentialException(identity, reason, false);
+  RejectedCredentialException on(String requested) {
+    return new RejectedCredentialException(caller, requested, String.valueOf(getMessage()), response);
   }
 
-  SpiffeId identity() {
-    return identity;
+  Credential caller() {
+    return caller;
   }
 
-  String reason() {
-    return reason;
+  String resource() {
+    return resource;
   }
 
-  boolean isInvalid() {
-    return invalid;
+  Failure response() {
+    return response;
   }
 }

@@ -1,11 +1,13 @@
 package io.spike.nexus.http;
 
 import io.spike.api.wire.BadMessageException;
+import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.store.crypto.Crypto;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -21,50 +23,69 @@ import org.jspecify.annotations.Nullable;
  * @param always whether it is also served by a sealed node and before initialization
  * @param authorizedFirst the resource to authorize before the body is read; null if it depends on the body
  * @param streamed whether the handler streams the body instead of buffering it
+ * @param credential for a route that needs no prior authentication: the credential in the request itself, if any
  */
 public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String> resource, Function<Q, String> subject,
     Function<Q, @Nullable String> validator, Handler<Q> handler, @Nullable Function<Failure, HttpResponse> failed,
-    boolean always, @Nullable String authorizedFirst, boolean streamed) {
+    boolean always, @Nullable String authorizedFirst, boolean streamed,
+    @Nullable Function<Q, Optional<Credential>> credential) {
 
   /** A route that needs a ready node. */
   public Route(Operation operation, Source<Q> source, Function<Q, String> resource, Handler<Q> handler) {
-    this(operation, source, resource, resource, _ -> null, handler, null, false, null, false);
+    this(operation, source, resource, resource, _ -> null, handler, null, false, null, false, null);
   }
 
   /** A route whose handler streams the body, after the caller is authorized for {@code resource}. */
   public static Route<StreamingBody> streamed(Operation operation, String resource, Handler<StreamingBody> handler) {
     return new Route<>(operation, (request, _) -> request.arriving(), _ -> resource, _ -> resource, _ -> null, handler,
-        null, false, resource, true);
+        null, false, resource, true, null);
   }
 
   /** Returns a copy that is authorized on, and audited with, the resource that {@code what} selects. */
   public Route<Q> on(Function<Q, String> what) {
-    return new Route<>(operation, source, what, what, validator, handler, failed, always, authorizedFirst, streamed);
+    return new Route<>(operation, source, what, what, validator, handler, failed, always, authorizedFirst, streamed,
+        credential);
   }
 
   /** Returns a copy with a separate audit subject, for a resource that only stands for the operation. */
   public Route<Q> about(Function<Q, String> what) {
     return new Route<>(operation, source, resource, what, validator, handler, failed, always, authorizedFirst,
-        streamed);
+        streamed, credential);
   }
 
   public Route<Q> checked(Function<Q, @Nullable String> fault) {
-    return new Route<>(operation, source, resource, subject, fault, handler, failed, always, authorizedFirst, streamed);
+    return new Route<>(operation, source, resource, subject, fault, handler, failed, always, authorizedFirst, streamed,
+        credential);
   }
 
   public Route<Q> failing(Function<Failure, HttpResponse> form) {
     return new Route<>(operation, source, resource, subject, validator, handler, form, always, authorizedFirst,
-        streamed);
+        streamed, credential);
   }
 
   public Route<Q> inEveryState() {
     return new Route<>(operation, source, resource, subject, validator, handler, failed, true, authorizedFirst,
-        streamed);
+        streamed, credential);
   }
 
   /** Returns a copy that authorizes {@code what} before reading the body. */
   public Route<Q> authorizedFirstBy(String what) {
-    return new Route<>(operation, source, resource, subject, validator, handler, failed, always, what, streamed);
+    return new Route<>(operation, source, resource, subject, validator, handler, failed, always, what, streamed,
+        credential);
+  }
+
+  /**
+   * Returns a copy that needs no prior authentication. The caller is whom {@code verified} returns, or else the holder of
+   * the client certificate, or anonymous.
+   */
+  public Route<Q> authenticatedBy(Function<Q, Optional<Credential>> verified) {
+    return new Route<>(operation, source, resource, subject, validator, handler, failed, always, authorizedFirst,
+        streamed, verified);
+  }
+
+  /** Returns a copy that needs no authentication. */
+  public Route<Q> open() {
+    return authenticatedBy(_ -> Optional.empty());
   }
 
   public static <Q> Source<Q> body(Parser<Q> parser) {

@@ -56,9 +56,10 @@ public final class Router extends Handler.Abstract.NonBlocking {
    * @param told receives every response before it is sent; must not block
    * @param confirmation run before denying an access that a newer policy might allow
    */
-  public Router(List<Api> apis, Authorizer authorizer, Audit audit, Consumer<AuditLine> told, NodeState node,
+  public Router(List<Api> apis, Authenticator authenticator, Authorizer authorizer, Audit audit,
+      Consumer<AuditLine> told, NodeState node,
       Confirmation confirmation) {
-    this(apis, new Pipeline(authorizer, audit, node::state, confirmation, node::notReady),
+    this(apis, new Pipeline(authenticator, authorizer, audit, node::state, confirmation, node::notReady),
         new Admission(MemoryBudget.PROCESS), node,
         told);
   }

@@ -48,7 +48,7 @@ public final class Differences {
   private static final Set<EntryKind> UPKEEP = Set.of(EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.KEYS_REWRAPPED,
       EntryKind.TENANT_KEY_RETIRED, EntryKind.SHARDS_DISTRIBUTED, EntryKind.SCOPE_COUNTED);
   private static final Set<Subject> TOLD = Set.of(Subject.CLUSTER, Subject.TENANT, Subject.SECRET, Subject.POLICY,
-      Subject.SCOPE, Subject.NOTE);
+      Subject.SCOPE, Subject.NOTE, Subject.ISSUER);
 
   /** Shown in place of the earlier state. */
   private static final String CLOSED = "unknown: the tenant is sealed or erased";
@@ -141,11 +141,12 @@ public final class Differences {
       }
       String path = ofTerms.orElse(described);
       Subject subject = isNote ? Subject.SECRET : entry.header().kind().subject();
-      Thing thing = new Thing(word(entry.header().kind()), subject == Subject.POLICY ? tenant : "", switch (subject) {
-        case SECRET -> new TenantPath(tenant, path).full();
-        case SCOPE -> tenant + "/" + path;
-        default -> path;
-      });
+      Thing thing = new Thing(word(entry.header().kind()),
+          subject == Subject.POLICY || subject == Subject.ISSUER ? tenant : "", switch (subject) {
+            case SECRET -> new TenantPath(tenant, path).full();
+            case SCOPE -> tenant + "/" + path;
+            default -> path;
+          });
       Difference known = found.get(thing);
       if (known == null) {
         known = new Difference(thing.subject, thing.name, thing.tenant,
@@ -177,6 +178,7 @@ public final class Differences {
       default -> switch (kind.subject()) {
         case SECRET, NOTE -> "secret";
         case POLICY -> "policy";
+        case ISSUER -> "issuer";
         case TENANT, SCOPE -> "tenant";
         default -> "cluster";
       };

@@ -15,6 +15,7 @@ import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PartInfo;
+import io.spike.store.issuer.IssuerEvent;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.node.NodeEvent;
 import io.spike.store.metadata.MetadataEvent;
@@ -144,7 +145,7 @@ final class EntryDescriber {
       case AuditEvent e -> facts(e);
       case NodeEvent e -> facts(e);
       case LogEvent e -> facts(e);
-      case MetadataEvent _ -> "";
+      case MetadataEvent _,IssuerEvent _ -> "";
       case ScopeEvent e -> facts(e);
       default -> throw new IllegalArgumentException("cannot describe a log entry of kind " + event.kind());
     };

@@ -25,7 +25,7 @@ final class ExportOmissions {
   }
 
   /** @param logTime nanoseconds since 1970 */
-  static List<Loss> of(Tenant tenant, long logTime) {
+  static List<Loss> of(Tenant tenant, long logTime, boolean hasIssuers) {
     List<Loss> losses = new ArrayList<>();
     if (tenant.isHeld()) {
       losses.add(HELD_KEY);
@@ -39,6 +39,9 @@ final class ExportOmissions {
     losses
         .add(new Loss("cipher keys",
             "decrypt data encrypted with 'spike cipher encrypt' before you erase the tenant from this cluster"));
+    if (hasIssuers) {
+      losses.add(new Loss("issuers", "copy them with 'spike auth issuer get' and 'spike auth issuer apply'"));
+    }
     losses.add(new Loss("tokens", "clients must log in to the new cluster"));
     losses
         .add(new Loss("system policies", "apply the system policies that cover the tenant's paths in the new cluster"));

@@ -105,7 +105,10 @@ public final class TenantExport {
         next.isEmpty() ? PartLimits.limited(store.scopes().of(number)) : Collections.emptySortedMap(),
         growing.history, next.isEmpty() ? controls(record) : MovedControls.NONE)) {
       return new Result<>(new Part(store.tenantParts().encrypt(part, taker), next.map(Place::toString).orElse(""),
-          growing.begun, growing.versions, next.isEmpty() ? ExportOmissions.of(record, view.logTime()) : List.of()),
+          growing.begun, growing.versions,
+          next.isEmpty()
+              ? ExportOmissions.of(record, view.logTime(), !store.issuers().entries(number).isEmpty())
+              : List.of()),
           view.position());
     }
   }

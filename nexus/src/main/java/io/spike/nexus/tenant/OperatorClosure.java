@@ -23,6 +23,10 @@ public final class OperatorClosure {
   public static final String NO_POLICIES = "an operator cannot add policies to a tenant that is closed to operators;"
       + " the tenant's pilot can, with 'spike policy apply'";
 
+  /** Likewise for issuers, through which an operator could log in as one of the tenant's identities. */
+  public static final String NO_ISSUERS = "an operator cannot change issuers of a tenant that is closed to operators;"
+      + " the tenant's pilot can, or can run 'spike tenant open' first";
+
   private static final String SUPERUSER_RULE = "role " + Role.SUPERUSER.path();
 
   private OperatorClosure() {}
@@ -47,6 +51,10 @@ public final class OperatorClosure {
     if (changes.is(TenantSetting.CLOSED_TO_OPERATOR)) {
       if (!isClosed(view, tenant)) {
         requireNoOperatorPolicies(store, view, tenant);
+        if (!store.issuers().entries(tenant).isEmpty()) {
+          throw Failure.badRequest("the tenant has issuers, through which an operator could still log in; the tenant's"
+              + " pilot must review them with 'spike auth issuer list' and run 'spike tenant close'");
+        }
       }
       return changes;
     }

@@ -3,10 +3,12 @@ package io.spike.nexus.token;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Credential;
 import io.spike.store.crypto.Crypto;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A token's claims. Times are nanoseconds since 1970.
@@ -16,9 +18,16 @@ import java.util.Arrays;
  * @param until when it expires unless renewed
  * @param latest the limit for renewals
  * @param renewable whether a renewal could ever extend it beyond its original expiry
+ * @param login set if the identity comes from a trusted issuer
  */
-public record Token(SpiffeId id, String tenant, long issued, long until, long latest, boolean renewable, Type type) {
+public record Token(SpiffeId id, String tenant, long issued, long until, long latest, boolean renewable, Type type,
+    Credential.@Nullable Login login) {
 
+  /** The {@code latest} of a token that can be renewed indefinitely. */
+  public static final long UNLIMITED = Long.MAX_VALUE;
+
+  /** Added to the format number if there is a login, so that a node that knows no issuers rejects the token. */
+  private static final int WITH_LOGIN = 0x10;
   private static final int RANDOM = 8;
 
   /** The kinds of Vault's tokens. Each has its own format number, so a node that does not know a kind rejects the token. */
@@ -36,44 +45,64 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
       this.format = (byte) format;
     }
 
-    private static Type of(byte format) {
+    private static Type of(int format) {
       return Arrays.stream(values()).filter(type -> type.format == format).findFirst()
           .orElseThrow(() -> new IllegalArgumentException("unsupported token format"));
     }
   }
 
   /** A token that has not been renewed. */
-  Token(SpiffeId id, String tenant, long issued, long until, long latest, Type type) {
-    this(id, tenant, issued, until, latest, until < latest, type);
+  Token(SpiffeId id, String tenant, long issued, long until, long latest, Type type, Credential.@Nullable Login login) {
+    this(id, tenant, issued, until, latest, until < latest, type, login);
   }
 
   Token withUntil(long time) {
-    return new Token(id, tenant, issued, time, latest, renewable, type);
+    return new Token(id, tenant, issued, time, latest, renewable, type, login);
   }
 
   byte[] encode() {
-    byte[] name = tenant.getBytes(UTF_8);
-    byte[] identity = id.toString().getBytes(UTF_8);
-    return ByteBuffer.allocate(1 + 3 * 8 + RANDOM + 1 + name.length + identity.length).put(type.format).putLong(issued)
-        .putLong(until).putLong(latest).put(Crypto.random(RANDOM)).put((byte) name.length).put(name).put(identity)
-        .array();
+    ByteBuffer out = ByteBuffer.allocate(Tokens.LONGEST);
+    out.put((byte) (type.format | (login == null ? 0 : WITH_LOGIN))).putLong(issued).putLong(until).putLong(latest)
+        .put(Crypto.random(RANDOM));
+    put(out, tenant);
+    if (login != null) {
+      put(out, login.issuer());
+      put(out.putLong(login.role()), login.subject());
+    }
+    out.put(id.toString().getBytes(UTF_8));
+    return Arrays.copyOf(out.array(), out.position());
+  }
+
+  private static void put(ByteBuffer out, String text) {
+    byte[] bytes = text.getBytes(UTF_8);
+    out.put((byte) bytes.length).put(bytes);
+  }
+
+  private static String text(ByteBuffer in, int length) {
+    byte[] bytes = new byte[length];
+    in.get(bytes);
+    return new String(bytes, UTF_8);
+  }
+
+  private static String text(ByteBuffer in) {
+    return text(in, Byte.toUnsignedInt(in.get()));
   }
 
   /** Parses authenticated claims from {@link #encode}; throws {@link IllegalArgumentException} for another format. */
   static Token decode(byte[] claims) {
     try {
       ByteBuffer in = ByteBuffer.wrap(claims);
-      Type type = Type.of(in.get());
+      byte format = in.get();
+      Type type = Type.of(format & ~WITH_LOGIN);
       long issued = in.getLong();
       long until = in.getLong();
       long latest = in.getLong();
       in.position(in.position() + RANDOM);
-      byte[] name = new byte[in.get()];
-      in.get(name);
-      byte[] identity = new byte[in.remaining()];
-      in.get(identity);
-      return new Token(SpiffeId.parse(new String(identity, UTF_8)), new String(name, UTF_8), issued, until, latest,
-          type);
+      String tenant = text(in);
+      Credential.Login login = (format & WITH_LOGIN) == 0
+          ? null
+          : new Credential.Login(text(in), in.getLong(), text(in));
+      return new Token(SpiffeId.parse(text(in, in.remaining())), tenant, issued, until, latest, type, login);
     } catch (BufferUnderflowException e) {
       throw new IllegalArgumentException("truncated token", e);
     }

@@ -2,9 +2,11 @@ package io.spike.nexus.token;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.Reader;
@@ -37,21 +39,25 @@ public final class Tokens {
   public static final Duration LATEST = Duration.ofHours(24);
 
   private static final String PREFIX = "s.";
+  private static final String EXPIRED = "the token has expired";
   private static final int MAC = 16;
   private static final int SYSTEM = 0;
-  private static final int LONGEST = 4096;
+  static final int LONGEST = 4096;
 
   private final EventStore store;
   private final Reader reader;
   private final Writer writer;
+  private final IssuerRegistry issuers;
   private final InstantSource clock;
   private final Duration life;
 
   /** @param life the TTL from login or renewal, at most {@link #LATEST} */
-  public Tokens(EventStore store, Reader reader, Writer writer, InstantSource clock, Duration life) {
+  public Tokens(EventStore store, Reader reader, Writer writer, IssuerRegistry issuers, InstantSource clock,
+      Duration life) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
+    this.issuers = issuers;
     this.clock = clock;
     this.life = life;
   }
@@ -80,17 +86,20 @@ public final class Tokens {
   public record Lifetime(Token.Type type, long ttl, long maxTtl) {}
 
   /**
-   * Issues a token for the authenticated {@code id}.
+   * Issues a token with the identity and restriction of {@code caller}. It can be renewed for {@link #LATEST} at most,
+   * unless it is a periodic token straight from a login through an issuer, whose removal would revoke it.
    *
-   * @param tenant the tenant to confine it to; empty for no limit beyond the identity's
-   * @param latest the limit for renewals, in nanoseconds since 1970; capped at {@link #LATEST} from now
+   * @param latest a further limit for renewals, in nanoseconds since 1970
    */
-  public Issued issue(SpiffeId id, String tenant, Lifetime wanted, long latest) {
+  public Issued issue(Credential caller, Lifetime wanted, long latest) {
     long now = Clocks.nanos(clock);
+    boolean unlimited = wanted.maxTtl() == 0 && wanted.type() == Token.Type.PERIODIC
+        && caller.method() == Credential.Method.ISSUER_JWT;
     long maxTtl = wanted.maxTtl() > 0 ? Math.min(wanted.maxTtl(), LATEST.toNanos()) : LATEST.toNanos();
-    long end = Math.min(latest, now + maxTtl);
+    long end = unlimited ? latest : Math.min(latest, now + maxTtl);
     long until = Math.min(now + length(wanted.ttl()), end);
-    Token token = new Token(id, tenant, now, until, wanted.type() == Token.Type.BATCH ? until : end, wanted.type());
+    Token token = new Token(caller.id(), caller.tenant(), now, until, wanted.type() == Token.Type.BATCH ? until : end,
+        wanted.type(), caller.login());
     byte[] claims = token.encode();
     byte[] whole = Arrays.copyOf(claims, claims.length + MAC);
     System.arraycopy(store.notes().tokenMac(claims), 0, whole, claims.length, MAC);
@@ -108,21 +117,41 @@ public final class Tokens {
 
   /** The claims of a currently valid token; otherwise empty. Reflects every revocation acknowledged by any node. */
   public Optional<Token> find(String text) throws Exception {
-    if (read(text).isEmpty()) {
-      return Optional.empty();
+    Optional<Token> token = read(text);
+    if (token.isEmpty()) {
+      return token;
     }
-    reader.confirm(Call.deadlineFromNow());
-    return findHere(text);
+    catchUp();
+    String hash = hash(text);
+    return whyInvalid(token.get(), hash).isPresent()
+        ? Optional.empty()
+        : token.map(valid -> until(hash).map(valid::withUntil).orElse(valid));
   }
 
-  /** Like {@link #find}, from this node's possibly stale state. The caller must check again after a confirmed read. */
-  public Optional<Token> findHere(String text) {
-    Optional<Token> read = read(text);
-    if (read.isEmpty()) {
-      return read;
+  /** Waits until this node knows every acknowledged renewal and revocation. */
+  public void catchUp() throws Exception {
+    reader.confirm(Call.deadlineFromNow());
+  }
+
+  /** The credential of a token that this cluster issued, valid or not. */
+  public Optional<Credential> credential(String text) {
+    return read(text).map(token -> {
+      String hash = hash(text);
+      return new Credential(token.id(), Credential.Method.TOKEN, token.tenant(), token.login(),
+          () -> whyInvalid(token, hash));
+    });
+  }
+
+  private Optional<String> whyInvalid(Token token, String hash) throws TenantClosedException {
+    long until = until(hash).orElse(token.until());
+    if (until <= Clocks.nanos(clock)) {
+      return Optional.of(until == 0 ? "the token was revoked" : EXPIRED);
     }
-    long until = until(hash(text)).orElse(read.get().until());
-    return until > Clocks.nanos(clock) ? Optional.of(read.get().withUntil(until)) : Optional.empty();
+    Credential.Login login = token.login();
+    return login == null || issuers.find(token.tenant(), login.issuer())
+        .filter(issuer -> issuer.yields(login.role(), token.id())).isPresent()
+            ? Optional.empty()
+            : Optional.of("the token's issuer or role was removed or changed");
   }
 
   /** The claims of a token that this cluster issued, valid or not; empty for a non-canonical encoding. */
@@ -147,10 +176,9 @@ public final class Tokens {
   }
 
   /** Why a token that this cluster issued is no longer valid, for the audit log. */
-  public String whyInvalid(String text) {
-    return until(hash(text)).filter(until -> until == 0).isPresent()
-        ? "the token was revoked"
-        : "the token has expired";
+  public String whyInvalid(String text) throws TenantClosedException {
+    Optional<Token> token = read(text);
+    return token.isEmpty() ? EXPIRED : whyInvalid(token.get(), hash(text)).orElse(EXPIRED);
   }
 
   /** The TTL that a token was created with, nanoseconds; 0 for any other text. */

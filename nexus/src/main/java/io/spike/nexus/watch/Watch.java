@@ -10,6 +10,7 @@ import io.spike.api.WatchLine;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Scope;
+import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Clocks;
@@ -71,7 +72,8 @@ public final class Watch implements AutoCloseable {
     this.call = call;
     this.path = path;
     String below = path.isEmpty() || path.endsWith("/") ? path : path + "/";
-    String own = call.principal().scope().map(Scope::root).orElse("");
+    String own = call.principal().scope().map(Scope::root)
+        .orElse(call.principal().restriction().isEmpty() ? "" : "tenants/" + call.principal().restriction() + "/");
     this.place = below.startsWith(own) ? below : own;
     this.at = at;
   }
@@ -95,6 +97,9 @@ public final class Watch implements AutoCloseable {
       boolean lacksKeys = false;
       try {
         List<WatchLine> found = revoked ? List.of() : walk();
+        if (!hasValidCredential()) {
+          return List.of();
+        }
         if (!found.isEmpty() || overLimit) {
           return found;
         }
@@ -124,6 +129,16 @@ public final class Watch implements AutoCloseable {
       }
     }
     return List.of();
+  }
+
+  /** If not, the watch ends. The client resumes it with a newer token, or is denied then. */
+  private boolean hasValidCredential() {
+    try {
+      call.permissions().requireValidCredential();
+      return true;
+    } catch (DeniedException | TenantClosedException _) {
+      return false;
+    }
   }
 
   /** The tenant that contains everything the caller may see; empty if there may be several. */

@@ -51,6 +51,7 @@ class AuthorizerTest {
           MEMBERS_CHANGE, OPERATOR_TRANSFER,
           CLUSTER_READ, CHECKPOINT_READ, ENTRY_PROVE, LOG_READ, AUDIT_QUERY,
           BACKUP_SAVE, BACKUP_RESTORE, HEALTH_READ, SECRET_NAMES, OFFER_READ, WATCH, LOGIN, TOKEN_CHANGE,
+          LOGIN_OPTIONS, ISSUER_PUT, ISSUER_GET, ISSUER_LIST, ISSUER_DELETE,
           TENANT_CREATE, TENANT_GET, TENANT_LIST, TENANT_UPDATE, TENANT_SUSPEND, TENANT_RESUME,
           TENANT_CLOSE, TENANT_OPEN, TENANT_BREAK_GLASS, TENANT_GRANTS, TENANT_RESTORE,
           TENANT_PART_UPDATE, TENANT_PART_LIST,
@@ -100,13 +101,14 @@ class AuthorizerTest {
     return operation == Operation.HEALTH_READ || operation == Operation.CHECKPOINT_READ
         || operation == Operation.SECRET_NAMES || operation == Operation.OFFER_READ
         || operation == Operation.WATCH
-        || operation == Operation.LOGIN || operation == Operation.TOKEN_CHANGE;
+        || operation == Operation.LOGIN || operation == Operation.TOKEN_CHANGE
+        || operation == Operation.LOGIN_OPTIONS;
   }
 
   /** Operations that see who did what, and those that show what there was. */
   private static boolean isAudit(Operation operation) {
     return EnumSet.of(Operation.LOG_READ, Operation.ENTRY_PROVE, Operation.AUDIT_QUERY, Operation.TENANT_GET,
-        Operation.TENANT_GRANTS, Operation.TENANT_PART_LIST)
+        Operation.TENANT_GRANTS, Operation.TENANT_PART_LIST, Operation.ISSUER_GET, Operation.ISSUER_LIST)
         .contains(operation);
   }
 
@@ -124,7 +126,7 @@ class AuthorizerTest {
     }
     if (EnumSet.of(Operation.TENANT_CLOSE, Operation.TENANT_OPEN, Operation.TENANT_SEAL, Operation.TENANT_HOLD_KEY,
         Operation.TENANT_RETURN_KEY, Operation.TENANT_SHARD, Operation.TENANT_RESTORE, Operation.TENANT_EXPORT,
-        Operation.TENANT_PART_UPDATE)
+        Operation.TENANT_PART_UPDATE, Operation.ISSUER_PUT, Operation.ISSUER_DELETE)
         .contains(operation)) {
       return !scope.auditor();
     }

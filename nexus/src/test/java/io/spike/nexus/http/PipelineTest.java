@@ -185,7 +185,8 @@ class PipelineTest {
   private HttpResponse run(String body, String peer, Route<?> route) {
     HttpRequest in = new Sent(body, peer);
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), (_, _, _) -> Optional.empty(), _ -> Optional.empty());
-    Pipeline pipeline = new Pipeline(authorizer, new Audit((_, _, _) -> steps.add("record"), this::keep),
+    Pipeline pipeline = new Pipeline(Authenticator.CERTIFICATES, authorizer,
+        new Audit((_, _, _) -> steps.add("record"), this::keep),
         () -> LogState.EMPTY,
         _ -> steps.add("confirm"), () -> notReady);
     RequestId id = RequestId.of(Optional.empty());

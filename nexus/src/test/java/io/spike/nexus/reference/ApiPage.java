@@ -22,7 +22,8 @@ final class ApiPage {
       This page lists the SPIKE-compatible and native endpoints of a Nexus node. [openapi.yaml](../api/src/main/resources/openapi.yaml) has the type
       and description of every field. The Vault-compatible API has [its own page](vault.md).
 
-      Requests use mutual TLS, and the caller is the SPIFFE ID in its X.509-SVID.
+      On the API port, requests use mutual TLS, and the caller is the SPIFFE ID in its X.509-SVID. The token listener serves the same
+      endpoints, and also accepts `Authorization: Bearer TOKEN`.
 
       | Request header | Meaning |
       |---|---|

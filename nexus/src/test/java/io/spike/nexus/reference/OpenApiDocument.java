@@ -34,7 +34,7 @@ final class OpenApiDocument {
   /** OpenAPI has one operation per path and method, so endpoints that differ only by action share an ID. */
   private static final Map<String, String> SHARED_IDS = Map.of("PUT_SECRET", "secrets", "PUT_POLICY", "policies",
       "CREATE_TENANT", "tenants", "BREAK_GLASS", "tenantGrants", "UPDATE_SCOPE", "tenantParts", "HOLD_TENANT_KEY",
-      "tenantKey", "ADD_MEMBER", "changeMembers");
+      "tenantKey", "ADD_MEMBER", "changeMembers", "PUT_ISSUER", "issuers");
 
   private final Declarations declarations;
   private final Map<String, Object> usedSchemas = new TreeMap<>();

@@ -7,6 +7,8 @@ import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Subject;
+import io.spike.store.issuer.IssuerCommand;
+import io.spike.store.issuer.IssuerEvent;
 import io.spike.store.node.NodeEvent;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataEvent;
@@ -39,6 +41,7 @@ final class Subjects {
       case NODE -> NodeEvent.read(kind, facts);
       case NOTE -> MetadataEvent.read(kind);
       case SCOPE -> ScopeEvent.read(kind, facts);
+      case ISSUER -> IssuerEvent.read(kind);
       case USE -> throw nothingAbout(kind.subject());
     };
   }
@@ -54,6 +57,7 @@ final class Subjects {
       case NODE -> NodeEvent.read(in);
       case NOTE -> MetadataCommand.read(in);
       case SCOPE -> ScopeEvent.read(in);
+      case ISSUER -> IssuerCommand.read(in);
       case USE -> throw nothingAbout(subject);
     };
   }

@@ -93,7 +93,11 @@ public enum EntryKind {
   /** A scope's limits changed. */
   SCOPE_LIMITED(112, Subject.SCOPE, Content.DESCRIPTOR, false, 3),
   /** The usage that a scope had before it got limits was counted. */
-  SCOPE_COUNTED(113, Subject.SCOPE, Content.DESCRIPTOR, false, 3);
+  SCOPE_COUNTED(113, Subject.SCOPE, Content.DESCRIPTOR, false, 3),
+  /** A trusted issuer was created or replaced. */
+  ISSUER_WRITTEN(128, Subject.ISSUER, Content.VALUE, false, 4),
+  /** A trusted issuer was deleted, which invalidates its tokens. */
+  ISSUER_DELETED(129, Subject.ISSUER, Content.DESCRIPTOR, false, 4);
 
   private final int code;
   private final Subject subject;

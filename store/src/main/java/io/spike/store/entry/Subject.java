@@ -14,6 +14,8 @@ public enum Subject {
   LOG(7),
   /** One node of the cluster. Its stream, in tenant 0, is named by an unkeyed hash. */
   NODE(8),
+  /** A trusted issuer, of the system tenant or of another one. */
+  ISSUER(9),
   /** Tenant usage. Has no entries of its own: its heads, in tenant 0, change with other subjects' entries. */
   USE(26),
   /** Metadata records of secrets and tokens. */
@@ -41,6 +43,7 @@ public enum Subject {
       case 6 -> AUDIT;
       case 7 -> LOG;
       case 8 -> NODE;
+      case 9 -> ISSUER;
       case 26 -> USE;
       case 39 -> NOTE;
       default -> throw new IllegalArgumentException("subject " + code + " is unknown");

@@ -15,6 +15,7 @@ import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.Part;
 import io.spike.store.entry.Subject;
+import io.spike.store.issuer.IssuerHead;
 import io.spike.store.merkle.MerkleTree;
 import io.spike.store.rocks.Family;
 import io.spike.store.rocks.Walk;
@@ -178,6 +179,19 @@ public abstract class LogReads {
       each.accept(new Blinded(name.getLong(), name.getLong()));
       return true;
     });
+  }
+
+  /** The head of an issuer by its blinded name. */
+  public IssuerHead issuer(int tenant, Blinded stream) {
+    return IssuerHead.decode(rows.get(Family.HEADS, Keys.head(tenant, Subject.ISSUER, stream)));
+  }
+
+  /** The heads of all issuers that a tenant has or once had. */
+  public List<IssuerHead> issuers(int tenant) {
+    byte[] prefix = Keys.heads(tenant, Subject.ISSUER);
+    List<IssuerHead> heads = new ArrayList<>();
+    rows.scan(Family.HEADS, prefix, prefix, (_, head) -> heads.add(IssuerHead.decode(head)));
+    return heads;
   }
 
   /** Whether a secret has a version with a value, deleted or not: then {@link #use} counts it. */

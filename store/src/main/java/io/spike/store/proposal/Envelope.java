@@ -26,6 +26,7 @@ record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, B
   private static final int ACCESSES = 3;
   private static final int NOTE = 4;
   private static final int TENANT = 5;
+  private static final int ISSUER = 6;
 
   /** A descriptor with the caller and its policy; the encrypter adds the rest. */
   static Descriptor.Builder descriptor(Caller caller) {
@@ -54,6 +55,7 @@ record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, B
       case AUDIT -> ACCESSES;
       case NOTE -> NOTE;
       case TENANT -> TENANT;
+      case ISSUER -> ISSUER;
       case CLUSTER, SCOPE, USE, LOG, NODE ->
         throw new IllegalArgumentException("entries with subject " + subject + " have no value");
     };

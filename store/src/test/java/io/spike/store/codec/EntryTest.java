@@ -63,7 +63,7 @@ class EntryTest {
   @Test
   void codesOfKindsSubjectsAndPartsAreUniqueAndForEver() {
     assertThat(Arrays.stream(EntryKind.values()).map(EntryKind::code)).doesNotHaveDuplicates();
-    assertThat(Arrays.stream(Subject.values()).map(Subject::code)).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 26, 39);
+    assertThat(Arrays.stream(Subject.values()).map(Subject::code)).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 26, 39);
     assertThat(Arrays.stream(Part.values()).map(Part::code)).containsExactly(1, 2, 3, 4);
     for (EntryKind kind : EntryKind.values()) {
       assertThat(kind.code()).as("%s lies among the codes of its subject", kind).isBetween(firstCode(kind.subject()),
@@ -86,6 +86,7 @@ class EntryTest {
       case LOG -> 80;
       case NODE -> 96;
       case SCOPE -> 112;
+      case ISSUER -> 128;
     };
   }
 

@@ -16,6 +16,8 @@ import io.spike.store.entry.Part;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.entry.Use;
+import io.spike.store.issuer.IssuerCommand;
+import io.spike.store.issuer.IssuerEvent;
 import io.spike.store.node.NodeEvent;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataEvent;
@@ -79,6 +81,8 @@ final class Examples {
       case SECRET_DESTROYED_BY_ENTRY -> new SecretEvent.SecretDestroyed(List.of(3L), List.of(0x0506L, 0x0708L));
       case SECRET_IMPORTED -> new SecretEvent.SecretImported(10, 0x1718, 0x191a, List.of(1L, 4L));
       case NOTE_WRITTEN -> new MetadataEvent.NoteWritten();
+      case ISSUER_WRITTEN -> new IssuerEvent.IssuerWritten();
+      case ISSUER_DELETED -> new IssuerEvent.IssuerDeleted();
       case POLICY_WRITTEN -> new PolicyEvent.PolicyWritten();
       case POLICY_DELETED -> new PolicyEvent.PolicyDeleted(9);
       case ACCESS_DENIED -> new AuditEvent.AccessDenied("", 5, 6, 7);
@@ -134,6 +138,8 @@ final class Examples {
       case SECRET_PRUNED -> new SecretCommand.PruneVersions(List.of(5L, 0x0607L), List.of(8L));
       case SECRET_IMPORTED -> new SecretCommand.ImportSecret(4, 0x1718, 0x191a, 10);
       case NOTE_WRITTEN -> new MetadataCommand.WriteNote(0x0708);
+      case ISSUER_WRITTEN -> new IssuerCommand.WriteIssuer(0x0708);
+      case ISSUER_DELETED -> new IssuerCommand.DeleteIssuer();
       case POLICY_WRITTEN -> new PolicyCommand.WritePolicy(OptionalLong.of(0));
       case POLICY_DELETED -> new PolicyCommand.DeletePolicy(OptionalLong.of(9));
       case ACCESS_DENIED -> new AuditEvent.AccessDenied("", 5, 6, 7);

@@ -28,6 +28,7 @@ import io.spike.store.entry.Header;
 import io.spike.store.entry.Part;
 import io.spike.store.entry.PartInfo;
 import io.spike.store.entry.ScrubRange;
+import io.spike.store.issuer.IssuerHead;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.metadata.MetadataHead;
 import io.spike.store.policy.Policy;
@@ -122,6 +123,7 @@ class GoldenFilesTest {
     head("head-state-root-alone", new StateRootHead(1, 2, 0, Optional.empty()), StateRootHead::encode,
         StateRootHead::decode);
     head("head-note", 0x1718L, MetadataHead::encode, MetadataHead::decode);
+    head("head-issuer", new IssuerHead(0x0708, true), IssuerHead::encode, IssuerHead::decode);
     head("head-scope", new ScopeHead(1, 2, 3, TenantSettings.of(TenantSetting.MAX_VERSIONS, 0x0405)), ScopeHead::encode,
         ScopeHead::decode);
     head("head-node", new NodeErasure("nexus-1", 1, 2), NodeErasure::encode, NodeErasure::decode);

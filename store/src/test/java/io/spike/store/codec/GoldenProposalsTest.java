@@ -22,6 +22,7 @@ import io.spike.store.entry.Blinded;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Part;
 import io.spike.store.entry.PartInfo;
+import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.LogPart;
 import io.spike.store.metadata.MetadataCommand;
@@ -65,7 +66,7 @@ class GoldenProposalsTest {
 
   private static final List<Class<? extends Command>> OF_SUBJECTS = List.of(ClusterEvent.class, TenantCommand.class,
       SecretCommand.class, PolicyCommand.class, AuditEvent.class, LogCommand.class, NodeEvent.class,
-      MetadataCommand.class,
+      MetadataCommand.class, IssuerCommand.class,
       ScopeEvent.class);
 
   @ParameterizedTest

@@ -31,6 +31,7 @@ import io.spike.store.entry.PayloadKey;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.entry.Subject;
 import io.spike.store.entry.Use;
+import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.node.NodeEvent;
 import io.spike.store.metadata.MetadataCommand;
@@ -112,7 +113,7 @@ final class HostileProposals implements AutoCloseable {
   byte[] next(EntryKind kind, int tenant, long clock) {
     LogState state = store.state();
     int of = kind.subject() == Subject.SECRET || kind.subject() == Subject.POLICY || kind.subject() == Subject.AUDIT
-        || kind.subject() == Subject.NOTE || kind.subject() == Subject.SCOPE
+        || kind.subject() == Subject.NOTE || kind.subject() == Subject.SCOPE || kind.subject() == Subject.ISSUER
             ? tenant
             : 0;
     Blinded request = new Blinded(7, ++requests);
@@ -183,6 +184,8 @@ final class HostileProposals implements AutoCloseable {
           ? Optional.empty()
           : Optional.of(new ScrubRange(1 + random.nextInt(6), bytes(random.nextInt(65)), 1 << 30)));
       case NODE_ERASED -> new NodeEvent.NodeErased("node-1", random.nextInt(3) - 1);
+      case ISSUER_WRITTEN -> new IssuerCommand.WriteIssuer(random.nextBoolean() ? 0 : -1);
+      case ISSUER_DELETED -> new IssuerCommand.DeleteIssuer();
       case SCOPE_LIMITED ->
         new ScopeEvent.ScopeLimited(1 + random.nextInt(2), TenantSettings.of(TenantSetting.MAX_BYTES, 1));
       case SCOPE_COUNTED ->
@@ -288,7 +291,7 @@ final class HostileProposals implements AutoCloseable {
       parts.add(part(of, epoch, context, Descriptor.newBuilder().setPath(claimed).build().toByteArray()));
     }
     if (kind == EntryKind.SECRET_WRITTEN || kind == EntryKind.SECRET_IMPORTED || kind == EntryKind.POLICY_WRITTEN
-        || kind == EntryKind.ACCESS_RECORDED || kind == EntryKind.NOTE_WRITTEN) {
+        || kind == EntryKind.ACCESS_RECORDED || kind == EntryKind.NOTE_WRITTEN || kind == EntryKind.ISSUER_WRITTEN) {
       parts.add(part(of, epoch, new Payload.Context(context.clusterId(), of.tenant(), stream, kind, Part.VALUE, request,
           ordinal), value()));
     }
@@ -321,6 +324,7 @@ final class HostileProposals implements AutoCloseable {
       case SecretCommand _ -> of.stream(Subject.SECRET, name);
       case PolicyCommand _ -> of.stream(Subject.POLICY, name);
       case MetadataCommand _ -> of.stream(Subject.NOTE, name);
+      case IssuerCommand _ -> of.stream(Subject.ISSUER, name);
       case ScopeEvent e -> ScopeHead.stream(e.scope());
       default -> throw new IllegalArgumentException("no subject has " + command);
     };

@@ -17,6 +17,7 @@ import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Part;
 import io.spike.store.entry.PartInfo;
+import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.node.NodeEvent;
 import io.spike.store.metadata.MetadataCommand;
@@ -184,7 +185,7 @@ final class Scenario {
       parts.add(opaque(Part.DESCRIPTOR));
     }
     if (kind == EntryKind.SECRET_WRITTEN || kind == EntryKind.SECRET_IMPORTED || kind == EntryKind.POLICY_WRITTEN
-        || kind == EntryKind.ACCESS_RECORDED || kind == EntryKind.NOTE_WRITTEN) {
+        || kind == EntryKind.ACCESS_RECORDED || kind == EntryKind.NOTE_WRITTEN || kind == EntryKind.ISSUER_WRITTEN) {
       parts.add(opaque(Part.VALUE));
     }
     if (kind == EntryKind.INITIALIZED || kind == EntryKind.TENANT_KEY_ROTATED) {
@@ -226,7 +227,7 @@ final class Scenario {
       case TenantEvent.OfErased c -> new Blinded(3, c.tenant());
       case TenantEvent.TenantChanged c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
       case TenantCommand.RotateCipherKey c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
-      case SecretCommand _,PolicyCommand _,AuditEvent _,MetadataCommand _ -> PATH;
+      case SecretCommand _,PolicyCommand _,AuditEvent _,MetadataCommand _,IssuerCommand _ -> PATH;
       case ScopeEvent c -> ScopeHead.stream(c.scope());
       default -> throw new IllegalArgumentException("no subject has " + command);
     };

@@ -16,6 +16,8 @@ import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.KeySource;
 import io.spike.store.entry.Part;
+import io.spike.store.issuer.IssuerCommand;
+import io.spike.store.issuer.IssuerEvent;
 import io.spike.store.node.NodeEvent;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataEvent;
@@ -44,6 +46,27 @@ class ScenariosTest {
   private static final Event WRITTEN = new SecretEvent.SecretWritten(10, List.of());
   private static final long MINUTE = 60_000_000_000L;
   private static final long DAY = 24 * 60 * MINUTE;
+
+  // ---- issuers
+
+  @Test
+  void issuersNeedLevelFour() {
+    given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3))
+        .when(new IssuerCommand.WriteIssuer(0)).thenRefused(new Refusal.Malformed());
+  }
+
+  @Test
+  void anIssuerIsWrittenOnlyOnTopOfItsNewestEntryAndDeletedOnlyOnce() {
+    given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3),
+        new ClusterEvent.FeatureLevelRaised(4))
+        .when(new IssuerCommand.DeleteIssuer()).thenRefused(new Refusal.VersionConflict(0))
+        .when(new IssuerCommand.WriteIssuer(0)).then(new IssuerEvent.IssuerWritten())
+        .when(new IssuerCommand.WriteIssuer(0)).thenRefused(new Refusal.VersionConflict(6))
+        .when(new IssuerCommand.DeleteIssuer()).then(new IssuerEvent.IssuerDeleted())
+        .when(new IssuerCommand.DeleteIssuer()).thenRefused(new Refusal.VersionConflict(0))
+        .when(new IssuerCommand.WriteIssuer(6)).thenRefused(new Refusal.VersionConflict(7))
+        .when(new IssuerCommand.WriteIssuer(7)).then(new IssuerEvent.IssuerWritten());
+  }
 
   // ---- notes
 

@@ -36,8 +36,14 @@ public final class SpikeApi implements Api {
 
   private final List<SpikeRoute<?>> all;
   private final PathTable<List<SpikeRoute<?>>> table;
+  private final boolean onTokenListener;
 
   public SpikeApi(List<SpikeRoute<?>> routes) {
+    this(routes, false);
+  }
+
+  private SpikeApi(List<SpikeRoute<?>> routes, boolean onTokenListener) {
+    this.onTokenListener = onTokenListener;
     this.all = List.copyOf(routes);
     Map<String, List<SpikeRoute<?>>> byPath = new HashMap<>();
     for (SpikeRoute<?> route : all) {
@@ -48,6 +54,16 @@ public final class SpikeApi implements Api {
       there.add(route);
     }
     this.table = new PathTable<>(byPath);
+  }
+
+  /** The same routes for the token listener. */
+  public SpikeApi forTokenListener() {
+    return new SpikeApi(all, true);
+  }
+
+  @Override
+  public boolean acceptsTokens() {
+    return onTokenListener;
   }
 
   /** All routes, unordered. */
@@ -133,9 +149,12 @@ public final class SpikeApi implements Api {
   public void headers(HttpResponse response, Origin origin, BiConsumer<String, String> add) {
     add.accept(Headers.NODE, origin.node());
     add.accept(Headers.REQUEST_ID, origin.requestId());
-    origin.leader().ifPresent(leader -> add.accept(Headers.LEADER, leader.toString()));
-    if (!origin.members().isEmpty()) {
-      add.accept(Headers.MEMBERS, origin.members());
+    // These name the API ports, which a client without a certificate cannot use.
+    if (!onTokenListener) {
+      origin.leader().ifPresent(leader -> add.accept(Headers.LEADER, leader.toString()));
+      if (!origin.members().isEmpty()) {
+        add.accept(Headers.MEMBERS, origin.members());
+      }
     }
     add.accept(Headers.POSITION, origin.position().toString());
     Reason reason = response.reason();

@@ -3,12 +3,14 @@ package io.spike.nexus.api.spike;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.api.wire.Codec;
 import io.spike.api.wire.EmptyCodecs;
+import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.http.StreamingBody;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,11 @@ public record SpikeRoute<Q>(Endpoint<?, ?> endpoint, Route<Q> route) {
     return bind(endpoint, new Route<>(operation(endpoint), Route.body(parser), _ -> endpoint.path(), handler));
   }
 
+  /** For a handler that needs more of the HTTP request than its body. */
+  static <Q> SpikeRoute<Q> sourced(Endpoint<?, ?> endpoint, Route.Source<Q> source, Route.Handler<Q> handler) {
+    return bind(endpoint, new Route<>(operation(endpoint), source, _ -> endpoint.path(), handler));
+  }
+
   /** For a handler that reads the body as it arrives, after the caller is authorized on {@code resource}. */
   static SpikeRoute<StreamingBody> streamed(Endpoint<byte[], ?> endpoint, String resource,
       Route.Handler<StreamingBody> handler) {
@@ -55,7 +62,7 @@ public record SpikeRoute<Q>(Endpoint<?, ?> endpoint, Route<Q> route) {
   /** For a long-lived GET, which reads its query parameters and reserves no memory for a body. */
   static <Q> SpikeRoute<Q> query(Endpoint<?, ?> endpoint, Route.Source<Q> source, Route.Handler<Q> handler) {
     return bind(endpoint, new Route<>(operation(endpoint), source, _ -> endpoint.path(), _ -> endpoint.path(),
-        _ -> null, handler, null, false, null, true));
+        _ -> null, handler, null, false, null, true, null));
   }
 
   private static <Q> SpikeRoute<Q> bind(Endpoint<?, ?> endpoint, Route<Q> route) {
@@ -84,6 +91,11 @@ public record SpikeRoute<Q>(Endpoint<?, ?> endpoint, Route<Q> route) {
   /** Validates a request after authorization: {@code validator} returns the message of a 400 response, or null. */
   SpikeRoute<Q> checked(Function<Q, @Nullable String> validator) {
     return new SpikeRoute<>(endpoint, route.checked(validator));
+  }
+
+  /** See {@link Route#authenticatedBy}. */
+  SpikeRoute<Q> authenticatedBy(Function<Q, Optional<Credential>> verified) {
+    return new SpikeRoute<>(endpoint, route.authenticatedBy(verified));
   }
 
   /** Also serves requests while the node is sealed or the cluster is not initialized. */

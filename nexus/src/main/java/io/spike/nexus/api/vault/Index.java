@@ -2,13 +2,11 @@ package io.spike.nexus.api.vault;
 
 import io.spike.api.ErrorCode;
 import io.spike.api.Position;
-import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
-import io.spike.nexus.token.Tokens;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogPosition;
 import java.util.Optional;
@@ -18,7 +16,7 @@ import java.util.Optional;
  * current, so a later position came from another cluster, or from this one before it lost data. That yields 412, which
  * clients retry; never 404, on which some clients delete their copy.
  */
-record Index(NodeState node, Tokens tokens) {
+record Index(NodeState node) {
 
   static final String HEADER = "X-Vault-Index";
 
@@ -35,28 +33,14 @@ record Index(NodeState node, Tokens tokens) {
       try {
         answer = read.of(call, asked);
       } catch (Failure e) {
-        requireValidToken(call, asked);
         throw e.code() == ErrorCode.API_NOT_FOUND && isBeyond(asked) ? VaultFailures.NO_INDEX : e;
       }
-      try {
-        requireValidToken(call, asked);
-        if (isBeyond(asked)) {
-          throw VaultFailures.NO_INDEX;
-        }
-        return answer;
-      } catch (DeniedException | Failure e) {
+      if (isBeyond(asked)) {
         Crypto.wipe(answer.body());
-        throw e;
+        throw VaultFailures.NO_INDEX;
       }
+      return answer;
     };
-  }
-
-  /** The read has caught this node up, so it now knows every revocation acknowledged earlier. */
-  private void requireValidToken(Call call, VaultRequest asked) throws DeniedException {
-    Optional<String> token = Credentials.sent(asked.in()).filter(Tokens::isOne);
-    if (token.isPresent() && tokens.findHere(token.get()).isEmpty()) {
-      throw call.permissions().invalidToken(tokens.whyInvalid(token.get()));
-    }
   }
 
   private boolean isBeyond(VaultRequest asked) {

@@ -3,12 +3,16 @@ package io.spike.nexus.api.vault;
 import static io.spike.nexus.api.vault.TokenParameters.seconds;
 
 import io.spike.api.wire.JsonOutput;
-import io.spike.api.wire.RawJson;
-import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.TenantClosedException;
+import io.spike.nexus.auth.AuthenticatorChain;
+import io.spike.nexus.auth.JwtSvids;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.http.Authenticator;
+import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.token.Token;
@@ -17,32 +21,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Login by certificate or JWT-SVID, and token lifecycle routes. */
+/** Login by SVID, and token lifecycle routes. */
 final class LoginRoutes {
 
   /** Also matches unsupported auth methods. A secret may have such a name too. */
   private static final Pattern LOGIN = Pattern.compile("auth/[^/]+/login(/.*)?");
 
-  private final Credentials credentials;
   private final Tokens tokens;
+  private final JwtSvids svids;
 
-  private LoginRoutes(Credentials credentials) {
-    this.credentials = credentials;
-    this.tokens = credentials.tokens();
+  private LoginRoutes(Tokens tokens, JwtSvids svids) {
+    this.tokens = tokens;
+    this.svids = svids;
   }
 
   /** An authenticated login request. */
-  private record Login(VaultRequest asked, SpiffeId id, String tenant) implements AutoCloseable {
+  private record Login(VaultRequest request, Credential credential) implements AutoCloseable {
     @Override
     public void close() {
-      asked.close();
+      request.close();
     }
   }
 
-  static Map<String, Map<String, Route<?>>> of(Credentials credentials) {
-    LoginRoutes routes = new LoginRoutes(credentials);
-    Route<?> byCertificate = routes.login(routes::byCertificate);
+  static Map<String, Map<String, Route<?>>> of(Tokens tokens, JwtSvids svids) {
+    LoginRoutes routes = new LoginRoutes(tokens, svids);
+    Route<?> byCertificate = new Route<>(Operation.LOGIN, routes::read, login -> login.credential().id().toString(),
+        routes::login);
     Route<?> lookup = VaultRequest.anybody(Operation.OFFER_READ,
         (call, asked) -> routes.lookup(call, asked, named(asked).or(() -> own(asked))));
     Route<?> lookupSelf = VaultRequest.anybody(Operation.OFFER_READ,
@@ -59,7 +65,8 @@ final class LoginRoutes {
     return Map.ofEntries(
         Map.entry("auth/cert/login", Map.of("POST", byCertificate)),
         Map.entry("auth/spiffe/login", Map.of("POST", byCertificate)),
-        Map.entry("auth/jwt/login", Map.of("POST", routes.login(routes::byJwt))),
+        // For other methods than POST, which IssuerLoginRoute serves.
+        Map.entry("auth/jwt/login", Map.of()),
         Map.entry("auth/token/lookup-self", Map.of("GET", lookupSelf, "POST", lookupSelf)),
         Map.entry("auth/token/lookup", Map.of("GET", lookup, "POST", lookup)),
         Map.entry("auth/token/renew-self", Map.of("POST", renewSelf)),
@@ -77,40 +84,26 @@ final class LoginRoutes {
     return LOGIN.matcher(path).matches();
   }
 
-  /** Authenticates a login. */
-  private interface Proof {
-    Login of(VaultRequest asked) throws Exception;
-  }
-
-  private Route<Login> login(Proof proof) {
-    return new Route<Login>(Operation.LOGIN, (in, variables) -> {
-      VaultRequest asked = VaultRequest.read(in, variables);
-      try {
-        return proof.of(asked);
-      } catch (Exception e) {
-        asked.close();
-        throw e;
-      }
-    }, login -> login.id().toString(),
-        (call, login) -> auth(call, login.asked(),
-            tokens.issue(login.id(), login.tenant(), TokenParameters.ofLogin(login.asked()), Long.MAX_VALUE)));
-  }
-
-  private Login byCertificate(VaultRequest asked) throws Failure {
-    Optional<SpiffeId> peer = Credentials.certified(asked.in());
-    if (peer.isPresent()) {
-      return new Login(asked, peer.get(), "");
+  private Login read(HttpRequest in, Map<String, String> variables) throws Exception {
+    VaultRequest request = VaultRequest.read(in, variables);
+    try {
+      Optional<Credential> certificate = Authenticator.certificate(in);
+      return new Login(request, certificate.isPresent()
+          ? certificate.get()
+          : svids.verify(
+              AuthenticatorChain.bearer(in).orElseThrow(() -> Failure.badRequest("no client certificate found"))));
+    } catch (Failure e) {
+      request.close();
+      throw e;
     }
-    String sent = Credentials.sent(asked.in()).orElseThrow(() -> Failure.badRequest("no client certificate found"));
-    return new Login(asked, credentials.authenticator().verify(sent), credentials.authenticator().tenant());
   }
 
-  private Login byJwt(VaultRequest asked) throws Failure {
-    RawJson svid = asked.field("jwt").orElseThrow(() -> Failure.badRequest("missing token"));
-    return new Login(asked, credentials.authenticator().verify(svid.text()), credentials.authenticator().tenant());
+  private HttpResponse login(Call call, Login login) throws Failure {
+    return auth(call, login.request(),
+        tokens.issue(login.credential(), TokenParameters.ofLogin(login.request()), Token.UNLIMITED));
   }
 
-  private static HttpResponse auth(Call call, VaultRequest asked, Tokens.Issued issued) {
+  static HttpResponse auth(Call call, VaultRequest asked, Tokens.Issued issued) {
     Token token = issued.token();
     return Envelope.auth(call, asked, out -> {
       out.name("client_token").string(issued.text()).name("accessor").string("");
@@ -145,11 +138,12 @@ final class LoginRoutes {
 
   /** The token that authenticates the request; empty if the caller needs none. */
   private static Optional<String> own(VaultRequest asked) {
-    return Credentials.sent(asked.in()).filter(Tokens::isOne);
+    return AuthenticatorChain.bearer(asked.in()).filter(Tokens::isOne);
   }
 
   /** An invalid token may be the caller's own, just revoked through another node. */
-  private void denyIfOwn(Call call, VaultRequest asked, String text) throws DeniedException {
+  private void denyIfOwn(Call call, VaultRequest asked, String text)
+      throws DeniedException, TenantClosedException {
     if (own(asked).filter(text::equals).isPresent()) {
       throw call.permissions().invalidToken(tokens.whyInvalid(text));
     }
@@ -160,6 +154,7 @@ final class LoginRoutes {
       // A client certificate acts as a login that never needs renewal.
       return Envelope.data(call, asked, null,
           out -> lookedUp(out, "", call.principal().toString(), "batch", 3600, 3600, "", false)
+              .name("path").string(path(null))
               .name("explicit_max_ttl").number(0));
     }
     Optional<Token> found = tokens.find(text.get());
@@ -172,13 +167,19 @@ final class LoginRoutes {
     return Envelope.data(call, asked, null, out -> {
       lookedUp(out, text.get(), token.id().toString(), type(token), seconds(token.until() - now()), creationTtl,
           SecretRoutes.time(token.until()), token.renewable());
-      out.name("explicit_max_ttl").number(seconds(token.latest() - token.issued()));
+      out.name("path").string(path(token.login()));
+      out.name("explicit_max_ttl")
+          .number(token.latest() == Token.UNLIMITED ? 0 : seconds(token.latest() - token.issued()));
       out.name("creation_time").number(token.issued() / TimeUnit.SECONDS.toNanos(1)).name("issue_time")
           .string(SecretRoutes.time(token.issued()));
       if (token.type() == Token.Type.PERIODIC) {
         out.name("period").number(creationTtl);
       }
     });
+  }
+
+  private static String path(Credential.@Nullable Login login) {
+    return "auth/" + (login == null ? "cert" : login.issuer()) + "/login";
   }
 
   private static JsonOutput lookedUp(JsonOutput out, String id, String who, String type, long left, long life,
@@ -192,7 +193,7 @@ final class LoginRoutes {
       out.string(until);
     }
     return out.name("type").string(type).name("renewable").bool(renewable).name("num_uses").number(0)
-        .name("orphan").bool(true).name("path").string("auth/cert/login").name("meta").beginObject().name("spiffe_id")
+        .name("orphan").bool(true).name("meta").beginObject().name("spiffe_id")
         .string(who).endObject().name("display_name").string(who).name("entity_id").string("");
   }
 
@@ -225,9 +226,8 @@ final class LoginRoutes {
   /** Creates another token for the same identity, with the same limits. */
   private HttpResponse create(Call call, VaultRequest asked) throws Exception {
     Tokens.Lifetime wanted = TokenParameters.ofCreate(asked, tokens);
-    long latest = own(asked).flatMap(tokens::read).map(Token::latest).orElse(Long.MAX_VALUE);
-    Tokens.Issued issued = tokens.issue(SpiffeId.parse(call.principal().toString()),
-        credentials.confinedTo(asked.in()), wanted, latest);
+    long latest = own(asked).flatMap(tokens::read).map(Token::latest).orElse(Token.UNLIMITED);
+    Tokens.Issued issued = tokens.issue(call.principal().credential(), wanted, latest);
     TokenParameters.warnIfShorter(asked, wanted, issued.token());
     return auth(call, asked, issued);
   }

@@ -9,16 +9,21 @@ import java.util.concurrent.TimeUnit;
 /** The parameters of logins and of {@code auth/token/create}: each is honoured, rejected, or named in a warning. */
 final class TokenParameters {
 
-  /** Vault sets the type per auth role. There are no roles here, and most clients can add a header but no field to a login. */
+  /** Selects the token type if no role does. Most clients can add a header to a login, but no field. */
   private static final String TYPE_HEADER = "X-Spike-Token-Type";
 
   private TokenParameters() {}
 
   static Tokens.Lifetime ofLogin(VaultRequest asked) throws Failure {
     for (String role : List.of("role", "name")) {
-      warnIfSet(asked, role, "there are no auth roles, and a token has the permissions of its SPIFFE ID");
+      warnIfSet(asked, role, "an SVID needs no role, and its token has the permissions of its SPIFFE ID");
     }
-    return new Tokens.Lifetime(type(TYPE_HEADER, asked.in().header(TYPE_HEADER).orElse("")), 0, 0);
+    return new Tokens.Lifetime(typeOfLogin(asked, Token.Type.SERVICE), 0, 0);
+  }
+
+  static Token.Type typeOfLogin(VaultRequest request, Token.Type byDefault) throws Failure {
+    String sent = request.in().header(TYPE_HEADER).orElse("");
+    return sent.isEmpty() ? byDefault : type(TYPE_HEADER, sent);
   }
 
   /** Rejects a request for fewer permissions, because the token would have them all. */

@@ -9,20 +9,32 @@ import java.util.List;
 /** Vault features that SPIKE does not support. Each is rejected with a message that names the alternative. */
 enum UnsupportedRoutes {
 
-  WRAPPING("sys/wrapping", "response wrapping is not supported"), NAMESPACES("sys/namespaces",
-      "namespaces are SPIKE tenants: list, create and remove them with 'spike tenant'"), ACL("sys/policies",
-          "Vault ACL policies are not supported: use 'spike policy'"), LEGACY_ACL("sys/policy",
-              "Vault ACL policies are not supported: use 'spike policy'"), AUDIT("sys/audit",
-                  "audit devices are not supported: SPIKE has a built-in audit log, see 'spike audit'"), LEASES(
-                      "sys/leases",
-                      "secrets have no leases"), METHODS("sys/auth",
-                          "only certificate and JWT-SVID authentication are supported; other auth methods cannot be enabled"), TOKENS(
-                              "auth/token",
-                              "only create, lookup, renew and revoke are supported, each with the token itself"), LOGINS(
-                                  "auth",
-                                  "log in with a certificate at auth/cert/login or with a JWT-SVID at auth/jwt/login"), SYSTEM(
-                                      "sys", "manage the cluster with the 'spike' command"), ENGINES("",
-                                          "the only secrets engine is KV version 2 at secret/");
+  /** Response wrapping. */
+  WRAPPING("sys/wrapping", "response wrapping is not supported"),
+  /** Namespace management. */
+  NAMESPACES("sys/namespaces", "namespaces are SPIKE tenants: list, create and remove them with 'spike tenant'"),
+  /** ACL policies. */
+  ACL("sys/policies", "Vault ACL policies are not supported: use 'spike policy'"),
+  /** The older path for ACL policies. */
+  LEGACY_ACL("sys/policy", "Vault ACL policies are not supported: use 'spike policy'"),
+  /** Audit devices. */
+  AUDIT("sys/audit", "audit devices are not supported: SPIKE has a built-in audit log, see 'spike audit'"),
+  /** Leases. */
+  LEASES("sys/leases", "secrets have no leases"),
+  /** Enabling auth methods. */
+  METHODS("sys/auth",
+      "certificate and JWT-SVID login are built in, and 'spike auth issuer' configures Kubernetes and JWT login"),
+  /** Token accessors and roles. */
+  TOKENS("auth/token", "only create, lookup, renew and revoke are supported, each with the token itself"),
+  /** Other auth methods, and the configuration of all. */
+  LOGINS("auth", UnsupportedRoutes.LOGIN_HELP),
+  /** Cluster management. */
+  SYSTEM("sys", "manage the cluster with the 'spike' command"),
+  /** Other secrets engines. */
+  ENGINES("", "the only secrets engine is KV version 2 at secret/");
+
+  static final String LOGIN_HELP = "log in with a certificate at auth/cert/login, with a JWT-SVID at auth/jwt/login, or at"
+      + " auth/NAME/login with a JWT of an issuer that 'spike auth issuer list' shows";
 
   private final String root;
   private final String message;

@@ -2,7 +2,6 @@ package io.spike.nexus.api.vault;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
 import io.spike.api.wire.JsonOutput;
 import io.spike.nexus.call.Failure;
@@ -26,8 +25,6 @@ final class VaultFailures {
   static final Failure NO_INDEX = Failure.notReady(Reason.LAGGING, "required index state not present");
   /** Rendered as 404, with its message. */
   static final Failure NO_NAMESPACE = Failure.notFound("namespace not found");
-  /** Neither a token nor a certificate was sent. */
-  static final Failure NO_CREDENTIALS = Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
 
   private static final String JSON = "application/json";
   private static final String CAS_MISMATCH = "check-and-set parameter did not match the current version";
@@ -56,7 +53,8 @@ final class VaultFailures {
       return errors(412, message);
     }
     return switch (failure.code()) {
-      case ACCESS_UNAUTHORIZED -> errors(403, failure == NO_CREDENTIALS ? message : several("permission denied"));
+      case ACCESS_UNAUTHORIZED ->
+        errors(403, failure == Failure.NO_CREDENTIALS ? "permission denied" : several("permission denied"));
       case API_NOT_FOUND -> failure == NO_NAMESPACE || failure == Tenants.UNKNOWN
           ? errors(404, "namespace not found")
           : errors(404);

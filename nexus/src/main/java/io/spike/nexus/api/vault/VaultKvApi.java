@@ -2,8 +2,10 @@ package io.spike.nexus.api.vault;
 
 import io.spike.api.Headers;
 import io.spike.api.Position;
-import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Operation;
+import io.spike.nexus.auth.AuthenticatorChain;
+import io.spike.nexus.auth.JwtSvids;
+import io.spike.nexus.auth.Logins;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.cluster.NodeState;
@@ -13,13 +15,10 @@ import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Match;
 import io.spike.nexus.http.Origin;
 import io.spike.nexus.http.PathTable;
-import io.spike.nexus.http.RejectedCredentialException;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.secret.SecretService;
-import io.spike.nexus.token.JwtAuthenticator;
 import io.spike.nexus.token.Tokens;
 import io.spike.store.tenant.TenantPath;
-import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
@@ -46,13 +45,14 @@ public final class VaultKvApi implements Api {
   private static final Set<String> FALSE = Set.of("0", "f", "F", "FALSE", "false", "False", "");
 
   private final PathTable<Map<String, Route<?>>> routes;
-  private final Credentials credentials;
+  private final AuthenticatorChain authenticator;
+  private final IssuerLoginRoute issuerLogin;
   private final Webhook webhook;
   private final Set<String> others;
 
-  public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtAuthenticator jwts,
-      Set<String> others) {
-    Index index = new Index(node, tokens);
+  public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
+      AuthenticatorChain authenticator, Set<String> others) {
+    Index index = new Index(node);
     Map<String, Map<String, Route<?>>> all = new HashMap<>();
     SecretRoutes.of(secrets, index).forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
     MetadataRoutes.of(secrets, index)
@@ -60,8 +60,9 @@ public final class VaultKvApi implements Api {
     all.putAll(MountRoutes.of());
     all.putAll(StatusRoutes.of(node));
     all.putAll(TokenRoutes.of(node));
-    this.credentials = new Credentials(tokens, jwts, new VerifiedJwts(InstantSource.system()));
-    all.putAll(LoginRoutes.of(credentials));
+    all.putAll(LoginRoutes.of(tokens, svids));
+    this.authenticator = authenticator;
+    this.issuerLogin = new IssuerLoginRoute(logins, svids, tokens);
     this.routes = new PathTable<>(all);
     this.webhook = new Webhook(secrets, index);
     this.others = Set.copyOf(others);
@@ -98,6 +99,10 @@ public final class VaultKvApi implements Api {
       notReadyFirst(notReady);
       return webhook.find(request, namespace);
     }
+    Optional<Match<?>> login = method(request).equals("POST") ? issuerLogin.find(namespace, path) : Optional.empty();
+    if (login.isPresent()) {
+      return login.get();
+    }
     Optional<PathTable.Found<Map<String, Route<?>>>> there = isFolder(path) && method(request).equals("GET")
         ? Optional.empty()
         : routes.find(path);
@@ -110,11 +115,11 @@ public final class VaultKvApi implements Api {
       Route<?> none = path.startsWith(MountRoutes.MOUNT)
           ? InvalidPaths.route(request, path)
           : UnsupportedRoutes.route(path);
-      return new Match<>(none, Map.of());
+      return address.match(none, Map.of());
     }
     Map<String, String> variables = new HashMap<>(there.get().variables());
     variables.put(VaultRequest.NAMESPACE, namespace);
-    return new Match<>(route, variables);
+    return address.match(route, variables);
   }
 
   /** A folder is not a secret, and clients expect 404 when they read one. */
@@ -125,9 +130,10 @@ public final class VaultKvApi implements Api {
   /** A request's namespace and path. */
   private record Address(String namespace, String path) {
 
-    /** Whether the path needs no prior authentication. */
-    boolean isForAnybody() {
-      return OPEN.contains(path) || LoginRoutes.isLogin(path);
+    /** Status and login paths need no prior authentication. */
+    Match<?> match(Route<?> route, Map<String, String> variables) {
+      Route<?> chosen = OPEN.contains(path) || LoginRoutes.isLogin(path) ? route.open() : route;
+      return new Match<>(chosen, variables);
     }
   }
 
@@ -146,26 +152,12 @@ public final class VaultKvApi implements Api {
       path = path.substring(first.length() + 1);
       namespace = namespace.isEmpty() ? first : namespace + "/" + first;
     }
-    return new Address(namespace.isEmpty() && readable ? credentials.confinedTo(request) : namespace, path);
+    return new Address(namespace.isEmpty() && readable ? authenticator.restriction(request) : namespace, path);
   }
 
   @Override
-  public SpiffeId caller(HttpRequest request) throws Exception {
-    Address address = address(request, true);
-    if (address.isForAnybody()) {
-      return Credentials.anybody(request);
-    }
-    SpiffeId caller = credentials.caller(request);
-    String confined = credentials.confinedTo(request);
-    if (!confined.isEmpty() && !confined.equals(address.namespace)) {
-      throw RejectedCredentialException.outOfScope(caller, "the token is confined to another tenant");
-    }
-    return caller;
-  }
-
-  @Override
-  public Optional<SpiffeId> certificate(HttpRequest request) {
-    return Credentials.sent(request).flatMap(_ -> Credentials.certified(request));
+  public boolean acceptsTokens() {
+    return true;
   }
 
   /** Vault's request IDs are UUIDs. */

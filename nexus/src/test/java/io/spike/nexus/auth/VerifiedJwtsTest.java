@@ -1,4 +1,4 @@
-package io.spike.nexus.api.vault;
+package io.spike.nexus.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

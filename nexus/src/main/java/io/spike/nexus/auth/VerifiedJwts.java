@@ -1,4 +1,4 @@
-package io.spike.nexus.api.vault;
+package io.spike.nexus.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -44,7 +44,7 @@ final class VerifiedJwts {
   void add(String svid, SpiffeId id) {
     Instant now = clock.instant();
     Instant oldest = now.plus(MAX_AGE);
-    Instant expiry = JwtExpiry.of(svid).orElse(now);
+    Instant expiry = UnverifiedJwt.expiry(svid).orElse(now);
     String hash = hash(svid);
     synchronized (verified) {
       verified.putLast(hash, new Verified(id, now, expiry.isBefore(oldest) ? expiry : oldest));

@@ -1,0 +1,35 @@
+package io.spike.api;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A trusted issuer, whose JWTs can be exchanged for tokens. Set exactly one of {@code discoveryUrl}, {@code jwksUrl} and {@code keys}.
+ *
+ * @param name the name that logins use; also the Vault auth path, as in {@code auth/NAME/login}
+ * @param tenant the tenant that owns the issuer and to which its tokens are restricted; empty for a system issuer
+ * @param issuer the required {@code iss} claim
+ * @param audiences the accepted {@code aud} claims; at least one
+ * @param discoveryUrl the URL under which {@code /.well-known/openid-configuration} is served
+ * @param jwksUrl the URL of the signing keys
+ * @param keys static signing keys: a JWK set, or public keys in PEM
+ * @param caBundle PEM certificates to trust for the URLs; empty for the JDK's trust store
+ * @param boundClaims claims that every JWT must match; see {@link IssuerRole}
+ * @param subjectClaim the claim that audit records show as the subject; empty for {@code sub}
+ * @param clientId the public OAuth client that {@code spike login} uses; empty to disable interactive login
+ * @param scopes the OAuth scopes that {@code spike login} requests in addition to {@code openid}
+ * @param roles the roles that a login can request
+ * @param version set by the server; increases with every change
+ */
+@Json(strict = "an issuer")
+public record Issuer(String name, @OmitEmpty String tenant, String issuer, List<String> audiences,
+    @OmitEmpty String discoveryUrl, @OmitEmpty String jwksUrl, @OmitEmpty String keys, @OmitEmpty String caBundle,
+    @OmitEmpty Map<String, List<String>> boundClaims, @OmitEmpty String subjectClaim, @OmitEmpty String clientId,
+    @OmitEmpty List<String> scopes, @OmitEmpty List<IssuerRole> roles, @OmitEmpty long version) {
+
+  /** Returns a copy with other roles and another version. */
+  public Issuer with(List<IssuerRole> otherRoles, long otherVersion) {
+    return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims,
+        subjectClaim, clientId, scopes, List.copyOf(otherRoles), otherVersion);
+  }
+}

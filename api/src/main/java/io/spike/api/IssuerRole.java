@@ -1,0 +1,30 @@
+package io.spike.api;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Maps the JWTs of an issuer to a SPIFFE ID.
+ *
+ * @param name the name that a login requests; a login that names no role uses {@code default}
+ * @param spiffeId a SPIFFE ID, or its path in the cluster's trust domain. A whole segment can be a claim in braces
+ * @param boundClaims for each claim, given by name or as a JSON pointer, the accepted values; {@code *} matches any text
+ * @param tokenType the type of its tokens; empty for batch tokens from Vault logins and service tokens from native logins
+ * @param ttlSeconds the token TTL, or the period of a periodic token; 0 for the node's default, which is also the maximum
+ * @param maxTtlSeconds the limit for renewals; 0 for 24 hours, or for no limit if the tokens are periodic
+ * @param id set by the server. A token is valid only while its role keeps this ID
+ */
+@Json(strict = "a role")
+public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, List<String>> boundClaims,
+    @OmitEmpty @JsonField(oneOf = {
+        "batch", "service", "periodic"}) String tokenType,
+    @OmitEmpty @JsonField(min = 0) long ttlSeconds, @OmitEmpty @JsonField(min = 0) long maxTtlSeconds,
+    @OmitEmpty long id) {
+
+  /** The role of a login that names none. */
+  public static final String DEFAULT = "default";
+
+  public IssuerRole withId(long other) {
+    return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, other);
+  }
+}

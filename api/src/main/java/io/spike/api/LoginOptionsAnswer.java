@@ -1,0 +1,16 @@
+package io.spike.api;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a client needs to get an ID token from an OpenID Connect provider.
+ *
+ * @param issuer the provider's issuer URL, for discovery
+ * @param clientId the public OAuth client
+ * @param scopes the scopes to request in addition to {@code openid}
+ * @param caBundle PEM certificates to trust for the provider; empty for the client's trust store
+ */
+@Json
+public record LoginOptionsAnswer(String issuer, String clientId, List<String> scopes, @OmitEmpty String caBundle,
+    @Nullable ErrorCode err) {}

@@ -1,0 +1,12 @@
+package io.spike.api;
+
+import java.util.OptionalLong;
+
+/**
+ * Creates or replaces an issuer, with all its roles.
+ *
+ * @param issuer the new definition
+ * @param cas the expected version, 0 if the issuer must not exist; empty for no check
+ */
+@Json(strict = "the request", required = "issuer")
+public record PutIssuerRequest(@OmitEmpty Issuer issuer, @OmitEmpty OptionalLong cas) {}

@@ -1,0 +1,54 @@
+package io.spike.api.endpoint;
+
+import io.spike.api.EmptyAnswer;
+import io.spike.api.EmptyRequest;
+import io.spike.api.IssuerRequest;
+import io.spike.api.IssuersAnswer;
+import io.spike.api.LoginAnswer;
+import io.spike.api.LoginOptionsAnswer;
+import io.spike.api.LoginRequest;
+import io.spike.api.PutIssuerRequest;
+import io.spike.api.Routes;
+import io.spike.api.WhoAmIAnswer;
+
+/** Endpoints for logging in and for managing trusted issuers. */
+public final class AuthEndpoints {
+
+  /** Exchange a JWT of a trusted issuer for a token. Needs no other credential. */
+  public static final Endpoint<LoginRequest, LoginAnswer> LOGIN = Endpoint
+      .read(Routes.LOGIN, LoginRequest.class, LoginAnswer.class, "login");
+
+  /** Get the OpenID Connect settings of an issuer that allows interactive login. Needs no credential. */
+  public static final Endpoint<IssuerRequest, LoginOptionsAnswer> LOGIN_OPTIONS = Endpoint
+      .read(Routes.LOGIN_OPTIONS, IssuerRequest.class, LoginOptionsAnswer.class, "login options");
+
+  /** Revoke the token that authenticates this request. */
+  public static final Endpoint<EmptyRequest, EmptyAnswer> LOGOUT = Endpoint
+      .write(Routes.LOGOUT, EmptyRequest.class, EmptyAnswer.class, "token change");
+
+  /** Describe the caller. */
+  public static final Endpoint<EmptyRequest, WhoAmIAnswer> WHOAMI = Endpoint
+      .get(Routes.WHOAMI, EmptyRequest.class, WhoAmIAnswer.class, "offer read");
+
+  /**
+   * Create or replace an issuer. Tokens of a role become invalid if the role is removed, or if its SPIFFE ID or the
+   * claims that it requires change.
+   */
+  public static final Endpoint<PutIssuerRequest, IssuersAnswer> PUT_ISSUER = Endpoint
+      .write(Routes.ISSUERS, PutIssuerRequest.class, IssuersAnswer.class, "issuer put");
+
+  /** Read an issuer. */
+  public static final Endpoint<IssuerRequest, IssuersAnswer> GET_ISSUER = Endpoint
+      .read(Routes.ISSUERS, IssuerRequest.class, IssuersAnswer.class, "issuer get").withAction(Routes.ACTION_GET);
+
+  /** List the system issuers, or those of one tenant. */
+  public static final Endpoint<IssuerRequest, IssuersAnswer> LIST_ISSUERS = Endpoint
+      .read(Routes.ISSUERS, IssuerRequest.class, IssuersAnswer.class, "issuer list").withAction(Routes.ACTION_LIST);
+
+  /** Delete an issuer, which invalidates all its tokens. */
+  public static final Endpoint<IssuerRequest, IssuersAnswer> DELETE_ISSUER = Endpoint
+      .write(Routes.ISSUERS, IssuerRequest.class, IssuersAnswer.class, "issuer delete")
+      .withAction(Routes.ACTION_DELETE);
+
+  private AuthEndpoints() {}
+}

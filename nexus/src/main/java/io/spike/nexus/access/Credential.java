@@ -1,0 +1,50 @@
+package io.spike.nexus.access;
+
+import io.spike.identity.SpiffeId;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of authenticating a request.
+ *
+ * @param tenant the only tenant that the caller may access; empty for no limit beyond the identity's
+ * @param login set if the identity comes from a trusted issuer, which then belongs to {@code tenant}
+ */
+public record Credential(SpiffeId id, Method method, String tenant, @Nullable Login login, Validity validity) {
+
+  /** A caller without any credential, on a route that needs none. */
+  public static final Credential ANONYMOUS = new Credential(new SpiffeId("nobody.invalid", "/without/certificate"),
+      Method.NONE, "", null);
+
+  /** What the caller presented. */
+  public enum Method {
+    NONE, CERTIFICATE, TOKEN, JWT_SVID,
+    /** A JWT of a trusted issuer, in the body of a login. */
+    ISSUER_JWT
+  }
+
+  /**
+   * A login through a trusted issuer.
+   *
+   * @param issuer the issuer's name
+   * @param role the role's ID; 0 if the login was rejected
+   * @param subject who logged in, according to the issuer; empty if the JWT's signature was not verified
+   */
+  public record Login(String issuer, long role, String subject) {}
+
+  /** Checks a credential that can be revoked while a request is running. */
+  @FunctionalInterface
+  public interface Validity {
+    /** Why the credential is no longer valid in this node's current state; empty if it is. */
+    Optional<String> whyInvalid() throws TenantClosedException;
+  }
+
+  /** A credential that stays valid for the whole request. */
+  public Credential(SpiffeId id, Method method, String tenant, @Nullable Login login) {
+    this(id, method, tenant, login, Optional::empty);
+  }
+
+  public static Credential certificate(SpiffeId id) {
+    return new Credential(id, Method.CERTIFICATE, "", null);
+  }
+}

@@ -1,0 +1,48 @@
+package io.spike.nexus.api.spike;
+
+import static io.spike.nexus.api.spike.SpikeRoute.route;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRequest;
+import io.spike.api.IssuersAnswer;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.issuer.IssuerNames;
+import io.spike.nexus.issuer.Issuers;
+import io.spike.store.tenant.TenantPath;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Native routes for managing trusted issuers. */
+public final class IssuerRoutes {
+
+  private IssuerRoutes() {}
+
+  public static List<SpikeRoute<?>> of(Issuers issuers) {
+    return List.of(
+        route(AuthEndpoints.PUT_ISSUER, (call, request) -> one(issuers.put(call, request.issuer(), request.cas())))
+            .on(request -> IssuerNames.resource(request.issuer().tenant(), request.issuer().name()))
+            .checked(request -> fault(request.issuer().tenant())),
+        named(route(AuthEndpoints.GET_ISSUER,
+            (call, request) -> one(issuers.get(call, request.tenant(), request.name())))),
+        named(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> {
+          Result<List<Issuer>> all = issuers.list(call, request.tenant());
+          return new Result<>(new IssuersAnswer(all.value(), null), all.position());
+        })).checked(request -> request.name().isEmpty() ? fault(request.tenant()) : "a list request has no name"),
+        named(route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
+            issuers.delete(call, request.tenant(), request.name())))));
+  }
+
+  private static SpikeRoute<IssuerRequest> named(SpikeRoute<IssuerRequest> route) {
+    return route.on(request -> IssuerNames.resource(request.tenant(), request.name()))
+        .checked(request -> IssuerNames.isIssuer(request.name()) ? fault(request.tenant()) : "invalid issuer name");
+  }
+
+  private static @Nullable String fault(String tenant) {
+    return tenant.isEmpty() || TenantPath.NAME.matcher(tenant).matches() ? null : "invalid tenant name";
+  }
+
+  private static Result<IssuersAnswer> one(Result<Issuer> issuer) {
+    return new Result<>(new IssuersAnswer(List.of(issuer.value()), null), issuer.position());
+  }
+}

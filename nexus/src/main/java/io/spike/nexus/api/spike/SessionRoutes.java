@@ -1,0 +1,122 @@
+package io.spike.nexus.api.spike;
+
+import io.spike.api.EmptyAnswer;
+import io.spike.api.Issuer;
+import io.spike.api.LoginAnswer;
+import io.spike.api.LoginOptionsAnswer;
+import io.spike.api.LoginRequest;
+import io.spike.api.WhoAmIAnswer;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.Endpoint;
+import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.auth.AuthenticatorChain;
+import io.spike.nexus.auth.Logins;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.http.HttpRequest;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Route;
+import io.spike.nexus.issuer.TrustedIssuer;
+import io.spike.nexus.token.Token;
+import io.spike.nexus.token.Tokens;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Native routes for logging in and out. */
+public final class SessionRoutes {
+
+  private final Logins logins;
+  private final Tokens tokens;
+
+  private SessionRoutes(Logins logins, Tokens tokens) {
+    this.logins = logins;
+    this.tokens = tokens;
+  }
+
+  public static List<SpikeRoute<?>> of(Logins logins, Tokens tokens) {
+    SessionRoutes routes = new SessionRoutes(logins, tokens);
+    return List.of(
+        SpikeRoute.sourced(AuthEndpoints.LOGIN, routes::verify, (_, login) -> routes.login(login))
+            .on(Logins.Verified::resource).authenticatedBy(login -> Optional.of(login.credential())),
+        SpikeRoute.rawRoute(AuthEndpoints.LOGIN_OPTIONS,
+            (_, request) -> options(routes.issuer(request.tenant(), request.name()).definition()))
+            .authenticatedBy(_ -> Optional.empty()),
+        SpikeRoute.sourced(AuthEndpoints.LOGOUT, (request, _) -> {
+          var _ = Route.body(AuthEndpoints.LOGOUT.requestCodec()::decode).of(request, Map.of());
+          return request;
+        }, routes::logout),
+        SpikeRoute.sourced(AuthEndpoints.WHOAMI, (request, _) -> request, routes::whoami));
+  }
+
+  private TrustedIssuer issuer(String tenant, String name) throws Exception {
+    return logins.issuer(tenant, name).orElseThrow(() -> Logins.UNKNOWN_ISSUER);
+  }
+
+  private Logins.Verified verify(HttpRequest request, Map<String, String> variables) throws Exception {
+    LoginRequest login = Route.body(AuthEndpoints.LOGIN.requestCodec()::decode).of(request, variables);
+    if (login.jwt().isBlank()) {
+      throw Failure.badRequest("jwt is required");
+    }
+    return logins.verify(request, issuer(login.tenant(), login.issuer()), login.role(), login.jwt());
+  }
+
+  private HttpResponse login(Logins.Verified login) {
+    Tokens.Issued issued = logins.issue(login, Token.Type.SERVICE);
+    return json(AuthEndpoints.LOGIN,
+        new LoginAnswer(issued.text(), issued.token().id().toString(), expiry(issued.token()), null));
+  }
+
+  private static HttpResponse options(Issuer issuer) throws Failure {
+    if (issuer.clientId().isEmpty()) {
+      throw Failure.badRequest("this issuer has no client ID for interactive login; log in with a JWT instead");
+    }
+    return json(AuthEndpoints.LOGIN_OPTIONS,
+        new LoginOptionsAnswer(issuer.issuer(), issuer.clientId(), issuer.scopes(), issuer.caBundle(), null));
+  }
+
+  private HttpResponse logout(Call call, HttpRequest request) throws Exception {
+    tokens.revoke(call, token(call, request)
+        .orElseThrow(() -> Failure.badRequest("this request was not authenticated by a token")));
+    return json(AuthEndpoints.LOGOUT, EmptyAnswer.OK);
+  }
+
+  private HttpResponse whoami(Call call, HttpRequest request) throws Exception {
+    Principal principal = call.principal();
+    Credential credential = principal.credential();
+    Optional<String> text = token(call, request);
+    Instant expires = null;
+    if (text.isPresent()) {
+      Optional<Token> token = tokens.find(text.get());
+      if (token.isEmpty()) {
+        throw call.permissions().invalidToken(tokens.whyInvalid(text.get()));
+      }
+      expires = expiry(token.get());
+    }
+    List<String> roles = Stream.concat(principal.roles().stream().map(SessionRoutes::word).sorted(),
+        principal.scope().map(Object::toString).stream()).toList();
+    return json(AuthEndpoints.WHOAMI, new WhoAmIAnswer(principal.toString(), word(credential.method()), roles,
+        credential.tenant(), principal.login(), expires, null));
+  }
+
+  private static Optional<String> token(Call call, HttpRequest request) {
+    return AuthenticatorChain.bearer(request)
+        .filter(_ -> call.principal().credential().method() == Credential.Method.TOKEN);
+  }
+
+  private static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private static Instant expiry(Token token) {
+    return Instant.EPOCH.plusNanos(token.until());
+  }
+
+  private static <R> HttpResponse json(Endpoint<?, R> endpoint, R response) {
+    return Responses.json(endpoint.responseCodec().encode(response), null);
+  }
+}

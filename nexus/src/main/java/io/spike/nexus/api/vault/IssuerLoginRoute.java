@@ -1,0 +1,120 @@
+package io.spike.nexus.api.vault;
+
+import io.spike.api.ErrorCode;
+import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.auth.JwtSvids;
+import io.spike.nexus.auth.Logins;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.http.HttpRequest;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.http.Match;
+import io.spike.nexus.http.Route;
+import io.spike.nexus.issuer.IssuerNames;
+import io.spike.nexus.issuer.TrustedIssuer;
+import io.spike.nexus.token.Token;
+import io.spike.nexus.token.Tokens;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code auth/NAME/login}, as Vault's Kubernetes and JWT auth methods call it. The name selects a trusted issuer. {@code
+ * auth/jwt/login} also accepts JWT-SVIDs.
+ */
+final class IssuerLoginRoute {
+
+  private static final String PREFIX = "auth/";
+  private static final String SUFFIX = "/login";
+  private static final String JWT = "jwt";
+
+  private final Logins logins;
+  private final JwtSvids svids;
+  private final Tokens tokens;
+  private final Route<Login> route;
+
+  /** An authenticated login; {@code verified} is null for a JWT-SVID. */
+  private record Login(VaultRequest request, Credential credential, Logins.@Nullable Verified verified)
+      implements
+        AutoCloseable {
+
+    String resource() {
+      return verified == null ? credential.id().toString() : verified.resource();
+    }
+
+    @Override
+    public void close() {
+      request.close();
+    }
+  }
+
+  IssuerLoginRoute(Logins logins, JwtSvids svids, Tokens tokens) {
+    this.logins = logins;
+    this.svids = svids;
+    this.tokens = tokens;
+    this.route = new Route<>(Operation.LOGIN, this::read, Login::resource, this::issue)
+        .authenticatedBy(login -> Optional.ofNullable(login.verified).map(Logins.Verified::credential))
+        .failing(IssuerLoginRoute::failed);
+  }
+
+  /** Matches a POST to {@code path} if it could name an issuer. */
+  Optional<Match<?>> find(String namespace, String path) {
+    String name = path.startsWith(PREFIX) && path.endsWith(SUFFIX) && path.length() > (PREFIX + SUFFIX).length()
+        ? path.substring(PREFIX.length(), path.length() - SUFFIX.length())
+        : "";
+    return IssuerNames.isIssuer(name)
+        ? Optional.of(new Match<>(route, Map.of(VaultRequest.NAMESPACE, namespace, VaultRequest.PATH, name)))
+        : Optional.empty();
+  }
+
+  private Login read(HttpRequest in, Map<String, String> variables) throws Exception {
+    VaultRequest request = VaultRequest.read(in, variables);
+    try {
+      return authenticate(request);
+    } catch (Exception e) {
+      request.close();
+      throw e;
+    }
+  }
+
+  private Login authenticate(VaultRequest request) throws Exception {
+    boolean isJwtPath = request.path().equals(JWT);
+    if (isJwtPath && svids.isEnabled() && request.text(JWT).filter(JwtSvids::looksLikeOne).isPresent()) {
+      return new Login(request, svids.verify(jwt(request)), null);
+    }
+    Optional<TrustedIssuer> issuer = logins.issuer(request.namespace(), request.path());
+    if (issuer.isPresent()) {
+      Logins.Verified verified = logins.verify(request.in(), issuer.get(), request.text("role").orElse(""),
+          jwt(request));
+      return new Login(request, verified.credential(), verified);
+    }
+    if (!isJwtPath) {
+      throw Logins.UNKNOWN_ISSUER;
+    }
+    return new Login(request, svids.verify(jwt(request)), null);
+  }
+
+  private static String jwt(VaultRequest request) throws Failure {
+    return request.text(JWT).orElseThrow(() -> Failure.badRequest("missing token"));
+  }
+
+  /** Batch tokens are the default because clients renew and revoke others, and each of those adds a log entry. */
+  private HttpResponse issue(Call call, Login login) throws Failure {
+    Logins.Verified verified = login.verified;
+    return LoginRoutes.auth(call, login.request, verified == null
+        ? tokens.issue(login.credential, TokenParameters.ofLogin(login.request), Token.UNLIMITED)
+        : logins.issue(verified, TokenParameters.typeOfLogin(login.request, Token.Type.BATCH)));
+  }
+
+  /** Unlike other denials, a rejected login says why. */
+  private static HttpResponse failed(Failure failure) {
+    String message = String.valueOf(failure.message());
+    if (failure == Logins.UNKNOWN_ISSUER) {
+      return VaultFailures.errors(403, VaultFailures.several("permission denied", UnsupportedRoutes.LOGIN_HELP));
+    }
+    return failure.code() == ErrorCode.ACCESS_UNAUTHORIZED && message.startsWith(Logins.REJECTED)
+        ? VaultFailures.errors(403, VaultFailures.several("permission denied", message))
+        : VaultFailures.render(failure);
+  }
+}

@@ -1,0 +1,106 @@
+package io.spike.nexus.auth;
+
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.TenantClosedException;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.http.Authenticator;
+import io.spike.nexus.http.HttpRequest;
+import io.spike.nexus.http.RejectedCredentialException;
+import io.spike.nexus.token.Token;
+import io.spike.nexus.token.Tokens;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+
+/** Authenticates a request by the first credential present: a token, a JWT-SVID or the client certificate. Thread-safe. */
+public final class AuthenticatorChain implements Authenticator {
+
+  private static final String BEARER = "Bearer ";
+  private static final Set<String> READS = Set.of("GET", "LIST", "SCAN");
+
+  private final Tokens tokens;
+  private final JwtSvids svids;
+  private final VerifiedJwts verified;
+
+  public AuthenticatorChain(Tokens tokens, JwtSvids svids, InstantSource clock) {
+    this.tokens = tokens;
+    this.svids = svids;
+    this.verified = new VerifiedJwts(clock);
+  }
+
+  /** The token or JWT-SVID that was sent. */
+  public static Optional<String> bearer(HttpRequest request) {
+    return request.header("X-Vault-Token").map(String::strip).filter(text -> !text.isEmpty())
+        .or(() -> request.header("Authorization")
+            .filter(text -> text.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+            .map(text -> text.substring(BEARER.length()).strip()).filter(text -> !text.isEmpty()));
+  }
+
+  /** The tenant to which the credential would restrict the caller; empty for none. Validates nothing and never blocks. */
+  public String restriction(HttpRequest request) {
+    return bearer(request)
+        .map(text -> Tokens.isOne(text) ? tokens.read(text).map(Token::tenant).orElse("") : svids.tenant()).orElse("");
+  }
+
+  @Override
+  public Credential authenticate(HttpRequest request, Operation operation) throws Exception {
+    Optional<String> bearer = bearer(request);
+    if (bearer.isEmpty()) {
+      return Authenticator.certificate(request).orElseThrow(() -> Failure.NO_CREDENTIALS);
+    }
+    Optional<Credential> credential = Tokens.isOne(bearer.get())
+        ? byToken(bearer.get(), READS.contains(request.method()) || operation.maySkipResponse())
+        : byJwtSvid(bearer.get());
+    if (credential.isPresent()) {
+      return credential.get();
+    }
+    // Without any identity there is no record: unauthenticated clients must not be able to grow the log.
+    throw RejectedCredentialException.invalidToken(
+        Authenticator.certificate(request).orElseThrow(() -> Failure.INVALID_TOKEN), "the token is not valid");
+  }
+
+  /** Empty if this cluster did not issue the token. */
+  private Optional<Credential> byToken(String text, boolean isRead) throws Exception {
+    Optional<Credential> token = tokens.credential(text);
+    if (token.isEmpty()) {
+      return token;
+    }
+    // A read catches this node up anyway, and the token is checked again then. Before a rejection, catch up on renewals.
+    if (!isRead || whyInvalid(token.get()).isPresent()) {
+      tokens.catchUp();
+      Optional<String> reason = whyInvalid(token.get());
+      if (reason.isPresent()) {
+        throw RejectedCredentialException.invalidToken(token.get(), reason.get());
+      }
+    }
+    return token;
+  }
+
+  private static Optional<String> whyInvalid(Credential token) {
+    try {
+      return token.validity().whyInvalid();
+    } catch (TenantClosedException _) {
+      // Authorization throws this again, and records the attempt.
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Credential> byJwtSvid(String svid) throws Failure {
+    Optional<SpiffeId> known = verified.find(svid);
+    if (known.isPresent()) {
+      return Optional.of(new Credential(known.get(), Credential.Method.JWT_SVID, svids.tenant(), null));
+    }
+    try {
+      Credential credential = svids.verify(svid);
+      verified.add(svid, credential.id());
+      return Optional.of(credential);
+    } catch (Failure e) {
+      if (e.reason() != null) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+}

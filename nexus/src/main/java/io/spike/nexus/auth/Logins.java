@@ -1,0 +1,112 @@
+package io.spike.nexus.auth;
+
+import io.spike.api.ErrorCode;
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.nexus.access.Credential;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.http.Authenticator;
+import io.spike.nexus.http.HttpRequest;
+import io.spike.nexus.http.RejectedCredentialException;
+import io.spike.nexus.issuer.InvalidJwtException;
+import io.spike.nexus.issuer.IssuerNames;
+import io.spike.nexus.issuer.IssuerRegistry;
+import io.spike.nexus.issuer.TrustedIssuer;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.token.Token;
+import io.spike.nexus.token.Tokens;
+import java.time.InstantSource;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/** Exchanges JWTs of trusted issuers for tokens. A successful login writes no log entry of its own. Thread-safe. */
+public final class Logins {
+
+  @SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
+  public static final Failure UNKNOWN_ISSUER = Failure
+      .badRequest("there is no such issuer; check its name and tenant with 'spike auth issuer list'");
+
+  /** Starts the message of a rejected login. */
+  public static final String REJECTED = "login rejected: ";
+
+  private final IssuerRegistry issuers;
+  private final Tokens tokens;
+  private final Reader reader;
+  private final InstantSource clock;
+  private final RejectionBudget budget;
+
+  /**
+   * A JWT that one of its issuer's roles accepts.
+   *
+   * @param resource what the audit trail shows as the subject of the login
+   */
+  public record Verified(Credential credential, IssuerRole role, String resource) {}
+
+  public Logins(IssuerRegistry issuers, Tokens tokens, Reader reader, InstantSource clock) {
+    this.issuers = issuers;
+    this.tokens = tokens;
+    this.reader = reader;
+    this.clock = clock;
+    this.budget = new RejectionBudget(clock);
+  }
+
+  /** The tenant's issuer of this name, or else the system issuer. Reflects every acknowledged change. */
+  public Optional<TrustedIssuer> issuer(String tenant, String name) throws Exception {
+    if (!IssuerNames.isIssuer(name)) {
+      return Optional.empty();
+    }
+    reader.confirm(Call.deadlineFromNow());
+    Optional<TrustedIssuer> own = issuers.find(tenant, name);
+    return own.isPresent() || tenant.isEmpty() ? own : issuers.find("", name);
+  }
+
+  /**
+   * Verifies a JWT and maps it to an identity. May block while it fetches the issuer's keys.
+   *
+   * @param role empty for the default role
+   * @throws RejectedCredentialException if the JWT is rejected and that must be recorded
+   */
+  public Verified verify(HttpRequest request, TrustedIssuer issuer, String role, String jwt) throws Exception {
+    Issuer definition = issuer.definition();
+    try {
+      TrustedIssuer.Identity identity = issuer.authenticate(jwt.strip(), role.isEmpty() ? IssuerRole.DEFAULT : role,
+          clock.instant());
+      return new Verified(
+          new Credential(identity.id(), Credential.Method.ISSUER_JWT, definition.tenant(),
+              new Credential.Login(definition.name(), identity.role().id(), identity.subject())),
+          identity.role(), IssuerNames.resource(definition.tenant(), definition.name()) + "/role/"
+              + identity.role().name());
+    } catch (InvalidJwtException e) {
+      throw rejection(request, definition, e);
+    }
+  }
+
+  private Exception rejection(HttpRequest request, Issuer issuer, InvalidJwtException cause) {
+    Failure response = Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED + cause.getMessage());
+    String resource = IssuerNames.resource(issuer.tenant(), issuer.name());
+    OptionalLong skipped = budget.take(resource, cause.isSigned());
+    if (skipped.isEmpty()) {
+      return response;
+    }
+    Credential presenter = Authenticator.certificate(request).orElse(Credential.ANONYMOUS);
+    return new RejectedCredentialException(
+        new Credential(presenter.id(), presenter.method(), issuer.tenant(),
+            new Credential.Login(issuer.name(), 0, cause.subject())),
+        resource,
+        cause.getMessage()
+            + (skipped.getAsLong() == 0 ? "" : "; " + skipped.getAsLong() + " earlier rejections were not recorded"),
+        response);
+  }
+
+  /** Issues the token; {@code type} applies if the role sets none. */
+  public Tokens.Issued issue(Verified login, Token.Type type) {
+    IssuerRole role = login.role();
+    Tokens.Lifetime lifetime = new Tokens.Lifetime(
+        role.tokenType().isEmpty() ? type : Token.Type.valueOf(role.tokenType().toUpperCase(Locale.ROOT)),
+        TimeUnit.SECONDS.toNanos(role.ttlSeconds()), TimeUnit.SECONDS.toNanos(role.maxTtlSeconds()));
+    return tokens.issue(login.credential(), lifetime, Token.UNLIMITED);
+  }
+}

@@ -1,0 +1,73 @@
+package io.spike.nexus.feature;
+
+import io.spike.identity.SvidSource;
+import io.spike.nexus.api.spike.IssuerRoutes;
+import io.spike.nexus.api.spike.SessionRoutes;
+import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.nexus.auth.AuthenticatorChain;
+import io.spike.nexus.auth.JwtSvids;
+import io.spike.nexus.auth.Logins;
+import io.spike.nexus.config.NexusConfig;
+import io.spike.nexus.issuer.IssuerRegistry;
+import io.spike.nexus.issuer.IssuerRules;
+import io.spike.nexus.issuer.Issuers;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
+import io.spike.nexus.token.Tokens;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Authentication: tokens, trusted issuers and logins. */
+public final class AuthFeature {
+
+  private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(30);
+
+  private final IssuerRegistry registry;
+  private final Issuers issuers;
+  private final Tokens tokens;
+  private final JwtSvids svids;
+  private final Logins logins;
+  private final AuthenticatorChain chain;
+  private final boolean lite;
+
+  public AuthFeature(NodeContext node, SvidSource identity) {
+    NexusConfig.Logins config = node.config().logins();
+    registry = new IssuerRegistry(node.store(), node.config().roles(), node.clock());
+    issuers = new Issuers(node.store(), node.tenants(), node.reader(), node.writer(), registry,
+        new IssuerRules(node.config().roles(), config.tokenLife(), Tokens.LATEST));
+    tokens = new Tokens(node.store(), node.reader(), node.writer(), registry, node.clock(), config.tokenLife());
+    svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
+    logins = new Logins(registry, tokens, node.reader(), node.clock());
+    chain = new AuthenticatorChain(tokens, svids, node.clock());
+    lite = node.config().lite();
+  }
+
+  /** In lite mode there is no token listener, and so no login. */
+  public List<SpikeRoute<?>> routes() {
+    return lite
+        ? List.of()
+        : Stream.concat(IssuerRoutes.of(issuers).stream(), SessionRoutes.of(logins, tokens).stream()).toList();
+  }
+
+  /** Starts refreshing the issuers' published keys. */
+  public RunningTask startKeyRefresh() {
+    return PeriodicTask.every("issuer-keys", REFRESH_INTERVAL, registry::refresh).start();
+  }
+
+  public Tokens tokens() {
+    return tokens;
+  }
+
+  public JwtSvids svids() {
+    return svids;
+  }
+
+  public Logins logins() {
+    return logins;
+  }
+
+  public AuthenticatorChain chain() {
+    return chain;
+  }
+}

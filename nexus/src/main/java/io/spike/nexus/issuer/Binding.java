@@ -1,0 +1,108 @@
+package io.spike.nexus.issuer;
+
+import io.spike.api.IssuerRole;
+import io.spike.identity.Role;
+import io.spike.identity.Roles;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.access.Scope;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** An issuer's role with its parsed template. It decides which identities the role may yield. Immutable. */
+final class Binding {
+
+  private static final Set<Role> GRANTABLE = Set.of(Role.SUPERUSER, Role.AUDITOR, Role.LITE);
+
+  private final IssuerRole role;
+  private final IdentityTemplate template;
+  private final Roles trustRoots;
+  private final Privileges privileges;
+
+  /** What an ID may do without any policy. */
+  private record Privileges(Set<Role> roles, Optional<Scope> scope) {
+
+    static Privileges of(Roles trustRoots, SpiffeId id) {
+      return new Privileges(trustRoots.of(id), Principal.of(trustRoots, id).scope());
+    }
+  }
+
+  /** Throws {@link IllegalArgumentException} if the template is malformed. */
+  Binding(IssuerRole role, Roles trustRoots) {
+    this.role = role;
+    this.template = IdentityTemplate.parse(role.spiffeId(), trustRoots.trustDomain());
+    this.trustRoots = trustRoots;
+    this.privileges = Privileges.of(trustRoots, template.prefix());
+  }
+
+  IssuerRole role() {
+    return role;
+  }
+
+  /** Whether the template's literal segments name a built-in role or a scope. */
+  boolean isPrivileged() {
+    return !privileges.roles.isEmpty() || privileges.scope.isPresent();
+  }
+
+  SpiffeId identity(Claims claims) throws InvalidJwtException {
+    claims.require(role.boundClaims());
+    SpiffeId id = template.expand(claims);
+    if (!allows(id)) {
+      throw new InvalidJwtException("the claims yield an identity with a built-in role");
+    }
+    return id;
+  }
+
+  /**
+   * Whether the claims added nothing to what the literal segments grant. A trust root can have a path, so no check of the
+   * template alone can guarantee that.
+   */
+  boolean allows(SpiffeId id) {
+    return GRANTABLE.containsAll(privileges.roles) && Privileges.of(trustRoots, id).equals(privileges);
+  }
+
+  /** Why an issuer of {@code tenant} with these bound claims cannot have the role; null if it can. */
+  @Nullable
+  String fault(String tenant, Map<String, List<String>> issuerClaims) {
+    if (!GRANTABLE.containsAll(privileges.roles)) {
+      return "a login can never have the Nexus, Keeper, bootstrap, recover or restore role";
+    }
+    if (!allows(template.example())) {
+      return "a claim cannot select a built-in role or a scope; write those segments out";
+    }
+    if (isPrivileged()) {
+      return privilegedFault(tenant);
+    }
+    if (template.prefix().isAtOrBelow(new SpiffeId(template.prefix().trustDomain(), "/spike"))) {
+      return "IDs under /spike are reserved for built-in roles, and this one names none";
+    }
+    SpiffeId root = tenant.isEmpty() ? null : new SpiffeId(trustRoots.trustDomain(), "/tenant/" + tenant);
+    if (root != null && !template.prefix().isAtOrBelow(root)) {
+      return "a tenant's issuer yields only IDs of that tenant; start the SPIFFE ID with " + root.path() + "/";
+    }
+    return template.hasClaims() || narrows(role.boundClaims()) || narrows(issuerClaims)
+        ? null
+        : "every JWT of the issuer would get this identity; bind a claim, or use one in the SPIFFE ID";
+  }
+
+  private @Nullable String privilegedFault(String tenant) {
+    if (!privileges.scope.map(Scope::tenant).orElse("").equals(tenant)
+        || (tenant.isEmpty() ? privileges.scope.isPresent() : !privileges.roles.isEmpty())) {
+      // A tenant must be able to see, in its own issuers, everyone who can log in as its pilot.
+      return tenant.isEmpty()
+          ? "only a tenant's own issuer can yield its pilots and auditors; create the issuer in that tenant"
+          : "a tenant's issuer yields only IDs of that tenant";
+    }
+    return narrows(role.boundClaims())
+        ? null
+        : "a role that grants a built-in role needs a bound claim of its own, such as a group";
+  }
+
+  private static boolean narrows(Map<String, List<String>> claims) {
+    return claims.values().stream()
+        .anyMatch(patterns -> patterns.stream().noneMatch(pattern -> pattern.replace("*", "").isEmpty()));
+  }
+}

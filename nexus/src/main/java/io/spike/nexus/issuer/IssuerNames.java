@@ -1,0 +1,33 @@
+package io.spike.nexus.issuer;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The names of issuers and roles. */
+public final class IssuerNames {
+
+  static final String RULE = "1 to 64 letters, digits, '.', '_' or '-', starting with a letter or digit";
+
+  private static final String SEGMENT = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
+  private static final Pattern ROLE = Pattern.compile(SEGMENT);
+  private static final Pattern ISSUER = Pattern.compile(SEGMENT + "(/" + SEGMENT + "){0,2}");
+  private static final int MAX_LENGTH = 64;
+  /** Vault's built-in auth paths, and the prefix that marks a tenant's issuer in audit records. */
+  private static final Set<String> RESERVED = Set.of("token", "cert", "spiffe", "tenants");
+
+  private IssuerNames() {}
+
+  /** An issuer's name is a Vault auth path, so it can have up to three segments. */
+  public static boolean isIssuer(String name) {
+    return name.length() <= MAX_LENGTH && ISSUER.matcher(name).matches() && !RESERVED.contains(name.split("/", 2)[0]);
+  }
+
+  static boolean isRole(String name) {
+    return ROLE.matcher(name).matches();
+  }
+
+  /** The path under which requests about an issuer are authorized and audited. */
+  public static String resource(String tenant, String name) {
+    return (tenant.isEmpty() ? "" : "tenants/" + tenant + "/") + "auth/" + name;
+  }
+}

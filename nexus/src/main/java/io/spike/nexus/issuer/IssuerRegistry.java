@@ -1,0 +1,133 @@
+package io.spike.nexus.issuer;
+
+import com.nimbusds.jose.jwk.JWK;
+import io.spike.api.Issuer;
+import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.Codecs;
+import io.spike.identity.Roles;
+import io.spike.nexus.access.TenantClosedException;
+import io.spike.nexus.call.Failure;
+import io.spike.store.EventStore;
+import io.spike.store.SealedException;
+import io.spike.store.issuer.IssuerHead;
+import io.spike.store.tenant.Tenant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** Looks up issuers in this node's current state, and caches their parsed definitions and keys. Thread-safe. */
+public final class IssuerRegistry {
+
+  private final EventStore store;
+  private final Roles trustRoots;
+  private final InstantSource clock;
+  private final Map<Long, TrustedIssuer> byEntry = new ConcurrentHashMap<>();
+  /** Separate from the definitions, so that changing a role during an outage does not lose the keys. */
+  private final Map<KeyLocation, RemoteKeys> published = new ConcurrentHashMap<>();
+
+  public IssuerRegistry(EventStore store, Roles trustRoots, InstantSource clock) {
+    this.store = store;
+    this.trustRoots = trustRoots;
+    this.clock = clock;
+  }
+
+  /**
+   * Empty also if the tenant does not exist or was erased.
+   *
+   * @param tenant empty for the system tenant
+   * @throws TenantClosedException if the tenant is sealed, so that its issuers cannot be decrypted
+   */
+  public Optional<TrustedIssuer> find(String tenant, String name) throws TenantClosedException {
+    Optional<Integer> number = store.tenant(tenant);
+    Tenant record = number.map(store.state().tenants()::get).orElse(null);
+    if (record == null || record.state() == Tenant.State.ERASED) {
+      return Optional.empty();
+    }
+    TenantClosedException.requireKeys(record.state());
+    IssuerHead head = store.issuers().head(number.orElseThrow(), name);
+    return head.exists() ? Optional.of(at(head.last())) : Optional.empty();
+  }
+
+  /** A tenant's issuers, sorted by name. */
+  List<Issuer> list(int tenant) {
+    return store.issuers().entries(tenant).stream().map(entry -> at(entry).definition())
+        .sorted(Comparator.comparing(Issuer::name)).toList();
+  }
+
+  /** The issuer as the entry at {@code sequence} wrote it. */
+  TrustedIssuer at(long sequence) {
+    return byEntry.computeIfAbsent(sequence, _ -> {
+      Issuer stored = decode(store.issuers().definition(sequence));
+      return new TrustedIssuer(stored.with(stored.roles(), sequence), keys(stored), trustRoots);
+    });
+  }
+
+  private KeySource keys(Issuer issuer) {
+    Optional<KeyLocation> location = KeyLocation.of(issuer);
+    if (location.isPresent()) {
+      // Looked up on each use, because only the keys in the map are refreshed.
+      return new KeySource() {
+        @Override
+        public List<JWK> current() throws Failure {
+          return remote(location.get()).current();
+        }
+
+        @Override
+        public List<JWK> afterMiss() throws Failure {
+          return remote(location.get()).afterMiss();
+        }
+      };
+    }
+    List<JWK> keys = PublicKeys.parseStatic(issuer.keys());
+    return () -> keys;
+  }
+
+  private RemoteKeys remote(KeyLocation location) {
+    return published.computeIfAbsent(location, _ -> new RemoteKeys(location::fetch, clock));
+  }
+
+  /**
+   * Forgets issuers that were replaced, deleted or sealed, and refreshes the published keys of the others. Every node
+   * runs this, so that it has the keys before an outage even if it has not served a login.
+   */
+  public void refresh() {
+    Set<Long> current = new HashSet<>();
+    Set<KeyLocation> locations = new HashSet<>();
+    for (int tenant : store.state().tenants().keySet()) {
+      try {
+        for (long entry : store.isUnsealed() && store.isOpen(tenant)
+            ? store.issuers().entries(tenant)
+            : List.<Long>of()) {
+          KeyLocation.of(at(entry).definition()).ifPresent(locations::add);
+          current.add(entry);
+        }
+      } catch (SealedException _) {
+        // Sealed since the check above.
+      }
+    }
+    published.keySet().retainAll(locations);
+    byEntry.keySet().retainAll(current);
+    try (ExecutorService fetches = Executors.newVirtualThreadPerTaskExecutor()) {
+      locations.forEach(location -> fetches.execute(remote(location)::refresh));
+    }
+  }
+
+  static byte[] encode(Issuer issuer) {
+    return Codecs.of(Issuer.class).encode(issuer);
+  }
+
+  private static Issuer decode(byte[] json) {
+    try {
+      return Codecs.of(Issuer.class).decode(json);
+    } catch (BadMessageException e) {
+      throw new IllegalStateException("a stored issuer is malformed: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.spike.nexus.issuer;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.identity.ExternalTls;
+import io.spike.identity.Roles;
+import io.spike.nexus.call.Failure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates issuer definitions, and decides which changes need a superuser.
+ *
+ * @param maxTtl the longest TTL that this node gives a token
+ * @param maxRenewal the longest that this node lets a token be renewed, unless it is periodic
+ */
+public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal) {
+
+  static final int MAX_ISSUERS = 100;
+  static final int MAX_ROLES = 500;
+  static final int MAX_BYTES = 256 << 10;
+
+  private static final Set<String> TOKEN_TYPES = Set.of("", "batch", "service", "periodic");
+  private static final Pattern SELECTOR = Pattern.compile("[!-~]{1,200}");
+
+  /** Throws a 400 that names the first invalid field. Fetches nothing. */
+  void validate(Issuer issuer) throws Failure {
+    require(IssuerNames.isIssuer(issuer.name()), "an issuer's name must be " + IssuerNames.RULE
+        + "; it may have up to three such segments, and cannot start with token, cert, spiffe or tenants");
+    require(issuer.roles().size() <= MAX_ROLES && IssuerRegistry.encode(issuer).length <= MAX_BYTES,
+        "an issuer is limited to " + MAX_ROLES + " roles and " + MAX_BYTES + " bytes");
+    require(!issuer.issuer().isBlank(), "issuer is required: it is the 'iss' claim that JWTs must have");
+    require(!issuer.audiences().isEmpty() && issuer.audiences().stream().noneMatch(String::isBlank),
+        "an audience is required, so that JWTs meant for other services are rejected");
+    require(issuer.subjectClaim().isEmpty() || SELECTOR.matcher(issuer.subjectClaim()).matches(),
+        "subjectClaim must be a claim's name or a JSON pointer");
+    validateKeys(issuer);
+    validateClaims("", issuer.boundClaims());
+    validateClient(issuer);
+    Set<String> names = new HashSet<>();
+    for (IssuerRole role : issuer.roles()) {
+      require(IssuerNames.isRole(role.name()), "a role's name must be " + IssuerNames.RULE);
+      require(names.add(role.name()), "role '" + role.name() + "' is defined twice");
+      validate(issuer, role);
+    }
+  }
+
+  private static void validateKeys(Issuer issuer) throws Failure {
+    require(Stream.of(issuer.discoveryUrl(), issuer.jwksUrl(), issuer.keys()).filter(s -> !s.isEmpty()).count() == 1,
+        "set exactly one of discoveryUrl, jwksUrl and keys");
+    parse("discoveryUrl", issuer.discoveryUrl(), KeyLocation::url);
+    parse("jwksUrl", issuer.jwksUrl(), KeyLocation::url);
+    parse("keys", issuer.keys(), PublicKeys::parseStatic);
+    parse("caBundle", issuer.caBundle(), ExternalTls::trusting);
+    require(issuer.caBundle().isEmpty() || issuer.keys().isEmpty() || !issuer.clientId().isEmpty(),
+        "caBundle has no effect with static keys; omit it");
+  }
+
+  private static void validateClient(Issuer issuer) throws Failure {
+    if (issuer.clientId().isEmpty()) {
+      require(issuer.scopes().isEmpty(), "scopes have no effect without clientId");
+      return;
+    }
+    require(issuer.audiences().contains(issuer.clientId()),
+        "clientId must be one of the audiences, because it is the audience of ID tokens");
+    require(issuer.scopes().stream().allMatch(scope -> SELECTOR.matcher(scope).matches()),
+        "a scope cannot be empty or contain spaces");
+    parse("issuer", issuer.issuer(), KeyLocation::url);
+  }
+
+  private static void validateClaims(String where, Map<String, List<String>> claims) throws Failure {
+    for (Map.Entry<String, List<String>> claim : claims.entrySet()) {
+      require(SELECTOR.matcher(claim.getKey()).matches(),
+          where + "a bound claim must be a claim's name or a JSON pointer");
+      require(!claim.getValue().isEmpty(), where + "bound claim '" + claim.getKey() + "' has no values");
+    }
+  }
+
+  private void validate(Issuer issuer, IssuerRole role) throws Failure {
+    String where = "role '" + role.name() + "': ";
+    validateClaims(where, role.boundClaims());
+    require(!role.spiffeId().isEmpty() && role.spiffeId().chars().allMatch(c -> c > ' ' && c <= '~'),
+        where + "spiffeId is required, and cannot contain spaces or non-ASCII characters");
+    parse(where + "spiffeId", role.spiffeId(), _ -> new Binding(role, trustRoots));
+    String fault = new Binding(role, trustRoots).fault(issuer.tenant(), issuer.boundClaims());
+    require(fault == null, where + fault);
+    require(TOKEN_TYPES.contains(role.tokenType()), where + "tokenType must be batch, service or periodic");
+    require(role.ttlSeconds() >= 0 && role.ttlSeconds() <= maxTtl.toSeconds(),
+        where + "the TTL must be at most " + maxTtl.toSeconds() + " seconds; SPIKE_NEXUS_TOKEN_TTL sets this limit");
+    require(role.maxTtlSeconds() == 0
+        || (role.maxTtlSeconds() >= Math.max(1, role.ttlSeconds()) && role.maxTtlSeconds() <= maxRenewal.toSeconds()),
+        where + "the maximum TTL must be between the TTL and " + maxRenewal.toSeconds() + " seconds");
+  }
+
+  /** Why only a superuser may replace {@code old} with {@code wanted}; empty if a tenant's pilot may. */
+  Optional<String> whySuperuserOnly(@Nullable Issuer old, Issuer wanted) {
+    Optional<KeyLocation> location = KeyLocation.of(wanted);
+    if (location.isPresent() && (old == null || !location.equals(KeyLocation.of(old)))) {
+      return Optional.of("only a superuser can set URLs that the server fetches; use static keys instead");
+    }
+    boolean sameTrust = old != null && old.with(List.of(), 0).equals(wanted.with(List.of(), 0));
+    for (IssuerRole role : wanted.roles()) {
+      if (new Binding(role, trustRoots).isPrivileged() && !(sameTrust && old != null && old.roles().contains(role))) {
+        return Optional.of("role '" + role.name() + "' grants a pilot or auditor role, so only a superuser can change"
+            + " it or the issuer's own settings");
+      }
+    }
+    return Optional.empty();
+  }
+
+  @FunctionalInterface
+  private interface Parser {
+    Object parse(String text) throws IOException;
+  }
+
+  private static void parse(String field, String text, Parser parser) throws Failure {
+    try {
+      if (!text.isEmpty()) {
+        var _ = parser.parse(text);
+      }
+    } catch (IllegalArgumentException | IOException e) {
+      throw Failure.badRequest(field + " is invalid: " + e.getMessage());
+    }
+  }
+
+  private static void require(boolean condition, String message) throws Failure {
+    if (!condition) {
+      throw Failure.badRequest(message);
+    }
+  }
+}

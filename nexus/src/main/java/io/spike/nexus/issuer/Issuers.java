@@ -1,0 +1,190 @@
+package io.spike.nexus.issuer;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.access.TenantClosedException;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.log.Await;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.RefusedException;
+import io.spike.nexus.log.Writer;
+import io.spike.nexus.tenant.OperatorClosure;
+import io.spike.nexus.tenant.Tenants;
+import io.spike.store.EventStore;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.issuer.IssuerCommand;
+import io.spike.store.issuer.IssuerHead;
+import io.spike.store.log.LogPosition;
+import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Outcome;
+import io.spike.store.proposal.Refusal;
+import io.spike.store.tenant.Tenant;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Writes, reads, lists and deletes trusted issuers. Thread-safe. */
+public final class Issuers {
+
+  private final EventStore store;
+  private final Tenants tenants;
+  private final Reader reader;
+  private final Writer writer;
+  private final IssuerRegistry registry;
+  private final IssuerRules rules;
+
+  public Issuers(EventStore store, Tenants tenants, Reader reader, Writer writer, IssuerRegistry registry,
+      IssuerRules rules) {
+    this.store = store;
+    this.tenants = tenants;
+    this.reader = reader;
+    this.writer = writer;
+    this.registry = registry;
+    this.rules = rules;
+  }
+
+  /**
+   * Creates or replaces an issuer. A definition that changes nothing writes nothing, whatever {@code cas} is, so a retry
+   * succeeds.
+   *
+   * @param cas the version that must be current, 0 for none
+   */
+  public Result<Issuer> put(Call call, Issuer sent, OptionalLong cas) throws Exception {
+    Issuer draft = inTenant(sent, tenantOf(call, sent.tenant()));
+    rules.validate(draft);
+    reader.confirm(call.deadline());
+    int tenant = withKeys(draft.tenant());
+    while (true) {
+      IssuerHead head = store.issuers().head(tenant, draft.name());
+      Issuer old = head.exists() ? registry.at(head.last()).definition() : null;
+      Issuer wanted = withRoleIds(draft, old);
+      if (old != null && wanted.equals(old.with(old.roles(), 0))) {
+        return new Result<>(old, store.state().position());
+      }
+      long version = old == null ? 0 : old.version();
+      if (cas.orElse(version) != version) {
+        throw Failure.conflict(version);
+      }
+      check(call, tenant, old, wanted);
+      try {
+        LogPosition written = write(call, tenant, head, wanted);
+        return new Result<>(wanted.with(wanted.roles(), written.sequence()), written);
+      } catch (RefusedException e) {
+        // After an earlier attempt of this request, or another writer, the issuer may already be as wanted.
+        Await.on(store.await(e.sequence()), call.deadline());
+        if (!(e.refusal() instanceof Refusal.VersionConflict || e.refusal() instanceof Refusal.RequestReused)
+            || store.issuers().head(tenant, draft.name()).equals(head)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private void check(Call call, int tenant, @Nullable Issuer old, Issuer wanted) throws Exception {
+    if (old == null && store.issuers().entries(tenant).size() >= IssuerRules.MAX_ISSUERS) {
+      throw Failure.badRequest("a tenant is limited to " + IssuerRules.MAX_ISSUERS + " issuers; delete one first");
+    }
+    Optional<String> reason = call.principal().scope().flatMap(_ -> rules.whySuperuserOnly(old, wanted));
+    if (reason.isPresent()) {
+      throw call.permissions().explainedDenial(reason.get());
+    }
+    Optional<KeyLocation> location = KeyLocation.of(wanted);
+    if (location.isPresent() && (old == null || !location.equals(KeyLocation.of(old)))) {
+      try {
+        var _ = location.get().fetch();
+      } catch (IOException e) {
+        throw Failure.badRequest("cannot fetch the issuer's keys: " + e.getMessage());
+      }
+    }
+  }
+
+  private LogPosition write(Call call, int tenant, IssuerHead head, Issuer wanted) throws Exception {
+    Mutation mutation = Mutation.of(wanted.name(), new IssuerCommand.WriteIssuer(head.last()),
+        IssuerRegistry.encode(wanted));
+    Outcome.Accepted accepted = writer.write(call, call.requestId(), List.of(mutation), view -> {
+      Caller caller = call.permissions().on(view);
+      if (call.principal().scope().isEmpty() && OperatorClosure.isClosed(view, tenant)) {
+        throw Failure.badRequest(OperatorClosure.NO_ISSUERS);
+      }
+      return new Writer.Authorized(tenant, caller);
+    });
+    return new LogPosition(accepted.clusterEpoch(), accepted.sequence());
+  }
+
+  /** A role keeps its ID, and so its tokens, only while it accepts the same JWTs and yields the same identities. */
+  private static Issuer withRoleIds(Issuer draft, @Nullable Issuer old) {
+    List<IssuerRole> kept = old != null && old.issuer().equals(draft.issuer())
+        && Set.copyOf(draft.audiences()).containsAll(old.audiences()) && old.boundClaims().equals(draft.boundClaims())
+            ? old.roles()
+            : List.of();
+    return draft.with(draft.roles().stream().sorted(Comparator.comparing(IssuerRole::name))
+        .map(role -> role.withId(kept.stream()
+            .filter(was -> was.name().equals(role.name()) && was.spiffeId().equals(role.spiffeId())
+                && was.boundClaims().equals(role.boundClaims()))
+            .map(IssuerRole::id).findFirst().orElseGet(Issuers::newRoleId)))
+        .toList(), 0);
+  }
+
+  /** Random, so that no ID repeats after a deletion or a restore; 53 bits, so that every JSON parser keeps it. */
+  private static long newRoleId() {
+    return (ByteBuffer.wrap(Crypto.random(Long.BYTES)).getLong() >>> 11) | 1;
+  }
+
+  public Result<Issuer> get(Call call, String tenant, String name) throws Exception {
+    String owner = tenantOf(call, tenant);
+    return reader.read(call, _ -> {
+      IssuerHead head = store.issuers().head(withKeys(owner), name);
+      if (!head.exists()) {
+        throw unknown();
+      }
+      return registry.at(head.last()).definition();
+    });
+  }
+
+  public Result<List<Issuer>> list(Call call, String tenant) throws Exception {
+    return reader.read(call, _ -> registry.list(withKeys(tenantOf(call, tenant))));
+  }
+
+  public LogPosition delete(Call call, String tenant, String name) throws Exception {
+    reader.confirm(call.deadline());
+    try {
+      return writer.write(call, withKeys(tenantOf(call, tenant)), Mutation.of(name, new IssuerCommand.DeleteIssuer()))
+          .position();
+    } catch (RefusedException e) {
+      throw e.refusal() instanceof Refusal.VersionConflict ? unknown() : e;
+    }
+  }
+
+  private int withKeys(String name) throws Failure, TenantClosedException {
+    int number = tenants.known(name);
+    Tenant tenant = store.state().tenants().get(number);
+    if (tenant != null) {
+      TenantClosedException.requireKeys(tenant.state());
+    }
+    return number;
+  }
+
+  /** A tenant's pilot or auditor need not name the tenant, and was not authorized for another one. */
+  private static String tenantOf(Call call, String named) {
+    return call.principal().scope().map(Scope::tenant).orElse(named);
+  }
+
+  private static Issuer inTenant(Issuer issuer, String tenant) {
+    return new Issuer(issuer.name(), tenant, issuer.issuer(), issuer.audiences(), issuer.discoveryUrl(),
+        issuer.jwksUrl(), issuer.keys(), issuer.caBundle(), issuer.boundClaims(), issuer.subjectClaim(),
+        issuer.clientId(), issuer.scopes(), issuer.roles(), 0);
+  }
+
+  private static Failure unknown() {
+    return Failure.notFound("there is no such issuer");
+  }
+}

@@ -1,0 +1,93 @@
+package io.spike.nexus.issuer;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSAVerifier;
+import com.nimbusds.jose.crypto.RSASSAVerifier;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.JWTParser;
+import com.nimbusds.jwt.SignedJWT;
+import io.spike.api.Issuer;
+import io.spike.nexus.call.Failure;
+import java.text.ParseException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** Checks a JWT's signature and its registered claims. Keys or key URLs in the JWT's own header are never used. */
+final class JwtVerifier {
+
+  static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
+  private static final int MAX_LENGTH = 32 << 10;
+
+  private JwtVerifier() {}
+
+  /** The claims of a JWT that one of {@code keys} signed. */
+  static JWTClaimsSet signedClaims(String text, KeySource keys) throws InvalidJwtException, Failure {
+    if (text.length() > MAX_LENGTH) {
+      throw new InvalidJwtException("the JWT is longer than " + MAX_LENGTH + " characters");
+    }
+    try {
+      if (!(JWTParser.parse(text) instanceof SignedJWT jwt) || !isSupported(jwt.getHeader().getAlgorithm())) {
+        throw new InvalidJwtException("the JWT must be signed with an RSA or ECDSA algorithm");
+      }
+      if (!isSigned(jwt, keys.current()) && (hasKey(jwt, keys.current()) || !isSigned(jwt, keys.afterMiss()))) {
+        throw new InvalidJwtException("the JWT is not signed by a key of the issuer");
+      }
+      return jwt.getJWTClaimsSet();
+    } catch (ParseException | RuntimeException _) {
+      throw new InvalidJwtException("the JWT is malformed");
+    }
+  }
+
+  private static boolean isSupported(JWSAlgorithm algorithm) {
+    return JWSAlgorithm.Family.RSA.contains(algorithm) || JWSAlgorithm.Family.EC.contains(algorithm);
+  }
+
+  /** If the key that the JWT names is known, newer keys cannot help. */
+  private static boolean hasKey(SignedJWT jwt, List<JWK> keys) {
+    String id = jwt.getHeader().getKeyID();
+    return id != null && keys.stream().anyMatch(key -> id.equals(key.getKeyID()));
+  }
+
+  private static boolean isSigned(SignedJWT jwt, List<JWK> keys) {
+    return keys.stream().anyMatch(key -> fits(key, jwt.getHeader()) && verifies(key, jwt));
+  }
+
+  private static boolean fits(JWK key, JWSHeader header) {
+    return (key.getKeyID() == null || header.getKeyID() == null || key.getKeyID().equals(header.getKeyID()))
+        && (key.getAlgorithm() == null || key.getAlgorithm().equals(header.getAlgorithm()));
+  }
+
+  private static boolean verifies(JWK key, SignedJWT jwt) {
+    try {
+      return jwt.verify(key instanceof ECKey ec ? new ECDSAVerifier(ec) : new RSASSAVerifier(key.toRSAKey()));
+    } catch (JOSEException _) {
+      // The algorithm is for another type of key.
+      return false;
+    }
+  }
+
+  /** Throws unless the JWT is from this issuer, for one of its audiences, and valid now. */
+  static void requireValid(JWTClaimsSet claims, Issuer issuer, Instant now) throws InvalidJwtException {
+    if (!issuer.issuer().equals(claims.getIssuer())) {
+      throw new InvalidJwtException("claim 'iss' does not match the issuer");
+    }
+    if (issuer.audiences().stream().noneMatch(claims.getAudience()::contains)) {
+      throw new InvalidJwtException("claim 'aud' does not contain an audience of the issuer");
+    }
+    if (claims.getExpirationTime() == null) {
+      throw new InvalidJwtException("claim 'exp' is missing");
+    }
+    if (!claims.getExpirationTime().toInstant().isAfter(now.minus(CLOCK_SKEW))) {
+      throw new InvalidJwtException("the JWT has expired");
+    }
+    if (claims.getNotBeforeTime() != null && claims.getNotBeforeTime().toInstant().isAfter(now.plus(CLOCK_SKEW))) {
+      throw new InvalidJwtException("the JWT is not valid yet");
+    }
+  }
+}

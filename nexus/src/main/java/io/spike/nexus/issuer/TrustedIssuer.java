@@ -1,0 +1,70 @@
+package io.spike.nexus.issuer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.identity.Roles;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.call.Failure;
+import java.time.Instant;
+import java.util.List;
+
+/** A stored issuer, ready to authenticate JWTs. Thread-safe. */
+public final class TrustedIssuer {
+
+  private static final int MAX_SUBJECT_BYTES = 255;
+
+  private final Issuer definition;
+  private final KeySource keys;
+  private final List<Binding> bindings;
+
+  /** What a JWT authenticates. */
+  public record Identity(SpiffeId id, IssuerRole role, String subject) {}
+
+  TrustedIssuer(Issuer definition, KeySource keys, Roles trustRoots) {
+    this.definition = definition;
+    this.keys = keys;
+    this.bindings = definition.roles().stream().map(role -> new Binding(role, trustRoots)).toList();
+  }
+
+  public Issuer definition() {
+    return definition;
+  }
+
+  /** May block; throws a 503 {@link Failure} if the issuer's keys are needed and unavailable. */
+  public Identity authenticate(String jwt, String role, Instant now) throws InvalidJwtException, Failure {
+    JWTClaimsSet signed = JwtVerifier.signedClaims(jwt, keys);
+    String subject = "";
+    try {
+      Claims claims = new Claims(signed.getClaims());
+      subject = subject(claims);
+      JwtVerifier.requireValid(signed, definition, now);
+      claims.require(definition.boundClaims());
+      // Only now, so that strangers cannot probe for role names.
+      Binding binding = bindings.stream().filter(each -> each.role().name().equals(role)).findFirst()
+          .orElseThrow(() -> new InvalidJwtException(IssuerNames.isRole(role)
+              ? "the issuer has no role '" + role + "'"
+              : "the role name is invalid"));
+      return new Identity(binding.identity(claims), binding.role(), subject);
+    } catch (InvalidJwtException e) {
+      throw e.signedFor(subject);
+    }
+  }
+
+  private String subject(Claims claims) throws InvalidJwtException {
+    String selector = definition.subjectClaim().isEmpty() ? "sub" : definition.subjectClaim();
+    return claims.text(selector)
+        .filter(text -> !text.isEmpty() && text.getBytes(UTF_8).length <= MAX_SUBJECT_BYTES
+            && UTF_8.newEncoder().canEncode(text) && text.chars().noneMatch(Character::isISOControl))
+        .orElseThrow(() -> new InvalidJwtException(
+            "claim '" + selector + "' must be 1 to " + MAX_SUBJECT_BYTES
+                + " bytes of text without control characters"));
+  }
+
+  /** Whether the role with this ID still exists and may still yield {@code id}. */
+  public boolean yields(long role, SpiffeId id) {
+    return bindings.stream().anyMatch(binding -> binding.role().id() == role && binding.allows(id));
+  }
+}

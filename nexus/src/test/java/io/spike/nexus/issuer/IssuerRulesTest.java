@@ -1,0 +1,91 @@
+package io.spike.nexus.issuer;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.identity.Roles;
+import io.spike.nexus.call.Failure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class IssuerRulesTest {
+
+  private static final IssuerRules RULES = new IssuerRules(Roles.from(Map.of()), Duration.ofHours(1),
+      Duration.ofDays(1));
+  private static final String URL = "https://issuer.example.org";
+
+  private static Issuer issuer(String name, String tenant, String url, List<String> audiences, IssuerRole... roles) {
+    return new Issuer(name, tenant, URL, audiences, url, "", "", "", Map.of(), "", "", List.of(), List.of(roles), 0);
+  }
+
+  private static Issuer withRole(String tenant, String template, String group) {
+    return issuer("sso", tenant, URL, List.of("spike"), new IssuerRole("r", template,
+        group.isEmpty() ? Map.of() : Map.of("groups", List.of(group)), "", 0, 0, 0));
+  }
+
+  private static void assertInvalid(Issuer issuer, String reason) {
+    assertThatThrownBy(() -> RULES.validate(issuer)).isInstanceOf(Failure.class).hasMessageContaining(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', textBlock = """
+      '';   /tenant/{namespace}/workload/{sub};                   ''
+      '';   spiffe://other.example.org/ci;                        ops
+      '';   /spike/pilot/role/superuser/{sub};                    ops
+      '';   /spike/pilot/role/auditor;                            ops
+      acme; /tenant/acme/workload/{sub};                          ''
+      acme; /spike/pilot/scope/tenants/acme;                      ops
+      acme; /spike/pilot/scope/tenants/acme/role/auditor/{sub};   ops
+      """)
+  void valid_roles(String tenant, String template, String group) {
+    assertThatCode(() -> RULES.validate(withRole(tenant, template, group))).doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', textBlock = """
+      '';   /spike/nexus/{sub};                       ops; can never have
+      '';   /spike/keeper;                            ops; can never have
+      '';   /spike/bootstrap;                         ops; can never have
+      '';   /spike/pilot/role/recover;                ops; can never have
+      '';   /spike/pilot/role/restore;                ops; can never have
+      '';   /spike/pilot/role/{role};                 ops; reserved
+      '';   /spike/pilot/scope/tenants/{tenant};      ops; cannot select
+      '';   /spike/pilot/scope/tenants/acme;          ops; create the issuer in that tenant
+      '';   /spike/pilot/role/superuser/{sub};        '';  needs a bound claim
+      '';   /spike/pilot/role/superuser;              **;  needs a bound claim
+      '';   /ci/job;                                  '';  every JWT
+      '';   /{first}/x;                               ops; first segment
+      '';   /ci/a-{sub};                              ops; each segment
+      '';   /ci/../{sub};                             ops; each segment
+      '';   /ci/{sub}/;                               ops; each segment
+      '';   /ci/{sub|upper};                          ops; filter
+      '';   ci/{sub};                                 ops; must be a path
+      acme; /spike/pilot/role/superuser;              ops; only IDs of that tenant
+      acme; /spike/pilot/scope/tenants/other;         ops; only IDs of that tenant
+      acme; /spike/pilot/scope/tenants/acme/{folder}; ops; cannot select
+      acme; /tenant/{tenant}/workload;                ops; only IDs of that tenant
+      acme; /tenant/acme-2/{sub};                     ops; only IDs of that tenant
+      acme; spiffe://other.example.org/tenant/acme/x; ops; only IDs of that tenant
+      """)
+  void invalid_roles(String tenant, String template, String group, String reason) {
+    assertInvalid(withRole(tenant, template, group), reason);
+  }
+
+  @Test
+  void invalid_issuers() {
+    assertInvalid(issuer("token", "", URL, List.of("spike")), "name");
+    assertInvalid(issuer("sso", "", URL, List.of()), "audience is required");
+    assertInvalid(issuer("sso", "", "", List.of("spike")), "exactly one of");
+    for (String url : List.of("http://issuer.example.org", "file:///etc/keys", "https://user:x@issuer.example.org")) {
+      assertInvalid(issuer("sso", "", url, List.of("spike")), "https URL");
+    }
+    assertInvalid(issuer("sso", "", URL, List.of("spike"), new IssuerRole("r", "/a/{sub}", Map.of(), "", 7200, 0, 0)),
+        "SPIKE_NEXUS_TOKEN_TTL");
+  }
+}

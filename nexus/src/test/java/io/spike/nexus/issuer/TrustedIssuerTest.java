@@ -1,0 +1,193 @@
+package io.spike.nexus.issuer;
+
+import static io.spike.nexus.TestIssuer.claims;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.identity.Roles;
+import io.spike.nexus.TestIssuer;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TrustedIssuerTest {
+
+  private static final TestIssuer SIGNER = new TestIssuer();
+  /** A second pilot trust root with a path, which a template can reach only through claims. */
+  private static final Roles ROLES = Roles.from(Map.of("SPIKE_TRUST_ROOT_PILOT", "spike.ist,tenant/pepsi"));
+
+  private static TrustedIssuer issuer(String keys, String template, Map<String, List<String>> bound) {
+    List<JWK> parsed = PublicKeys.parseStatic(keys);
+    return new TrustedIssuer(new Issuer("ci", "", TestIssuer.ISSUER, List.of(TestIssuer.AUDIENCE), "", "", keys, "",
+        Map.of(), "", "", List.of(), List.of(new IssuerRole("default", template, bound, "", 0, 0, 1)), 1),
+        () -> parsed, ROLES);
+  }
+
+  private static String path(TrustedIssuer issuer, String jwt) throws Exception {
+    return issuer.authenticate(jwt, "default", Instant.now()).id().path();
+  }
+
+  private static String path(String template, JWTClaimsSet.Builder claims) throws Exception {
+    return path(issuer(SIGNER.jwks(), template, Map.of()), SIGNER.sign(claims));
+  }
+
+  private static void assertRejected(String jwt, String reason) {
+    assertThatThrownBy(() -> path(issuer(SIGNER.jwks(), "/ci/{sub}", Map.of()), jwt))
+        .isInstanceOf(InvalidJwtException.class).hasMessageContaining(reason);
+  }
+
+  @Test
+  void claims_become_segments() throws Exception {
+    assertThat(path("/k8s/{/kubernetes.io/namespace}/sa/{id}/{repository|basename}/{email|escape}",
+        claims("x").claim("kubernetes.io", Map.of("namespace", "web")).claim("id", 42)
+            .claim("repository", "acme/shop").claim("email", "a_b@example.org")))
+        .isEqualTo("/k8s/web/sa/42/shop/a_5fb_40example.org");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ".", "..", "a/b", "../x", "a%2Fb", "a b", "a\n", "a\0", "ä", "{sub}", "a?b", "a#b"})
+  void a_claim_that_is_not_one_segment_is_rejected(String value) {
+    assertThatThrownBy(() -> path("/ci/{name}", claims("x").claim("name", value)))
+        .isInstanceOf(InvalidJwtException.class).hasMessage("claim 'name' is not a valid SPIFFE ID segment");
+  }
+
+  @Test
+  void a_claim_that_is_not_text_is_rejected() {
+    for (Object value : List.of(List.of("a"), Map.of("a", "b"), 1.5)) {
+      assertThatThrownBy(() -> path("/ci/{name}", claims("x").claim("name", value))).hasMessageContaining("not text");
+    }
+  }
+
+  @Test
+  void claims_cannot_reach_a_role_under_a_trust_root_with_a_path() {
+    assertThatThrownBy(() -> path("/tenant/pepsi/{a}/{b}/{c}/{d}",
+        claims("x").claim("a", "spike").claim("b", "pilot").claim("c", "role").claim("d", "superuser")))
+        .hasMessageContaining("built-in role");
+  }
+
+  @Test
+  void escaping_yields_one_segment_and_never_merges_two_values() throws Exception {
+    IdentityTemplate template = IdentityTemplate.parse("/p/{v|escape}", "spike.ist");
+    Random random = new Random(36);
+    String alphabet = "a_/2f.%\0é";
+    Map<String, String> seen = new HashMap<>();
+    for (int i = 0; i < 5000; i++) {
+      StringBuilder value = new StringBuilder("x");
+      random.ints(random.nextInt(5), 0, alphabet.length()).forEach(at -> value.append(alphabet.charAt(at)));
+      String path = template.expand(new Claims(Map.of("v", value.toString()))).path();
+      assertThat(path.split("/")).hasSize(3);
+      assertThat(seen.computeIfAbsent(path, _ -> value.toString())).isEqualTo(value.toString());
+    }
+  }
+
+  @Test
+  void patterns_match_as_the_equivalent_regular_expression_does() {
+    Random random = new Random(36);
+    for (int i = 0; i < 5000; i++) {
+      String pattern = text(random, "ab*");
+      String value = text(random, "ab");
+      assertThat(Claims.matches(pattern, value)).as("%s on %s", pattern, value)
+          .isEqualTo(Pattern.matches(pattern.replace("*", ".*"), value));
+    }
+  }
+
+  private static String text(Random random, String alphabet) {
+    StringBuilder text = new StringBuilder();
+    random.ints(random.nextInt(6), 0, alphabet.length()).forEach(at -> text.append(alphabet.charAt(at)));
+    return text.toString();
+  }
+
+  @Test
+  void every_bound_claim_must_match() throws Exception {
+    TrustedIssuer issuer = issuer(SIGNER.jwks(), "/ci/{sub}",
+        Map.of("groups", List.of("ops", "sre-*"), "protected", List.of("true")));
+
+    assertThat(path(issuer, SIGNER.sign(claims("a").claim("groups", List.of("x", "sre-1")).claim("protected", true))))
+        .isEqualTo("/ci/a");
+    assertThatThrownBy(() -> path(issuer, SIGNER.sign(claims("a").claim("groups", "devops").claim("protected", true))))
+        .hasMessage("claim 'groups' does not match the bound values");
+    assertThatThrownBy(() -> path(issuer, SIGNER.sign(claims("a").claim("groups", "ops"))))
+        .hasMessage("claim 'protected' is missing");
+  }
+
+  @Test
+  void an_unverified_email_address_is_not_used() {
+    assertThatThrownBy(
+        () -> path("/p/{email|escape}", claims("x").claim("email", "a@example.org").claim("email_verified", false)))
+        .hasMessageContaining("not verified");
+  }
+
+  @Test
+  void times_are_required_and_allow_for_clock_skew() throws Exception {
+    assertRejected(SIGNER.sign(claims("a").expirationTime(null)), "'exp' is missing");
+    assertRejected(SIGNER.sign(claims("a").expirationTime(in(-90))), "expired");
+    assertRejected(SIGNER.sign(claims("a").notBeforeTime(in(600))), "not valid yet");
+    assertThat(path("/ci/{sub}", claims("a").notBeforeTime(in(30)))).isEqualTo("/ci/a");
+  }
+
+  private static Date in(long seconds) {
+    return Date.from(Instant.now().plusSeconds(seconds));
+  }
+
+  @Test
+  void the_public_key_is_not_accepted_as_an_hmac_secret() throws Exception {
+    SignedJWT jwt = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), claims("a").build());
+    jwt.sign(new MACSigner(SIGNER.jwks().getBytes(UTF_8)));
+    assertRejected(jwt.serialize(), "RSA or ECDSA");
+  }
+
+  @Test
+  void a_key_in_the_header_is_not_trusted() throws Exception {
+    TestIssuer forger = new TestIssuer();
+    SignedJWT jwt = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).jwk(forger.key().toPublicJWK()).build(),
+        claims("a").build());
+    jwt.sign(new ECDSASigner(forger.key()));
+    assertRejected(jwt.serialize(), "not signed by a key of the issuer");
+  }
+
+  @Test
+  void malformed_input_is_rejected_without_being_quoted() throws Exception {
+    String nested = Base64.getUrlEncoder().withoutPadding()
+        .encodeToString(("{\"a\":" + "[".repeat(9000)).getBytes(UTF_8));
+    for (String jwt : List.of("x", "..", "a.b.c", "bnVsbA.e30.", nested + ".e30.AA")) {
+      assertRejected(jwt, "the JWT is malformed");
+    }
+    assertRejected("a".repeat(40_000), "longer than");
+    assertRejected(SIGNER.jwt("line\nbreak"), "without control characters");
+  }
+
+  @Test
+  void pem_keys_verify_jwts_with_any_key_id() throws Exception {
+    RSAKey key = new RSAKeyGenerator(2048).generate();
+    String pem = "-----BEGIN PUBLIC KEY-----\n" + Base64.getMimeEncoder().encodeToString(key.toPublicKey().getEncoded())
+        + "\n-----END PUBLIC KEY-----\n";
+    SignedJWT jwt = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.RS256).keyID("any").build(), claims("a").build());
+    jwt.sign(new RSASSASigner(key));
+
+    assertThat(path(issuer(pem, "/ci/{sub}", Map.of()), jwt.serialize())).isEqualTo("/ci/a");
+    assertThatThrownBy(() -> PublicKeys.parseStatic(pem + pem.substring(0, 80))).hasMessageContaining("incomplete");
+    assertThatThrownBy(() -> PublicKeys.parseStatic("{\"keys\":[" + key.toJSONString() + "]}"))
+        .hasMessageContaining("private");
+  }
+}

@@ -1,0 +1,34 @@
+package io.spike.store;
+
+import io.spike.store.entry.Subject;
+import io.spike.store.issuer.IssuerHead;
+import io.spike.store.log.LogStore;
+import java.util.List;
+
+/** Reads trusted issuers. Thread-safe; throws {@link SealedException} without the tenant's keys. */
+public final class StoredIssuers {
+
+  private final LogStore log;
+  private final Unsealing unsealing;
+  private final StoredMetadata values;
+
+  StoredIssuers(LogStore log, Unsealing unsealing, StoredMetadata values) {
+    this.log = log;
+    this.unsealing = unsealing;
+    this.values = values;
+  }
+
+  public IssuerHead head(int tenant, String name) {
+    return log.issuer(tenant, Unsealing.keys(unsealing.open(), tenant).stream(Subject.ISSUER, name));
+  }
+
+  /** The entries that hold the definitions of a tenant's current issuers. Needs no keys. */
+  public List<Long> entries(int tenant) {
+    return log.issuers(tenant).stream().filter(IssuerHead::exists).map(IssuerHead::last).toList();
+  }
+
+  /** The definition in the entry at {@code sequence}: JSON text. */
+  public byte[] definition(long sequence) {
+    return values.text(sequence);
+  }
+}

@@ -1,0 +1,66 @@
+package io.spike.store.issuer;
+
+import io.spike.store.entry.EntryKind;
+import io.spike.store.proposal.Command;
+import io.spike.store.proposal.Decision;
+import io.spike.store.proposal.LogView;
+import io.spike.store.proposal.Refusal;
+
+/** Issuer commands. */
+public sealed interface IssuerCommand extends Command {
+
+  /**
+   * Creates or replaces an issuer; its definition is the mutation's value.
+   *
+   * @param expected the {@link IssuerHead#last} that the proposer saw; a mismatch is rejected
+   */
+  record WriteIssuer(long expected) implements IssuerCommand {
+
+    @Override
+    public EntryKind kind() {
+      return EntryKind.ISSUER_WRITTEN;
+    }
+
+    @Override
+    public void write(io.spike.store.proto.Command.Builder out) {
+      out.getWriteIssuerBuilder().setExpected(expected);
+    }
+
+    @Override
+    public Decision decide(LogView log) {
+      long last = IssuerHead.decode(log.head()).last();
+      return last == expected
+          ? Decision.accept(new IssuerEvent.IssuerWritten())
+          : Decision.refuse(new Refusal.VersionConflict(last));
+    }
+  }
+
+  /** Deletes an issuer. If there is none, it is rejected as a conflict with version 0. */
+  record DeleteIssuer() implements IssuerCommand {
+
+    @Override
+    public EntryKind kind() {
+      return EntryKind.ISSUER_DELETED;
+    }
+
+    @Override
+    public void write(io.spike.store.proto.Command.Builder out) {
+      out.setDeleteIssuer(io.spike.store.proto.DeleteIssuer.getDefaultInstance());
+    }
+
+    @Override
+    public Decision decide(LogView log) {
+      return IssuerHead.decode(log.head()).exists()
+          ? Decision.accept(new IssuerEvent.IssuerDeleted())
+          : Decision.refuse(new Refusal.VersionConflict(0));
+    }
+  }
+
+  static IssuerCommand read(io.spike.store.proto.Command in) {
+    return switch (in.getBodyCase()) {
+      case WRITE_ISSUER -> new WriteIssuer(in.getWriteIssuer().getExpected());
+      case DELETE_ISSUER -> new DeleteIssuer();
+      default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not an issuer command");
+    };
+  }
+}
