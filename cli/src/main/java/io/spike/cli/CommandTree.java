@@ -9,6 +9,7 @@ import io.spike.cli.tenancy.TenancyCommands;
 import io.spike.cli.tenant.TenantCommands;
 import io.spike.api.BuildVersion;
 import io.spike.cli.audit.Why;
+import io.spike.cli.auth.AuthCommands;
 import io.spike.cli.completion.Completion;
 import io.spike.cli.secret.SecretRun;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class CommandTree {
   static final CommandTable TOP = new CommandTable()
       .group("secret", () -> SecretCommands.table())
       .group("policy", () -> PolicyCommands.table())
+      .group("auth", () -> AuthCommands.table())
       .group("cipher", () -> CipherCommands.table())
       .group("audit", () -> AuditCommands.table())
       .group("tenant", () -> TenantCommands.table())
@@ -107,6 +109,11 @@ public final class CommandTree {
           + "\n  spike tenant create acme --limit secrets=500" + "\n  spike tenant usage acme";
       case "operator" -> "Administer the cluster: members, keys, backups and recovery." + "\n\nExamples:"
           + "\n  spike operator members list" + "\n  spike operator backup save spike.backup";
+      case "auth" -> "Manage how pods, pipelines and people log in." + "\n\nExamples:"
+          + "\n  spike auth issuer create kubernetes --preset kubernetes --audience spike --keys jwks.json"
+          + "\n  spike auth issuer list";
+      case "issuer" -> "Manage trusted issuers, whose JWTs can be exchanged for tokens.";
+      case "role" -> "Manage the roles that map an issuer's JWTs to SPIFFE IDs.";
       case "members" -> "Manage cluster membership.";
       case "rotate" -> "Rotate encryption keys.";
       case "raft" -> "Recover from a loss of quorum.";

@@ -6,6 +6,9 @@ import java.util.OptionalLong;
 /** Maps a failed call to an exit code and SPIKE's error message, with added details. */
 public final class Failures {
 
+  /** Starts the message of a denial whose reason the server discloses. */
+  private static final String EXPLAINED = "permission denied: ";
+
   private Failures() {}
 
   /** {@code write} says whether the call was to change something, so that an unknown outcome matters. */
@@ -16,8 +19,9 @@ public final class Failures {
     String detail = ": " + e.getMessage() + unknown + ".";
     return switch (e.kind()) {
       case INVALID -> new CommandException(ExitCode.USAGE, "Invalid request" + detail);
-      case DENIED -> new CommandException(ExitCode.DENIED,
-          "Unauthorized access. For the reason, an administrator can run: spike why " + ShellWord.of(e.requestId()));
+      case DENIED -> new CommandException(ExitCode.DENIED, String.valueOf(e.getMessage()).startsWith(EXPLAINED)
+          ? "Unauthorized access: " + detail.substring(2 + EXPLAINED.length())
+          : "Unauthorized access. For the reason, an administrator can run: spike why " + ShellWord.of(e.requestId()));
       case NOT_FOUND -> new CommandException(ExitCode.NOT_FOUND, e.neighbour() == null
           ? "Resource not found."
           : "Resource not found; did you mean '" + e.neighbour() + "'?");

@@ -1,0 +1,24 @@
+package io.spike.cli.auth;
+
+import io.spike.cli.CommandTable;
+
+/** The {@code spike auth} commands. */
+public final class AuthCommands {
+
+  private AuthCommands() {}
+
+  /** Returns the commands in the order that help lists them. */
+  public static CommandTable table() {
+    return new CommandTable()
+        .group("issuer", () -> new CommandTable()
+            .add("create", () -> new IssuerCreate())
+            .add("update", () -> new IssuerUpdate())
+            .add("apply", () -> new IssuerApply())
+            .add("get", () -> new IssuerGet())
+            .add("list", () -> new IssuerList())
+            .add("delete", () -> new IssuerDelete()))
+        .group("role", () -> new CommandTable()
+            .add("put", () -> new RolePut())
+            .add("delete", () -> new RoleDelete()));
+  }
+}

@@ -1,0 +1,66 @@
+package io.spike.cli.auth;
+
+import io.spike.api.Issuer;
+import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.Codecs;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.Renderer;
+import io.spike.cli.TextFile;
+import io.spike.cli.YamlFile;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code spike auth issuer apply}. */
+final class IssuerApply extends ClusterVerb {
+
+  private static final String FILE = "--file";
+
+  IssuerApply() {
+    super(true);
+  }
+
+  @Override
+  protected Command declare() {
+    return Command.named("apply", "", "Create or replace an issuer, with all its roles, from a file.", """
+        The file is YAML or JSON, as 'spike auth issuer get' prints it. Roles that it omits are deleted.
+
+        Example:
+          spike auth issuer get sso -f yaml > sso.yaml
+          spike auth issuer apply -f sso.yaml""")
+        .with(Flag.value("FILE", "the issuer's definition; - for standard input", "-f", FILE));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    parsed.arguments(0, 0);
+    if (!parsed.has(FILE))
+      throw CommandException.usage(FILE + " is required.");
+    Issuer wanted = read(parsed.value(FILE, ""), console);
+    return client -> {
+      Optional<Issuer> old = IssuerCalls.find(client, wanted.tenant(), wanted.name());
+      if (old.isPresent()) {
+        IssuerCalls.replace(client, console, old.get(), wanted);
+      } else {
+        console.out().println("Issuer '" + IssuerCalls.put(client, wanted, 0).name() + "' created.");
+      }
+      return ExitCode.OK;
+    };
+  }
+
+  private static Issuer read(String file, Console console) throws CommandException {
+    List<YamlFile.Mapping> documents = YamlFile.mappings(file, TextFile.read(file, console), "an issuer");
+    if (documents.size() > 1)
+      throw CommandException.usage(documents.get(1).place() + ": a second issuer; put each in a file of its own.");
+    try {
+      return Codecs.of(Issuer.class).decode(Renderer.json(documents.getFirst().fields()));
+    } catch (BadMessageException e) {
+      throw CommandException.usage(documents.getFirst().place() + ": " + e.getMessage() + ".");
+    }
+  }
+}

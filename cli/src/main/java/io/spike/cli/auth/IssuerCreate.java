@@ -1,0 +1,77 @@
+package io.spike.cli.auth;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import io.spike.client.SpikeClient;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** {@code spike auth issuer create}. */
+final class IssuerCreate extends ClusterVerb {
+
+  private static final String PRESET = "--preset";
+  private static final String SCOPE = "scope tenants/";
+
+  IssuerCreate() {
+    super(true);
+  }
+
+  @Override
+  protected Command declare() {
+    return IssuerFlags.addTo(Command.named("create", "<name>", "Trust an issuer of JWTs, so that its users can log in.",
+        """
+            The name is also the Vault auth path: auth/<name>/login. The signing keys are found by discovery at the issuer's
+            URL unless a flag gives another source. --preset or --spiffe-id creates the role 'default'; add other roles with
+            'spike auth role put'.
+
+            Examples:
+              spike auth issuer create github --preset github --audience spike --bound-claim repository_owner=acme
+              spike auth issuer create kubernetes --preset kubernetes --audience spike --keys jwks.json
+              spike auth issuer create sso --issuer https://sso.example.org --client-id spike --spiffe-id '/people/{sub}'""")
+        .with(Flag.value("PRESET", "use the issuer URL and SPIFFE ID template for kubernetes, github or gitlab", PRESET)
+            .withChoices(Preset.names()))
+        .with(Flag.value("TEMPLATE", "the SPIFFE ID of the role 'default'; a segment can be a {claim}",
+            IssuerFlags.SPIFFE_ID)));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    String name = parsed.arguments(1, 1).getFirst();
+    Preset preset = parsed.has(PRESET) ? Preset.named(parsed.value(PRESET, "")) : null;
+    UnaryOperator<Issuer> flags = IssuerFlags.changes(parsed, console);
+    if (preset == null && !parsed.has("--issuer"))
+      throw CommandException.usage("--issuer or " + PRESET + " is required.");
+    return client -> {
+      String tenant = IssuerFlags.tenant(parsed).isEmpty() ? ownTenant(client) : IssuerFlags.tenant(parsed);
+      String url = parsed.value("--issuer", preset == null ? "" : preset.issuer());
+      String spiffeId = parsed.value(IssuerFlags.SPIFFE_ID, preset == null ? "" : preset.spiffeId(tenant, name));
+      List<IssuerRole> roles = spiffeId.isEmpty()
+          ? List.of()
+          : List.of(new IssuerRole(IssuerRole.DEFAULT, spiffeId, Map.of(), "", 0, 0, 0));
+      Issuer wanted = flags
+          .apply(new Issuer(name, tenant, url, List.of(), url, "", "", "", Map.of(), "", "", List.of(), roles, 0));
+      if (preset != null)
+        preset.requireOwner(tenant, wanted.boundClaims());
+      IssuerCalls.put(client, wanted, 0);
+      console.out().println("Issuer '" + name + "' created. " + (roles.isEmpty()
+          ? "Nobody can log in until you add a role with 'spike auth role put'."
+          : "Role 'default' logs callers in as " + spiffeId));
+      return ExitCode.OK;
+    };
+  }
+
+  /** A preset's SPIFFE ID depends on the tenant, which a tenant's pilot need not name. */
+  private static String ownTenant(SpikeClient client) {
+    return client.call(AuthEndpoints.WHOAMI).roles().stream().filter(role -> role.startsWith(SCOPE))
+        .map(role -> role.substring(SCOPE.length()).split("/", 2)[0]).findFirst().orElse("");
+  }
+}

@@ -1,0 +1,39 @@
+package io.spike.cli.auth;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRequest;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Confirmation;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+
+/** {@code spike auth issuer delete}. */
+final class IssuerDelete extends ClusterVerb {
+
+  IssuerDelete() {
+    super(true);
+  }
+
+  @Override
+  protected Command declare() {
+    return Confirmation.addTo(IssuerFlags.addTenantTo(
+        Command.named("delete", "<name>", "Delete an issuer and revoke all its tokens. Prompts for confirmation.")));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    String name = parsed.arguments(1, 1).getFirst();
+    return client -> {
+      Issuer issuer = IssuerCalls.get(client, IssuerFlags.tenant(parsed), name);
+      if (Confirmation.given(parsed, console, "Delete issuer '" + name + "' and revoke all its tokens?")) {
+        client.call(AuthEndpoints.DELETE_ISSUER, new IssuerRequest(issuer.tenant(), name));
+        console.out().println("Issuer '" + name + "' deleted.");
+      }
+      return ExitCode.OK;
+    };
+  }
+}

@@ -1,0 +1,107 @@
+package io.spike.cli.auth;
+
+import io.spike.api.Issuer;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.TextFile;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** The flags that name and describe an issuer. */
+final class IssuerFlags {
+
+  static final String SPIFFE_ID = "--spiffe-id";
+  static final String BOUND_CLAIM = "--bound-claim";
+
+  private static final String TENANT = "--tenant";
+  private static final String ISSUER = "--issuer";
+  private static final String AUDIENCE = "--audience";
+  private static final String DISCOVERY_URL = "--discovery-url";
+  private static final String JWKS_URL = "--jwks-url";
+  private static final String KEYS = "--keys";
+  private static final String CA_FILE = "--ca-file";
+  private static final String SUBJECT_CLAIM = "--subject-claim";
+  private static final String CLIENT_ID = "--client-id";
+  private static final String SCOPE = "--scope";
+
+  private IssuerFlags() {}
+
+  static Command addTenantTo(Command command) {
+    return command.with(Flag.value("TENANT",
+        "the tenant that owns the issuer (default: your own as a tenant's pilot, otherwise none)", TENANT));
+  }
+
+  static String tenant(Parsed parsed) {
+    return parsed.value(TENANT, "");
+  }
+
+  static Command addTo(Command command) {
+    return addBoundClaimTo(addTenantTo(command))
+        .with(Flag.value("URL", "the 'iss' claim that JWTs must have", ISSUER))
+        .with(Flag.value("AUDIENCE", "an 'aud' claim to accept", AUDIENCE).repeatable())
+        .with(Flag.value("URL", "find the signing keys by OpenID Connect discovery at this URL", DISCOVERY_URL))
+        .with(Flag.value("URL", "fetch the signing keys from this URL", JWKS_URL))
+        .with(Flag.value("FILE", "use these signing keys: a JWK set or PEM public keys; - for standard input", KEYS))
+        .with(Flag.value("FILE", "trust these CA certificates for the issuer's URLs", CA_FILE))
+        .with(Flag.value("CLAIM", "the claim that audit records show as the subject (default: sub)", SUBJECT_CLAIM))
+        .with(Flag.value("ID", "the public OAuth client for 'spike login'; also accepted as an audience", CLIENT_ID))
+        .with(Flag.value("SCOPE", "an OAuth scope for 'spike login' to request, besides openid", SCOPE).repeatable());
+  }
+
+  static Command addBoundClaimTo(Command command) {
+    return command.with(Flag.value("CLAIM=VALUE",
+        "require a claim; * matches any text, and repeating a claim accepts any of its values", BOUND_CLAIM)
+        .repeatable());
+  }
+
+  static Map<String, List<String>> boundClaims(Parsed parsed) throws CommandException {
+    Map<String, List<String>> claims = new TreeMap<>();
+    for (String pair : parsed.values(BOUND_CLAIM)) {
+      int equals = pair.indexOf('=');
+      if (equals < 1 || equals == pair.length() - 1)
+        throw CommandException.usage(BOUND_CLAIM + " takes CLAIM=VALUE, such as repository_owner=acme.");
+      claims.computeIfAbsent(pair.substring(0, equals), _ -> new ArrayList<>()).add(pair.substring(equals + 1));
+    }
+    return claims;
+  }
+
+  /** Reads the flags and their files. The result replaces the fields of an issuer for which a flag was given. */
+  static UnaryOperator<Issuer> changes(Parsed parsed, Console console) throws CommandException {
+    parsed.refuseTogether(KEYS, DISCOVERY_URL, JWKS_URL);
+    parsed.refuseTogether(JWKS_URL, DISCOVERY_URL);
+    boolean newSource = parsed.has(KEYS) || parsed.has(DISCOVERY_URL) || parsed.has(JWKS_URL);
+    String keys = file(parsed, KEYS, console);
+    String authorities = file(parsed, CA_FILE, console);
+    Map<String, List<String>> claims = boundClaims(parsed);
+    return old -> {
+      String clientId = parsed.value(CLIENT_ID, old.clientId());
+      List<String> audiences = new ArrayList<>(parsed.has(AUDIENCE) ? parsed.values(AUDIENCE) : old.audiences());
+      if (!clientId.isEmpty() && !audiences.contains(clientId))
+        audiences.add(clientId);
+      boolean keepsAuthorities = !parsed.has(CA_FILE) && (keys.isEmpty() || !clientId.isEmpty());
+      return new Issuer(old.name(), old.tenant(), parsed.value(ISSUER, old.issuer()), audiences,
+          newSource ? parsed.value(DISCOVERY_URL, "") : old.discoveryUrl(),
+          newSource ? parsed.value(JWKS_URL, "") : old.jwksUrl(), newSource ? keys : old.keys(),
+          keepsAuthorities ? old.caBundle() : authorities, claims.isEmpty() ? old.boundClaims() : claims,
+          parsed.value(SUBJECT_CLAIM, old.subjectClaim()), clientId,
+          parsed.has(SCOPE) ? parsed.values(SCOPE) : old.scopes(), old.roles(), old.version());
+    };
+  }
+
+  private static String file(Parsed parsed, String flag, Console console) throws CommandException {
+    if (!parsed.has(flag))
+      return "";
+    String text = TextFile.read(parsed.value(flag, ""), console);
+    if (text.isBlank())
+      throw CommandException.usage("the file for " + flag + " is empty.");
+    if (text.contains("PRIVATE KEY"))
+      throw CommandException.usage("the file for " + flag + " contains a private key; give only the public part.");
+    return text;
+  }
+}

@@ -1,0 +1,85 @@
+package io.spike.cli.auth;
+
+import io.spike.api.GoDuration;
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.api.wire.Codecs;
+import io.spike.api.wire.RawJson;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.Format;
+import io.spike.cli.Renderer;
+import io.spike.cli.Table;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** {@code spike auth issuer get}. */
+final class IssuerGet extends ClusterVerb {
+
+  IssuerGet() {
+    super(false);
+  }
+
+  @Override
+  protected Command declare() {
+    return Format.addTo(IssuerFlags.addTenantTo(Command.named("get", "<name>", "Show an issuer and its roles.")));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    String name = parsed.arguments(1, 1).getFirst();
+    Format format = Format.of(parsed);
+    return client -> {
+      Issuer issuer = IssuerCalls.get(client, IssuerFlags.tenant(parsed), name);
+      new Renderer(console.out(), format).print(document(issuer), () -> print(console.out(), issuer));
+      return ExitCode.OK;
+    };
+  }
+
+  static RawJson document(Issuer issuer) {
+    return RawJson.of(Codecs.of(Issuer.class).encode(issuer));
+  }
+
+  static String keySource(Issuer issuer) {
+    if (!issuer.keys().isEmpty())
+      return "static";
+    return issuer.jwksUrl().isEmpty() ? "discovery at " + issuer.discoveryUrl() : issuer.jwksUrl();
+  }
+
+  private static void print(PrintStream out, Issuer issuer) {
+    Table settings = new Table("Name:", issuer.name());
+    for (String[] row : new String[][]{{"Tenant:", issuer.tenant()}, {"Issuer:", issuer.issuer()},
+        {"Audiences:", String.join(", ", issuer.audiences())},
+        {"Keys:", keySource(issuer) + (issuer.caBundle().isEmpty() ? "" : " (custom CA)")},
+        {"Bound claims:", claims(issuer.boundClaims())}, {"Subject claim:", issuer.subjectClaim()},
+        {"Client ID:", issuer.clientId()}, {"Scopes:", String.join(", ", issuer.scopes())}}) {
+      if (!row[1].isEmpty())
+        settings.row(row);
+    }
+    settings.print(out);
+    out.println();
+    Table roles = new Table("ROLE", "SPIFFE ID", "BOUND CLAIMS", "TOKEN TYPE", "TTL", "MAX TTL");
+    for (IssuerRole role : issuer.roles()) {
+      roles.row(role.name(), role.spiffeId(), role.boundClaims().isEmpty() ? "-" : claims(role.boundClaims()),
+          role.tokenType().isEmpty() ? "default" : role.tokenType(), duration(role.ttlSeconds()),
+          duration(role.maxTtlSeconds()));
+    }
+    roles.print(out);
+  }
+
+  private static String claims(Map<String, List<String>> claims) {
+    return claims.entrySet().stream().map(claim -> claim.getKey() + "=" + String.join("|", claim.getValue()))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String duration(long seconds) {
+    return seconds == 0 ? "default" : GoDuration.format(Duration.ofSeconds(seconds));
+  }
+}

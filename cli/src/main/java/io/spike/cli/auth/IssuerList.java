@@ -1,0 +1,48 @@
+package io.spike.cli.auth;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRequest;
+import io.spike.api.IssuerRole;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.Format;
+import io.spike.cli.Renderer;
+import io.spike.cli.Table;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** {@code spike auth issuer list}. */
+final class IssuerList extends ClusterVerb {
+
+  IssuerList() {
+    super(false);
+  }
+
+  @Override
+  protected Command declare() {
+    return Format.addTo(
+        IssuerFlags.addTenantTo(Command.named("list", "", "List the system issuers, or those of one tenant.")));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    parsed.arguments(0, 0);
+    Format format = Format.of(parsed);
+    return client -> {
+      List<Issuer> issuers = client.call(AuthEndpoints.LIST_ISSUERS, new IssuerRequest(IssuerFlags.tenant(parsed), ""))
+          .issuers();
+      new Renderer(console.out(), format).print(issuers.stream().map(IssuerGet::document).toList(), () -> {
+        Table table = new Table("NAME", "ISSUER", "KEYS", "ROLES");
+        issuers.forEach(issuer -> table.row(issuer.name(), issuer.issuer(), IssuerGet.keySource(issuer),
+            issuer.roles().stream().map(IssuerRole::name).collect(Collectors.joining(", "))));
+        console.out().print(issuers.isEmpty() ? "No issuers found.\n" : table.toString());
+      });
+      return ExitCode.OK;
+    };
+  }
+}

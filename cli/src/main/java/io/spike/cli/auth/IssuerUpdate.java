@@ -1,0 +1,39 @@
+package io.spike.cli.auth;
+
+import io.spike.api.Issuer;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+import java.util.function.UnaryOperator;
+
+/** {@code spike auth issuer update}. */
+final class IssuerUpdate extends ClusterVerb {
+
+  IssuerUpdate() {
+    super(true);
+  }
+
+  @Override
+  protected Command declare() {
+    return IssuerFlags.addTo(Command.named("update", "<name>", "Change the settings of an issuer.", """
+        Each flag replaces its setting, and the others stay. To clear a setting, use 'spike auth issuer apply'.
+        New keys keep existing tokens valid. Changing --issuer or --bound-claim, or removing an audience, revokes them.
+
+        Example:
+          kubectl get --raw /openid/v1/jwks | spike auth issuer update kubernetes --keys -"""));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    String name = parsed.arguments(1, 1).getFirst();
+    UnaryOperator<Issuer> changes = IssuerFlags.changes(parsed, console);
+    return client -> {
+      Issuer old = IssuerCalls.get(client, IssuerFlags.tenant(parsed), name);
+      IssuerCalls.replace(client, console, old, changes.apply(old));
+      return ExitCode.OK;
+    };
+  }
+}

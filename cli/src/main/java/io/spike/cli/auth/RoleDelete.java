@@ -1,0 +1,42 @@
+package io.spike.cli.auth;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Confirmation;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+import java.util.List;
+
+/** {@code spike auth role delete}. */
+final class RoleDelete extends ClusterVerb {
+
+  RoleDelete() {
+    super(true);
+  }
+
+  @Override
+  protected Command declare() {
+    return Confirmation.addTo(IssuerFlags.addTenantTo(Command.named("delete", "<issuer> <role>",
+        "Delete a role and revoke its tokens. Prompts for confirmation.")));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    List<String> names = parsed.arguments(2, 2);
+    String name = names.get(1);
+    return client -> {
+      Issuer old = IssuerCalls.get(client, IssuerFlags.tenant(parsed), names.getFirst());
+      List<IssuerRole> others = old.roles().stream().filter(role -> !role.name().equals(name)).toList();
+      if (others.size() == old.roles().size())
+        throw new CommandException(ExitCode.NOT_FOUND,
+            "issuer '" + old.name() + "' has no role '" + name + "'; see 'spike auth issuer get'.");
+      if (Confirmation.given(parsed, console, "Delete role '" + name + "' and revoke its tokens?"))
+        IssuerCalls.replace(client, console, old, old.with(others, 0));
+      return ExitCode.OK;
+    };
+  }
+}
