@@ -106,7 +106,7 @@ final class RequestContext {
     return new AuditLine(node, id.value(), begun, Duration.ofNanos(System.nanoTime() - from), user(in), in.address(),
         asked, target, subject, access == null ? "" : access.tenant(), given.status(), failed ? "" : rule(),
         failed ? error(given) : "",
-        position == null ? "" : position.toString(), presenter);
+        position == null ? "" : position.toString(), presenter, access == null ? "" : access.principal().login());
   }
 
   /** The caller's ID, even if the request ended before authentication; none if the certificate is rejected. */
