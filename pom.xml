@@ -45,6 +45,8 @@
     <nullaway.version>0.14.3</nullaway.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
+    <!-- Without a classifier, the jar has the native libraries of all architectures; see the profile linux-x64. -->
+    <rocksdb.classifier></rocksdb.classifier>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- The number of JVMs that run a module's tests. -->
     <test.forks>1</test.forks>
@@ -116,7 +118,7 @@
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>io.github.jopenlibs</groupId><artifactId>vault-java-driver</artifactId><version>6.2.1</version></dependency>
       <dependency><groupId>org.springframework.vault</groupId><artifactId>spring-vault-core</artifactId><version>4.0.0</version></dependency>
-      <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>10.10.1</version><classifier>linux64</classifier></dependency>
+      <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>10.10.1</version><classifier>${rocksdb.classifier}</classifier></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>${ratis.version}</version></dependency>
@@ -317,6 +319,12 @@
     <profile>
       <id>clients</id>
       <properties><tier.clients>clients</tier.clients><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
+    </profile>
+    <!-- RocksDB publishes a smaller jar for this architecture. -->
+    <profile>
+      <id>linux-x64</id>
+      <activation><os><name>linux</name><arch>amd64</arch></os></activation>
+      <properties><rocksdb.classifier>linux64</rocksdb.classifier></properties>
     </profile>
     <!-- One compiler for all modules, warm after the first; it needs what .mvn/jvm.config opens to it. -->
     <profile>

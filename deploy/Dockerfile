@@ -8,7 +8,7 @@
 # agent using `docker:` selectors (such as one label per role) or `k8s:` selectors (such as one service account per role).
 ARG BASE=debian:12-slim
 FROM ${BASE} AS unpacked
-ADD spike-*-linux-x64.tar.gz /opt/
+ADD spike-*-linux-*.tar.gz /opt/
 RUN mv /opt/spike-* /opt/spike && install -d -o 10001 -g 10001 -m 700 /data
 
 FROM ${BASE}

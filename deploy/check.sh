@@ -27,7 +27,7 @@ fail() { echo "check: $*" >&2; exit 1; }
 # ---- The archive
 place="$work/a place"
 mkdir -p "$place" "$work/bin" "$work/home"
-tar -C "$place" -xzf "$packages"/spike-*-linux-x64.tar.gz
+tar -C "$place" -xzf "$packages"/spike-*-linux-*.tar.gz
 spike=$(echo "$place"/spike-*/bin/spike)
 chmod -R a-w "$place"
 [ ! -e "${spike%/bin/spike}/runtime/lib/security/cacerts" ] || fail "the runtime contains the build machine's CA certificates"

@@ -1,21 +1,35 @@
 #!/usr/bin/env bash
 # Builds the installable packages from the distribution in cli/target/dist. Run by `./spike package`.
-#   spike-VERSION-linux-x64.tar.gz   the command and the servers, with a bundled JVM
-#   spike_VERSION_amd64.deb          the same with systemd units, users, settings in /etc/spike and shell completion; requires dpkg-deb
+#   spike-VERSION-linux-ARCH.tar.gz  the command and the servers, with a bundled JVM
+#   spike_VERSION_ARCH.deb           the same with systemd units, users, settings in /etc/spike and shell completion; requires dpkg-deb
+#   spike-client-VERSION.tar.gz      the command without the servers, for any architecture; uses an installed JDK 25
 #   repository/                      the Java client as a Maven repository
-# Usage: deploy/package.sh [DIRECTORY]      default: target/package; output of an earlier run is replaced
+# ARCH is this machine's architecture.
+# Usage: deploy/package.sh [--client] [DIRECTORY]      default: target/package; output of an earlier run is replaced
+# --client: build only the client archive
 # SPIKE_PACKAGE_CACHES=no: omit the AOT caches, for tests; packaging is faster and startup is slower
 set -euo pipefail
 umask 022
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 dist=$root/cli/target/dist
+only_client=
+if [ "${1-}" = --client ]; then
+  only_client=yes
+  shift
+fi
+if [ $# -gt 1 ] || [[ ${1-} == -* ]]; then
+  echo "Usage: spike package [--client] [DIRECTORY]" >&2
+  exit 1
+fi
 to=$(realpath -m "${1:-$root/target/package}")
 IFS= read -r java < "$dist/java"
 jdk=${java%/bin/java}
 maven_version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$root/pom.xml")
 version=${maven_version%-SNAPSHOT}
 image=$to/spike-$version
+architecture=$(uname -m)
+[ "$architecture" != x86_64 ] || architecture=x64
 
 # The required JDK modules. jdeps also reports java.desktop, java.sql and jdk.jfr, but only for library code that SPIKE does not use.
 modules=java.logging,java.management,java.naming,java.net.http,java.xml,jdk.management,jdk.unsupported
@@ -42,6 +56,22 @@ make_image() {
   open_to_all "$image"
 }
 
+# The jars of short-lived commands. It has no AOT cache, which would work only with the JVM that built it.
+make_client() {
+  local name=spike-client-$version jars
+  local stage=$to/$name
+  rm -rf "$stage"
+  mkdir -p "$stage"/{bin,lib}
+  jars=$(tr : '\n' < "$dist/lean.classpath" | grep -v '^lib/spike-dev-')
+  (cd "$dist" && xargs cp -t "$stage/lib" <<< "$jars")
+  paste -sd : <<< "$jars" > "$stage/lean.classpath"
+  cp "$dist/lean.flags" "$root/scripts/find-java.sh" "$root/LICENSE" "$stage"
+  cp "$root/spike" "$stage/bin"
+  open_to_all "$stage"
+  tar -C "$to" --owner=0 --group=0 -czf "$stage.tar.gz" "$name"
+  rm -r "$stage"
+}
+
 # One artifact of the client's repository: its POM and, unless it is the parent, its classes, sources and documentation.
 add_artifact() { # artifact, module
   local place=$to/repository/io/spike/$1/$maven_version
@@ -56,7 +86,8 @@ add_artifact() { # artifact, module
 }
 
 make_deb() {
-  local stage=$to/deb shell deb=$to/spike_${version}_amd64.deb
+  local stage=$to/deb shell debian_architecture
+  debian_architecture=$(dpkg --print-architecture)
   mkdir -p "$stage"/usr/{bin,lib,share/doc/spike}
   cp -r "$root/deploy/debian/." "$stage"
   cp -rl "$image" "$stage/usr/lib/spike"
@@ -68,18 +99,24 @@ make_deb() {
     mkdir -p "$stage/usr/share/${completion[$shell]%/*}"
     "$image/bin/spike" completion "$shell" > "$stage/usr/share/${completion[$shell]}"
   done
-  sed -i "s/@VERSION@/${maven_version/-/\~}/; s/@SIZE@/$(du -sk --exclude=DEBIAN "$stage" | cut -f 1)/" "$stage/DEBIAN/control"
+  sed -i "s/@ARCHITECTURE@/$debian_architecture/; s/@VERSION@/${maven_version/-/\~}/; s/@SIZE@/$(du -sk --exclude=DEBIAN "$stage" | cut -f 1)/" "$stage/DEBIAN/control"
   open_to_all "$stage"
-  dpkg-deb --root-owner-group -Zgzip -z6 --build "$stage" "$deb" > /dev/null
+  dpkg-deb --root-owner-group -Zgzip -z6 --build "$stage" "$to/spike_${version}_$debian_architecture.deb" > /dev/null
   rm -r "$stage"
 }
 
-rm -rf "$image" "$to"/{spike-*.tar.gz,spike_*.deb,deb,repository}
+[ -n "$only_client" ] || rm -rf "$image" "$to"/{spike-*.tar.gz,spike_*.deb,deb,repository}
 mkdir -p "$to"
+note "building the client archive"
+make_client
+if [ -n "$only_client" ]; then
+  (cd "$to" && du -sh --apparent-size "spike-client-$version.tar.gz")
+  exit 0
+fi
 note "building the JVM and its AOT caches"
 make_image
 note "building the archive"
-tar -C "$to" --owner=0 --group=0 -czf "$image-linux-x64.tar.gz" "spike-$version"
+tar -C "$to" --owner=0 --group=0 -czf "$image-linux-$architecture.tar.gz" "spike-$version"
 if command -v dpkg-deb > /dev/null; then
   note "building the Debian package"
   make_deb

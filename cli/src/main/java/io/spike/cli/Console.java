@@ -27,8 +27,8 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
     Path directory, boolean terminal, Connector connector) {
 
   private static final int BUFFER = 8192;
-  /** Linux's maximum length of a terminal input line, without the newline. */
-  private static final int TERMINAL_LINE = 4095;
+  /** The maximum length of a terminal input line on Linux, and on macOS and the BSDs, without the newline. */
+  private static final int TERMINAL_LINE = Platform.LINUX ? 4095 : 1023;
   private static final int MAX_UTF8 = 3;
 
   /** Text printed to either stream is escaped, see {@link EscapingStream}. */
@@ -45,8 +45,10 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
     return new Console(System.in, out, err, System.getenv(), Path.of(""), isTerminal(2), new WorkloadConnector());
   }
 
-  /** Checks the descriptor's target in /proc, because the JDK's check would load a terminal library. */
+  /** On Linux, checks the descriptor's target in /proc, which starts faster than a native call. */
   private static boolean isTerminal(int descriptor) {
+    if (!Platform.LINUX)
+      return PosixTerminal.isTerminal(descriptor);
     try {
       String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
       return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty");

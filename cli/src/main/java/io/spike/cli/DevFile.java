@@ -60,7 +60,8 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
    * @throws IOException if it belongs to another user, who would receive the caller's secrets
    */
   public static Optional<DevFile> running(Path data) throws IOException {
-    return running(data, user(Path.of("/proc/self")));
+    // A development cluster runs only on Linux.
+    return Platform.LINUX ? running(data, user(Path.of("/proc/self"))) : Optional.empty();
   }
 
   /** As {@link #running(Path)}, for this UID. */

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 public final class ProcessExec {
 
   /** Shell exit codes for a missing or non-executable program. */
-  private static final int NOT_FOUND = 127;
-  private static final int NOT_RUN = 126;
+  static final int NOT_FOUND = 127;
+  static final int NOT_RUN = 126;
 
   private static final Path OPEN_FILES = Path.of("/proc/self/fd");
   private static final Path STATES = Path.of("/proc/self/fdinfo");

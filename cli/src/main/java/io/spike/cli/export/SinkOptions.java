@@ -2,11 +2,13 @@ package io.spike.cli.export;
 
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.Platform;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.identity.ExternalTls;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -134,7 +136,11 @@ record SinkOptions(Parsed parsed, Console console) {
   private String hostname() {
     try {
       String exported = console.variable("HOSTNAME");
-      return exported.isEmpty() ? Files.readString(Path.of("/proc/sys/kernel/hostname")).strip() : exported;
+      if (!exported.isEmpty())
+        return exported;
+      return Platform.LINUX
+          ? Files.readString(Path.of("/proc/sys/kernel/hostname")).strip()
+          : InetAddress.getLocalHost().getHostName();
     } catch (IOException _) {
       return "";
     }

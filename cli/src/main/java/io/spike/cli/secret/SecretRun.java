@@ -4,7 +4,9 @@ import io.spike.cli.CallersEnvironment;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
+import io.spike.cli.Platform;
 import io.spike.cli.ReadArguments;
+import io.spike.cli.env.ChildProgram;
 import io.spike.cli.env.ProcessExec;
 import io.spike.cli.env.Variables;
 import io.spike.cli.line.Command;
@@ -31,7 +33,7 @@ public final class SecretRun extends ClusterVerb {
             "Run a program with secrets as environment variables.",
             "Nothing is written to disk. If two secrets have the same key, the later one wins and a "
                 + "warning is printed.",
-            "The program replaces this process, so it receives signals directly and sets the exit code."
+            "The program sets the exit code. On Linux, it replaces this process and receives signals directly."
                 + "\n\nExample:" + "\n  spike run --env-names app/db -- ./server --port 8080")));
   }
 
@@ -50,7 +52,7 @@ public final class SecretRun extends ClusterVerb {
     for (String path : arguments.subList(0, paths)) {
       SecretArguments.path(path);
     }
-    ProcessExec successor = new ProcessExec();
+    ProcessExec successor = Platform.LINUX ? new ProcessExec() : null;
     return client -> {
       try (Variables variables = new Variables(parsed, console)) {
         for (String path : arguments.subList(0, paths)) {
@@ -68,7 +70,10 @@ public final class SecretRun extends ClusterVerb {
         unset.removeAll(callers.keySet());
         client.close();
         console.out().flush();
-        throw successor.become(arguments.subList(paths, arguments.size()), set, unset);
+        List<String> program = arguments.subList(paths, arguments.size());
+        if (successor == null)
+          return ChildProgram.run(program, set, unset);
+        throw successor.become(program, set, unset);
       }
     };
   }
