@@ -12,6 +12,14 @@ public final class Routes {
   public static final String SECRETS_METADATA = "/v1/store/secrets/metadata";
   /** {@code POST}, extension: writes or patches a secret, with optional check-and-set. */
   public static final String SECRETS_WRITE = "/v1/secrets/write";
+  /** {@code POST}, extension: reads a version as a JSON object with values of any type. */
+  public static final String SECRETS_JSON_READ = "/v1/secrets/json/read";
+  /** {@code POST}, extension: writes or patches a secret with a JSON object with values of any type. */
+  public static final String SECRETS_JSON_WRITE = "/v1/secrets/json/write";
+  /** {@code POST}, extension: reads the metadata that is set on a secret itself. */
+  public static final String SECRETS_METADATA_READ = "/v1/secrets/metadata/read";
+  /** {@code POST}, extension: updates a secret's metadata. */
+  public static final String SECRETS_METADATA_WRITE = "/v1/secrets/metadata/write";
   /** {@code POST}, extension: soft-deletes versions, with optional check-and-set, and returns the current version. */
   public static final String SECRETS_DELETE = "/v1/secrets/delete";
   /** {@code POST}, extension: like delete, but restores versions. */

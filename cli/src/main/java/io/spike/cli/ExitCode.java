@@ -20,7 +20,7 @@ public final class ExitCode {
   /** An audit result was printed, but is incomplete. */
   public static final int INCOMPLETE = 9;
 
-  /** A simulation found changes, or a check found violations. */
+  /** A simulation or a diff found changes, or a check found violations. */
   public static final int CHANGES = 10;
 
   private ExitCode() {}

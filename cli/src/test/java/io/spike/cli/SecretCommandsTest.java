@@ -374,7 +374,8 @@ class SecretCommandsTest {
     for (String value : List.of("{\"c\":1}", "[1]", "null")) {
       shell.input = ("{\"data\": " + value + "}").getBytes(UTF_8);
       assertThat(shell.run("secret put a -").err()).isEqualTo(
-          "Error: -: the value of 'data' is not a string, number or boolean; use key=@FILE to store a whole file under one key.\n");
+          "Error: -: the value of 'data' is not a string, number or boolean; use --json FILE to keep nested values,"
+              + " or key=@FILE to store a whole file under one key.\n");
     }
   }
 

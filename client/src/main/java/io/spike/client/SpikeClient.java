@@ -30,6 +30,9 @@ import io.spike.api.Position;
 import io.spike.api.ProveRequest;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.PutSecretRequest;
+import io.spike.api.ReadJsonResponse;
+import io.spike.api.ReadMetadataRequest;
+import io.spike.api.ReadMetadataResponse;
 import io.spike.api.RecoverAnswer;
 import io.spike.api.RemoveVersionsAnswer;
 import io.spike.api.RemoveVersionsRequest;
@@ -41,6 +44,9 @@ import io.spike.api.SecretDetails;
 import io.spike.api.SecretMetadataAnswer;
 import io.spike.api.SecretValues;
 import io.spike.api.SecretVersionsRequest;
+import io.spike.api.WriteJsonRequest;
+import io.spike.api.WriteMetadataRequest;
+import io.spike.api.WriteMetadataResponse;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
 import io.spike.api.endpoint.AuditEndpoints;
@@ -185,6 +191,34 @@ public final class SpikeClient implements AutoCloseable {
    */
   public WriteSecretAnswer write(WriteSecretRequest request) {
     return call(SecretEndpoints.WRITE_SECRET, request);
+  }
+
+  /**
+   * Returns a version as a JSON object with values of any type. The caller must close the result.
+   *
+   * @param version 0 for the current version
+   */
+  public ReadJsonResponse readJson(String path, long version) {
+    return call(SecretEndpoints.READ_JSON, new GetSecretRequest(path, version));
+  }
+
+  /**
+   * Writes a JSON object with values of any type. Otherwise like {@link #write}.
+   *
+   * @throws IllegalArgumentException if the data is not a JSON object
+   */
+  public WriteSecretAnswer writeJson(WriteJsonRequest request) {
+    return call(SecretEndpoints.WRITE_JSON, request);
+  }
+
+  /** Returns the metadata that is set on the secret itself; {@link #details} includes its tenant's defaults. */
+  public ReadMetadataResponse readMetadata(String path) {
+    return call(SecretEndpoints.READ_METADATA, new ReadMetadataRequest(path));
+  }
+
+  /** Updates the settings that the request names. */
+  public WriteMetadataResponse writeMetadata(WriteMetadataRequest request) {
+    return call(SecretEndpoints.WRITE_METADATA, request);
   }
 
   /**

@@ -91,6 +91,8 @@ final class SchemaWriter {
   }
 
   private static Map<String, Object> bytes(String kind) {
+    if (kind.equals("JSON_OBJECT"))
+      return object("type", "object");
     return kind.startsWith("SHARD")
         ? object("type", "array", "items", object("type", "integer", "minimum", 0, "maximum", 255), "minItems", 32,
             "maxItems", 32)

@@ -10,6 +10,9 @@ import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.ListSecretsAnswer;
 import io.spike.api.PutSecretRequest;
+import io.spike.api.ReadJsonResponse;
+import io.spike.api.ReadMetadataRequest;
+import io.spike.api.ReadMetadataResponse;
 import io.spike.api.RemoveVersionsAnswer;
 import io.spike.api.RemoveVersionsRequest;
 import io.spike.api.Routes;
@@ -18,6 +21,9 @@ import io.spike.api.SecretMetadataAnswer;
 import io.spike.api.SecretVersionsRequest;
 import io.spike.api.WatchLine;
 import io.spike.api.WatchRequest;
+import io.spike.api.WriteJsonRequest;
+import io.spike.api.WriteMetadataRequest;
+import io.spike.api.WriteMetadataResponse;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
 
@@ -62,6 +68,23 @@ public final class SecretEndpoints {
   public static final Endpoint<WriteSecretRequest, WriteSecretAnswer> WRITE_SECRET = Endpoint
       .write(Routes.SECRETS_WRITE, WriteSecretRequest.class, WriteSecretAnswer.class, "secret put")
       .withErrorsAs(WriteSecretAnswer.class);
+
+  /** Read one version as a JSON object with values of any type. Numbers keep their digits, and keys their order. */
+  public static final Endpoint<GetSecretRequest, ReadJsonResponse> READ_JSON = Endpoint
+      .read(Routes.SECRETS_JSON_READ, GetSecretRequest.class, ReadJsonResponse.class, "secret get").fromNearestNode();
+
+  /** Write a JSON object with values of any type, or apply it as a merge patch, with optional check-and-set. */
+  public static final Endpoint<WriteJsonRequest, WriteSecretAnswer> WRITE_JSON = Endpoint
+      .write(Routes.SECRETS_JSON_WRITE, WriteJsonRequest.class, WriteSecretAnswer.class, "secret put");
+
+  /** Read the metadata that is set on a secret itself, without the defaults of its tenant. */
+  public static final Endpoint<ReadMetadataRequest, ReadMetadataResponse> READ_METADATA = Endpoint
+      .read(Routes.SECRETS_METADATA_READ, ReadMetadataRequest.class, ReadMetadataResponse.class, "secret metadata")
+      .fromNearestNode();
+
+  /** Update a secret's metadata. Settings that are not sent stay as they are. The secret need not have a version yet. */
+  public static final Endpoint<WriteMetadataRequest, WriteMetadataResponse> WRITE_METADATA = Endpoint
+      .write(Routes.SECRETS_METADATA_WRITE, WriteMetadataRequest.class, WriteMetadataResponse.class, "secret terms");
 
   /** Soft-delete versions and return the new current version. */
   public static final Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> DELETE_VERSIONS = Endpoint

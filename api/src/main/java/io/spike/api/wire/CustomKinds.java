@@ -2,6 +2,7 @@ package io.spike.api.wire;
 
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretVersion;
+import io.spike.api.Utf8;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +25,10 @@ final class CustomKinds {
   /** Go's decryption returns null for an empty plaintext. */
   static final Kind<byte @Nullable []> PLAINTEXT = new Kind<>(null, Kind.BYTES.reader(),
       (out, bytes) -> out.base64(bytes == null || bytes.length == 0 ? null : bytes));
+  /** The UTF-8 text of an object with values of any type, which appears in the message as that object. */
+  static final Kind<byte @Nullable []> JSON_OBJECT = new Kind<>(null, (in, field, _) -> in.object(field),
+      CustomKinds::writeObject);
+
   /** Go's {@code *[32]byte}. */
   static final Kind<byte @Nullable []> SHARD = new Kind<>(null, (in, field, _) -> in.byteArray(field, 32),
       JsonOutput::byteArray);
@@ -47,6 +52,21 @@ final class CustomKinds {
         throw new BadMessageException("field '" + field + "' is not an array");
       return list.reader().read(in, field, old);
     }, list.writer());
+  }
+
+  /** Validates the text, which could otherwise add fields to the message around it. */
+  private static void writeObject(JsonOutput out, byte @Nullable [] text) {
+    if (text == null) {
+      out.nullValue();
+      return;
+    }
+    try (RawJson json = RawJson.parse(text)) {
+      if (!json.isObject() || Utf8.repair(text) != text)
+        throw new IllegalArgumentException("the data is not a JSON object in UTF-8");
+      out.raw(json);
+    } catch (BadMessageException e) {
+      throw new IllegalArgumentException("the data is not valid JSON", e);
+    }
   }
 
   private static Kind<Integer> range(int min, String expected) {

@@ -129,6 +129,20 @@ final class JsonInput implements AutoCloseable {
     }
   }
 
+  /** The current object as UTF-8 text without whitespace, which the caller wipes; null where it is null. */
+  byte @Nullable [] object(String field) throws BadMessageException {
+    if (!beginObject(field))
+      return null;
+    int start = (int) parser.currentTokenLocation().getCharOffset();
+    skip();
+    byte[] sent = Utf8.encode(text, start, (int) parser.currentTokenLocation().getCharOffset() + 1 - start);
+    try (RawJson compact = RawJson.parse(sent)) {
+      return compact.bytes();
+    } finally {
+      Arrays.fill(sent, (byte) 0);
+    }
+  }
+
   /** The current value, or {@code old} where it is null; fractions, exponents and strings are refused. */
   long integer(String field, long old) throws BadMessageException {
     if (isNull())

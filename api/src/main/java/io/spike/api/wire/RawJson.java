@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Any JSON value as sent, minus whitespace: numbers keep their digits, and names their order. Its members are views of
@@ -149,6 +150,43 @@ public final class RawJson implements AutoCloseable {
     }
     try (JsonInput in = JsonInput.of(bytes())) {
       return in.string("", "");
+    } catch (BadMessageException e) {
+      throw new IllegalStateException("cannot decode a JSON string that was already validated", e);
+    }
+  }
+
+  /** Whether both are the same value, whatever the order of names and the escapes in strings. Numbers compare as text. */
+  public boolean isEquivalent(RawJson other) {
+    if (Arrays.equals(json, start, end, other.json, other.start, other.end))
+      return true;
+    if (isObject() && other.isObject()) {
+      Map<String, RawJson> ours = members();
+      Map<String, RawJson> theirs = other.members();
+      return ours.size() == theirs.size() && ours.entrySet().stream().allMatch(member -> {
+        RawJson value = theirs.get(member.getKey());
+        return value != null && member.getValue().isEquivalent(value);
+      });
+    }
+    if (isArray() && other.isArray()) {
+      List<RawJson> ours = elements();
+      List<RawJson> theirs = other.elements();
+      return ours.size() == theirs.size()
+          && IntStream.range(0, ours.size()).allMatch(i -> ours.get(i).isEquivalent(theirs.get(i)));
+    }
+    if (!isString() || !other.isString())
+      return false;
+    try (RawJson ours = of(canonicalString()); RawJson theirs = of(other.canonicalString())) {
+      return Arrays.equals(ours.json, theirs.json);
+    }
+  }
+
+  /** This string with the escapes that {@link JsonOutput} uses. */
+  private byte[] canonicalString() {
+    try (RawJson copy = of(bytes()); JsonInput in = JsonInput.of(copy.json)) {
+      byte[] content = in.utf8("");
+      byte[] canonical = new JsonOutput().utf8(content).finish();
+      Arrays.fill(content, (byte) 0);
+      return canonical;
     } catch (BadMessageException e) {
       throw new IllegalStateException("cannot decode a JSON string that was already validated", e);
     }

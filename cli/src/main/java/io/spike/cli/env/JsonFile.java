@@ -24,6 +24,22 @@ public final class JsonFile {
    * @throws CommandException with the cause, never quoting a value
    */
   public static Map<String, byte[]> read(String name, Console console) throws CommandException {
+    try (RawJson json = RawJson.of(object(name, console))) {
+      Map<String, byte[]> values = new LinkedHashMap<>();
+      for (Map.Entry<String, RawJson> member : json.members().entrySet()) {
+        RawJson value = member.getValue();
+        if (value.isObject() || value.isArray() || value.isNull())
+          throw CommandException.usage(name + ": the value of '" + member.getKey()
+              + "' is not a string, number or boolean; use --json FILE to keep nested values, or key=@FILE to store "
+              + "a whole file under one key.");
+        values.put(member.getKey(), Utf8.encode(value.text()));
+      }
+      return values;
+    }
+  }
+
+  /** Returns the object as UTF-8 text without whitespace, which the caller wipes. Otherwise like {@link #read}. */
+  public static byte[] object(String name, Console console) throws CommandException {
     byte[] text = Utf8.encode(TextFile.read(name, console));
     try (RawJson json = RawJson.parse(text)) {
       if (!json.isObject())
@@ -32,19 +48,12 @@ public final class JsonFile {
       if (conflict.isPresent())
         throw CommandException
             .usage(name + ": the key '" + conflict.get() + "' appears more than once with different values.");
-      Map<String, byte[]> values = new LinkedHashMap<>();
-      for (Map.Entry<String, RawJson> member : json.members().entrySet()) {
-        String key = member.getKey();
-        RawJson value = member.getValue();
+      for (String key : json.members().keySet()) {
         String invalid = Validation.keyName(key);
         if (invalid != null)
           throw CommandException.usage(name + ": " + invalid + ".");
-        if (value.isObject() || value.isArray() || value.isNull())
-          throw CommandException.usage(name + ": the value of '" + key
-              + "' is not a string, number or boolean; use key=@FILE to store a whole file under one key.");
-        values.put(key, Utf8.encode(value.text()));
       }
-      return values;
+      return json.bytes();
     } catch (BadMessageException e) {
       throw CommandException
           .usage(name + (e.line() > 0 ? ", line " + e.line() : "") + ": expected a JSON object of keys and values.");

@@ -55,6 +55,11 @@ final class SecretArguments {
     return parsed.has(CAS) ? OptionalLong.of(oneOf(parsed.value(CAS, ""))) : OptionalLong.empty();
   }
 
+  /** The version that {@code flag} names; 0 without the flag. */
+  static long version(Parsed parsed, String flag) throws CommandException {
+    return oneOf(parsed.value(flag, "0"));
+  }
+
   private static long oneOf(String part) throws CommandException {
     long version;
     try {

@@ -15,6 +15,10 @@ public final class SecretCommands {
         .add("get", () -> new SecretGet())
         .add("list", () -> SecretList.all())
         .add("find", () -> SecretList.find())
+        .add("diff", () -> new SecretDiff())
+        .add("rollback", () -> new SecretRollback())
+        .add("copy", () -> SecretCopy.copy())
+        .add("move", () -> SecretCopy.move())
         .add("delete", () -> SecretVersions.delete())
         .add("undelete", () -> SecretVersions.undelete())
         .add("destroy", () -> SecretVersions.destroy())
@@ -23,6 +27,7 @@ public final class SecretCommands {
 
   private static CommandTable metadata() {
     return new CommandTable()
-        .add("get", () -> new SecretMetadataGet());
+        .add("get", () -> new SecretMetadataGet())
+        .add("put", () -> new SecretMetadataPut());
   }
 }

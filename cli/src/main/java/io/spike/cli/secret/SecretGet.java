@@ -27,6 +27,7 @@ public final class SecretGet extends ClusterVerb {
   private static final String OUT = "--out";
   private static final String KEY = "--key";
   private static final String PATHS = "--paths";
+  private static final String TYPED = "--typed";
   private static final String FORMAT = "--format";
   private static final String ENV = "env";
   private static final String DOTENV = "dotenv";
@@ -52,6 +53,7 @@ public final class SecretGet extends ClusterVerb {
     return ReadArguments.addTo(Variables.addTo(command))
         .with(Flag.value("KEY", "print only this key's value; same as the [key] argument", "-k", KEY))
         .with(Flag.toggle("treat all arguments as paths, to read several secrets", PATHS))
+        .with(Flag.toggle("print JSON, or YAML with -f yaml, with the stored nesting and types", TYPED))
         .with(Flag.toggle("print the exact bytes of one key's value", RAW))
         .with(Flag.toggle("decode the value from base64", BASE64))
         .with(Flag.value("FILE", "write the output to this file, readable only by its owner", "-o", OUT));
@@ -73,6 +75,10 @@ public final class SecretGet extends ClusterVerb {
     String key = key(parsed, several ? List.of() : arguments.subList(1, arguments.size()));
     long version = VersionArgument.of(parsed);
     String name = parsed.value(FORMAT, "");
+    if (parsed.has(TYPED)) {
+      parsed.refuseTogether(TYPED, RAW, BASE64, Variables.ENV_NAMES);
+      return new TypedGet(paths, several, version, key, TypedGet.format(name), parsed.value(OUT, ""), console);
+    }
     if (name.equals(ENV) || name.equals(DOTENV) || name.equals(DOCKER_ENV)) {
       if (parsed.has(RAW) || parsed.has(BASE64))
         throw CommandException.usage((parsed.has(RAW) ? RAW : BASE64) + " cannot be used with another output format.");

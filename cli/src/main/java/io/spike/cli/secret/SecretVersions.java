@@ -3,6 +3,7 @@ package io.spike.cli.secret;
 import io.spike.api.RemoveVersionsRequest;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
+import io.spike.cli.Confirmation;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.line.Command;
@@ -44,8 +45,10 @@ public final class SecretVersions extends ClusterVerb {
     Command command = switch (change) {
       case DELETE -> Command.named("delete", "<path>", "Soft-delete versions of a secret.",
           "Without -v, deletes the current version; readers then get the previous one, whose number is printed.\n"
-              + "Use 'spike secret undelete' to restore deleted versions." + "\n\nExample:"
-              + "\n  spike secret delete app/db -v 1,2");
+              + "Use 'spike secret undelete' to restore deleted versions." + "\n\nExamples:"
+              + "\n  spike secret delete app/db -v 1,2" + "\n  spike secret delete -r app/old --dry-run")
+          .with(Flag.toggle("delete all versions of every secret in the folder <path>", "-r", Folders.RECURSIVE))
+          .with(Flag.toggle("with -r, list the secrets and delete nothing", Folders.DRY_RUN));
       case UNDELETE -> Command.named("undelete", "<path>", "Restore deleted versions of a secret.",
           "Without -v, restores the newest deleted version if the secret has no live version." + "\n\nExample:"
               + "\n  spike secret undelete app/db -v 2");
@@ -53,6 +56,8 @@ public final class SecretVersions extends ClusterVerb {
           "Requires -v or --all. The values are removed from every node; the log still shows that they existed."
               + "\n\nExample:" + "\n  spike secret destroy app/db -v 1");
     };
+    if (change == Change.DELETE)
+      command = Confirmation.addTo(command);
     return SecretArguments.addCas(SecretArguments.addVersions(command).with(Flag.toggle(switch (change) {
       case DELETE -> "delete all versions, so that reads no longer find the secret";
       case UNDELETE -> "undelete all restorable versions";
@@ -61,8 +66,19 @@ public final class SecretVersions extends ClusterVerb {
   }
 
   @Override
+  protected boolean isLong(Parsed parsed) {
+    return parsed.has(Folders.RECURSIVE);
+  }
+
+  @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
+    parsed.requireFor(Folders.RECURSIVE, Folders.DRY_RUN, "--yes");
+    if (parsed.has(Folders.RECURSIVE)) {
+      parsed.refuseTogether(Folders.RECURSIVE, "--versions", "--cas");
+      Folders.rejectRequestId(parsed);
+      return new FolderDelete(Folders.prefix(path), parsed, console);
+    }
     boolean all = parsed.has(ALL);
     if (all && SecretArguments.hasVersions(parsed))
       throw CommandException.usage("--all cannot be used with --versions.");

@@ -1,16 +1,19 @@
 package io.spike.cli.secret;
 
 import io.spike.api.SecretValues;
+import io.spike.api.WriteJsonRequest;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
+import io.spike.cli.env.JsonFile;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /** {@code spike secret put} and {@code patch}. */
@@ -19,6 +22,7 @@ public final class SecretWrite extends ClusterVerb {
   private static final String LITERAL = "--literal";
   private static final String RAW = "--raw";
   private static final String ENV_FILE = "--env-file";
+  private static final String JSON = "--json";
   private static final String REMOVE = "--remove";
 
   private final boolean patch;
@@ -49,8 +53,13 @@ public final class SecretWrite extends ClusterVerb {
             "@FILE or - without a key reads a JSON object of keys and values. Values on the command line are",
             "visible to every process on this machine; set SPIKE_NO_ARGV_SECRETS=true to reject them." + "\n\nExamples:"
                 + "\n  spike secret put app/db user=app password=-"
-                + "\n  spike secret put app/tls tls.crt=@tls.crt tls.key=@tls.key");
-    return SecretArguments.addCas(command
+                + "\n  spike secret put app/tls tls.crt=@tls.crt tls.key=@tls.key"
+                + "\n  spike secret put app/db user=app --generate password=40"
+                + "\n  spike secret put app/config --json config.json");
+    return SecretArguments.addCas(GeneratedValues.addTo(command)
+        .with(Flag.value("FILE", patch
+            ? "apply a JSON merge patch (RFC 7386), keeping its types; - is standard input"
+            : "write a JSON object, keeping its nesting and types; - is standard input", JSON))
         .with(Flag.value("FILE", "read keys and values from a .env file; key=value arguments override them", ENV_FILE)
             .repeatable())
         .with(Flag.toggle("treat values that start with - or @ as literal text, as SPIKE (Go) does", LITERAL))
@@ -59,12 +68,21 @@ public final class SecretWrite extends ClusterVerb {
 
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
-    List<String> arguments = parsed.arguments(patch || parsed.has(ENV_FILE) ? 1 : 2, Integer.MAX_VALUE);
+    boolean valuesInFlags = parsed.has(ENV_FILE) || parsed.has(JSON) || parsed.has(GeneratedValues.GENERATE);
+    List<String> arguments = parsed.arguments(patch || valuesInFlags ? 1 : 2, Integer.MAX_VALUE);
     String path = SecretArguments.path(arguments.getFirst());
     List<String> removed = parsed.values(REMOVE);
     OptionalLong cas = SecretArguments.cas(parsed);
+    Map<String, byte[]> generated = GeneratedValues.of(parsed);
+    if (parsed.has(JSON)) {
+      parsed.refuseTogether(JSON, ENV_FILE, GeneratedValues.GENERATE, REMOVE, LITERAL, RAW);
+      if (arguments.size() > 1)
+        throw CommandException.usage(JSON + " cannot be used with key=value arguments.");
+      return writeJson(new WriteJsonRequest(path, JsonFile.object(parsed.value(JSON, ""), console), patch, cas),
+          console);
+    }
     SecretValues values = new ValueReader(console, parsed.has(LITERAL), parsed.has(RAW))
-        .read(parsed.values(ENV_FILE), arguments.subList(1, arguments.size()));
+        .read(parsed.values(ENV_FILE), arguments.subList(1, arguments.size()), generated);
     if (patch && values.isEmpty() && removed.isEmpty())
       throw CommandException.usage("nothing to change; specify key=value, " + ENV_FILE + " or " + REMOVE + " KEY.");
     for (String key : removed) {
@@ -74,6 +92,17 @@ public final class SecretWrite extends ClusterVerb {
     return client -> {
       try (WriteSecretRequest request = new WriteSecretRequest(path, values, patch, removed, cas)) {
         WriteSecretAnswer answer = client.write(request);
+        console.out().println("OK");
+        tell(answer, console);
+      }
+      return ExitCode.OK;
+    };
+  }
+
+  private static Call writeJson(WriteJsonRequest request, Console console) {
+    return client -> {
+      try (request) {
+        WriteSecretAnswer answer = client.writeJson(request);
         console.out().println("OK");
         tell(answer, console);
       }

@@ -3,6 +3,7 @@ package io.spike.cli.secret;
 import io.spike.api.SecretValues;
 import io.spike.cli.CommandException;
 import io.spike.cli.ExitCode;
+import io.spike.cli.Failures;
 import io.spike.cli.ShellWord;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -37,14 +38,21 @@ record Secrets(Map<String, SecretValues> byPath) implements AutoCloseable {
         throw new CommandException(ExitCode.NOT_FOUND, "Secret has no data.");
       return values;
     } catch (SpikeException e) {
-      if (named && e.kind() == SpikeException.Kind.NOT_FOUND)
-        throw new CommandException(ExitCode.NOT_FOUND, "Resource not found: " + path
-            + (e.neighbour() == null ? "." : "; did you mean '" + e.neighbour() + "'?"));
-      if (named && e.kind() == SpikeException.Kind.DENIED)
-        throw new CommandException(ExitCode.DENIED, "Unauthorized access: " + path
-            + ". For the reason, an administrator can run: spike why " + ShellWord.of(e.requestId()));
+      if (named)
+        throw failure(e, path);
       throw e;
     }
+  }
+
+  /** The error for a failed call on one of several paths. */
+  static CommandException failure(SpikeException e, String path) {
+    if (e.kind() == SpikeException.Kind.NOT_FOUND)
+      return new CommandException(ExitCode.NOT_FOUND, "Resource not found: " + path
+          + (e.neighbour() == null ? "." : "; did you mean '" + e.neighbour() + "'?"));
+    if (e.kind() == SpikeException.Kind.DENIED)
+      return new CommandException(ExitCode.DENIED, "Unauthorized access: " + path
+          + ". For the reason, an administrator can run: spike why " + ShellWord.of(e.requestId()));
+    return Failures.of(e, false);
   }
 
   /** The value of a key; throws with SPIKE's message if it is missing. */

@@ -45,7 +45,8 @@ final class ValueReader {
   }
 
   /** One invalid pair fails the whole read. Arguments override files, and later files override earlier ones. */
-  SecretValues read(List<String> envFiles, List<String> pairs) throws CommandException {
+  SecretValues read(List<String> envFiles, List<String> pairs, Map<String, byte[]> generated)
+      throws CommandException {
     Map<String, byte[]> values = new LinkedHashMap<>();
     for (String file : envFiles) {
       if (file.equals("-"))
@@ -72,12 +73,15 @@ final class ValueReader {
       String error = Validation.keyName(key);
       if (error != null)
         throw CommandException.usage("Invalid key-value pair: argument " + (i + 1) + ": " + error + ".");
+      if (generated.containsKey(key))
+        throw CommandException.usage("the key '" + key + "' cannot be both set and generated.");
       byte[] value = value(key, pair.substring(equals + 1));
       if (replacesAnother(explicit, key, value))
         throw CommandException
             .usage("the key '" + key + "' is given more than once with different values; give it once.");
     }
     values.putAll(explicit);
+    values.putAll(generated);
     if (onCommandLine)
       warn();
     byte[] read = fromInput == null ? null : values.get(fromInput);

@@ -48,13 +48,13 @@ class CompletionTest {
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       ''                    | secret policy cipher audit tenant tenancy operator run watch why status bootstrap completion version dev bench nexus keeper
       se                    | secret
-      secret ''             | put patch get list find delete undelete destroy metadata
+      secret ''             | put patch get list find diff rollback copy move delete undelete destroy metadata
       secret un             | undelete
-      secret metadata ''    | get
+      secret metadata ''    | get put
       secret get -f ''      | human json yaml env dotenv docker-env
       secret get -f j       | json
       secret get a --f      | --format
-      secret delete a -     | -v --versions --all --cas --addr --timeout --request-id -h --help
+      secret delete a -     | -r --recursive --dry-run --yes -v --versions --all --cas --addr --timeout --request-id -h --help
       secret get -v ''      | ``
       completion ''         | bash zsh fish
       """)

@@ -1,6 +1,7 @@
 package io.spike.nexus.feature;
 
 import io.spike.nexus.api.spike.SecretEditRoutes;
+import io.spike.nexus.api.spike.SecretMetadataRoutes;
 import io.spike.nexus.api.spike.SecretNameRoutes;
 import io.spike.nexus.api.spike.SecretRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
@@ -40,6 +41,7 @@ public final class SecretFeature {
       routes.addAll(SecretRoutes.of(secrets, imports));
       routes.addAll(SecretEditRoutes.of(secrets));
       routes.addAll(SecretNameRoutes.of(secrets));
+      routes.addAll(SecretMetadataRoutes.of(secrets));
     }
     return routes;
   }

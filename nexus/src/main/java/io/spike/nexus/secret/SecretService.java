@@ -10,6 +10,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.ReadView;
 import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.Writer;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
@@ -267,6 +268,11 @@ public final class SecretService {
     return update(creating(call, path), MetadataFields.name(path.path()), update);
   }
 
+  /** The secret as this node has it, for the response to a write that the caller has just made. */
+  public SecretState latest(TenantPath path) throws Failure {
+    return metadata.latest().secret(tenants.known(path.tenant()), path.path());
+  }
+
   public LogPosition updateDefaults(Call call, String tenant, MetadataUpdate update) throws Exception {
     return update(log(call, tenants.existingOrNew(call, tenant), ""), MetadataFields.ALL, update);
   }
@@ -284,6 +290,13 @@ public final class SecretService {
         if (!SecretLog.isConflict(e)) {
           throw e;
         }
+      } catch (RefusedException e) {
+        MetadataFields latest = metadata.fields(store.notes().sequence(log.tenant(), name));
+        if (!SecretLog.isReused(e) || !update.of(latest).equals(latest)) {
+          throw e;
+        }
+        // An earlier attempt of this request, whose response was lost, has applied the update.
+        return store.state().position();
       }
     }
   }

@@ -7,6 +7,7 @@ import io.spike.api.RemoveVersionsAnswer;
 import io.spike.api.RemoveVersionsRequest;
 import io.spike.api.SecretValues;
 import io.spike.api.Validation;
+import io.spike.api.WriteJsonRequest;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
 import io.spike.api.endpoint.Endpoint;
@@ -30,6 +31,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,10 @@ public final class SecretEditRoutes {
     return List.of(
         route(SecretEndpoints.WRITE_SECRET, routes::write).on(WriteSecretRequest::path)
             .checked(SecretEditRoutes::fault),
+        route(SecretEndpoints.WRITE_JSON, routes::writeJson).on(WriteJsonRequest::path)
+            .checked(request -> request.patch() && request.data() == null
+                ? "data must be an object in a patch"
+                : SecretPaths.fault(request.path())),
         routes.versions(SecretEndpoints.DELETE_VERSIONS, Action.DELETE),
         routes.versions(SecretEndpoints.UNDELETE_VERSIONS, Action.UNDELETE),
         routes.versions(SecretEndpoints.DESTROY_VERSIONS, Action.DESTROY));
@@ -77,22 +83,44 @@ public final class SecretEditRoutes {
     TenantPath place = TenantPath.parse(request.path());
     Result<SecretService.Found> written = request.patch()
         ? secrets.patch(call, place, VersionSelection.CURRENT, json -> patched(json, request), request.cas())
-        : whole(call, place, request);
+        : whole(call, place, ValuesJson.encode(request.values()), request.cas());
+    SecretValues now = request.values();
+    return response(call, place, written, request.patch() ? null : now == null ? Set.of() : now.names(),
+        request.removedKeys());
+  }
+
+  private Result<WriteSecretAnswer> writeJson(Call call, WriteJsonRequest request) throws Exception {
+    TenantPath place = TenantPath.parse(request.path());
+    byte[] sent = request.data();
+    RawJson data = sent == null ? RawJson.NULL : RawJson.of(sent);
+    Map<String, RawJson> members = data.isObject() ? data.members() : Map.of();
+    if (!request.patch()) {
+      return response(call, place, whole(call, place, data.bytes(), request.cas()), members.keySet(), List.of());
+    }
+    Result<SecretService.Found> written = secrets.patch(call, place, VersionSelection.CURRENT,
+        json -> limited(RawJson.of(json).patched(data)), request.cas());
+    return response(call, place, written, null,
+        members.entrySet().stream().filter(member -> member.getValue().isNull()).map(Map.Entry::getKey).toList());
+  }
+
+  /** @param keys those of the new version; null for a patch, which loses only the keys that it removes */
+  private Result<WriteSecretAnswer> response(Call call, TenantPath place, Result<SecretService.Found> written,
+      @Nullable Set<String> keys, List<String> removedKeys) throws Exception {
     SecretState.Version version = written.value().version();
     try (SecretValue replaced = secrets.replacedBy(call, place, version)) {
       Set<String> before = Set.copyOf(SecretNameRoutes.keys(replaced));
-      SecretValues now = request.values();
-      List<String> lost = request.patch() ? List.of() : without(before, now == null ? Set.of() : now.names());
-      List<String> missing = replaced == null ? List.of() : without(request.removedKeys(), before);
+      List<String> lost = keys == null ? List.of() : without(before, keys);
+      List<String> missing = replaced == null ? List.of() : without(removedKeys, before);
       List<String> neighbours = version.number() == 1 ? secrets.names().neighbours(call, place) : List.of();
       return new Result<>(new WriteSecretAnswer(version.number(), lost, missing, neighbours, null), written.position());
     }
   }
 
-  private Result<SecretService.Found> whole(Call call, TenantPath place, WriteSecretRequest request) throws Exception {
-    byte[] json = limited(ValuesJson.encode(request.values()));
+  /** Wipes {@code json}. */
+  private Result<SecretService.Found> whole(Call call, TenantPath place, byte[] json, OptionalLong cas)
+      throws Exception {
     try {
-      return secrets.write(call, place, VersionSelection.CURRENT, json, request.cas());
+      return secrets.write(call, place, VersionSelection.CURRENT, limited(json), cas);
     } finally {
       Crypto.wipe(json);
     }

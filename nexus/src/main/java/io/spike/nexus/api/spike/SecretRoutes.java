@@ -7,6 +7,7 @@ import static io.spike.nexus.api.spike.SpikeRoute.route;
 import io.spike.api.GetSecretRequest;
 import io.spike.api.ImportSecretAnswer;
 import io.spike.api.ListSecretsAnswer;
+import io.spike.api.ReadJsonResponse;
 import io.spike.api.SecretMetadata;
 import io.spike.api.SecretMetadataAnswer;
 import io.spike.api.SecretVersion;
@@ -14,6 +15,7 @@ import io.spike.api.SecretVersionsRequest;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.ImportCodecs;
+import io.spike.api.wire.RawJson;
 import io.spike.api.wire.SecretCodecs;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
@@ -35,7 +37,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** SPIKE's secret routes, plus destroy and import. */
+/** SPIKE's secret routes, plus destroy, import and reads with JSON types. */
 public final class SecretRoutes {
 
   private static final int MAX_VERSIONS_NAMED = 10_000;
@@ -57,6 +59,7 @@ public final class SecretRoutes {
         routes.versions(SecretEndpoints.UNDELETE_SECRET, Action.UNDELETE),
         routes.versions(SecretEndpoints.DESTROY_SECRET, Action.DESTROY),
         rawRoute(SecretEndpoints.GET_SECRET, routes::get).on(GetSecretRequest::path).checked(SecretRoutes::fault),
+        rawRoute(SecretEndpoints.READ_JSON, routes::readJson).on(GetSecretRequest::path).checked(SecretRoutes::fault),
         route(SecretEndpoints.LIST_SECRETS, (call, _) -> routes.list(call)).on(ReservedPaths.SECRETS),
         route(SecretEndpoints.METADATA, routes::metadata).on(GetSecretRequest::path).checked(SecretRoutes::fault),
         parsedRoute(SecretEndpoints.IMPORT_SECRET, ImportRequest::parse, routes::take).on(ImportRequest::path)
@@ -93,6 +96,16 @@ public final class SecretRoutes {
     Result<SecretValue> found = secrets.get(call, TenantPath.parse(request.path()), request.version());
     try (SecretValue value = found.value()) {
       return Responses.json(SecretCodecs.encodeGetAnswer(value.json()), found.position());
+    }
+  }
+
+  private HttpResponse readJson(Call call, GetSecretRequest request) throws Exception {
+    Result<SecretValue> found = secrets.get(call, TenantPath.parse(request.path()), request.version());
+    try (SecretValue value = found.value()) {
+      byte[] data = RawJson.of(value.json()).isNull() ? null : value.json();
+      return Responses.json(
+          SecretEndpoints.READ_JSON.responseCodec().encode(new ReadJsonResponse(value.version().number(), data, null)),
+          found.position());
     }
   }
 

@@ -1,0 +1,25 @@
+package io.spike.api;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The metadata that is set on a secret itself. {@link SecretDetails} combines it with the defaults of the tenant and the
+ * cluster.
+ *
+ * @param maxVersions how many versions are kept; 0 if not set
+ * @param casRequired whether writes must use check-and-set
+ * @param deleteVersionAfter the lifetime of new versions, as a {@link GoDuration}; empty if not set
+ * @param customMetadata user-defined keys and values, sorted by key
+ */
+@Json
+public record SecretSettings(long maxVersions, boolean casRequired, String deleteVersionAfter,
+    Map<String, String> customMetadata) {
+
+  public static final SecretSettings NONE = new SecretSettings(0, false, "", Map.of());
+
+  public SecretSettings {
+    customMetadata = Collections.unmodifiableMap(new TreeMap<>(customMetadata));
+  }
+}

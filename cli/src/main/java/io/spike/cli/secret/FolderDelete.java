@@ -1,0 +1,42 @@
+package io.spike.cli.secret;
+
+import io.spike.api.RemoveVersionsRequest;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Confirmation;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.line.Parsed;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** {@code spike secret delete --recursive}: soft-deletes all versions of every secret in a folder. */
+record FolderDelete(String prefix, Parsed parsed, Console console) implements ClusterVerb.Call {
+
+  @Override
+  public int run(SpikeClient client) throws CommandException {
+    List<String> paths = Folders.secrets(client, prefix);
+    if (parsed.has(Folders.DRY_RUN)) {
+      paths.forEach(path -> console.out().println("would delete " + path));
+      return ExitCode.OK;
+    }
+    if (!Confirmation.given(parsed, console,
+        "Delete all versions of " + Folders.count(paths.size()) + " under " + prefix + "?"))
+      return ExitCode.OK;
+    for (int done = 0; done < paths.size(); done++) {
+      String path = paths.get(done);
+      try {
+        client.delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.empty()));
+      } catch (SpikeException e) {
+        throw Folders.stopped(
+            Folders.failure(e, path, path + (e.outcomeUnknown() ? " may have been deleted." : " was not deleted.")),
+            path, done, paths.size());
+      }
+      console.out().println("deleted " + path);
+      console.out().flush();
+    }
+    return ExitCode.OK;
+  }
+}

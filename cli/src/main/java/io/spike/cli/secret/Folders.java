@@ -1,0 +1,64 @@
+package io.spike.cli.secret;
+
+import io.spike.api.ListNamesAnswer;
+import io.spike.api.ListNamesRequest;
+import io.spike.cli.CommandException;
+import io.spike.cli.ExitCode;
+import io.spike.cli.GlobalOptions;
+import io.spike.cli.line.Parsed;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the commands that change a whole folder have in common. */
+final class Folders {
+
+  static final String RECURSIVE = "--recursive";
+  static final String DRY_RUN = "--dry-run";
+
+  private Folders() {}
+
+  /** The prefix of the paths in a folder. An empty name is rejected, because it may be an unset shell variable. */
+  static String prefix(String folder) throws CommandException {
+    return SecretArguments.path(folder).endsWith("/") ? folder : folder + "/";
+  }
+
+  /** The paths under {@code prefix} that have a current version and that the caller may see; at least one. */
+  static List<String> secrets(SpikeClient client, String prefix) throws CommandException {
+    List<String> paths = new ArrayList<>();
+    for (ListNamesRequest request = ListNamesRequest.below(prefix, true);;) {
+      ListNamesAnswer page = client.names(request);
+      page.names().forEach(name -> paths.add(name.path()));
+      if (page.next().isEmpty())
+        break;
+      request = request.next(page);
+    }
+    if (paths.isEmpty())
+      throw new CommandException(ExitCode.NOT_FOUND, "No secrets that you may list were found under " + prefix + ".");
+    return paths;
+  }
+
+  /** A request ID identifies one write, and these commands make several. */
+  static void rejectRequestId(Parsed parsed) throws CommandException {
+    if (parsed.has(GlobalOptions.REQUEST_ID))
+      throw CommandException.usage(GlobalOptions.REQUEST_ID
+          + " cannot be used with a command that makes several writes; it is safe to run again without one.");
+  }
+
+  /** The error for a failed write, with {@code state} saying what it leaves behind. */
+  static CommandException failure(SpikeException e, String path, String state) {
+    CommandException cause = Secrets.failure(e, path);
+    return new CommandException(cause.exitCode(), cause.getMessage() + " " + state);
+  }
+
+  /** The error for a command that stops at {@code path}, after it has finished and printed {@code done} secrets. */
+  static CommandException stopped(CommandException cause, String path, int done, int total) {
+    return new CommandException(cause.exitCode(), String.valueOf(cause.getMessage()), List.of("Stopped at " + path
+        + " after " + done + " of " + count(total) + ". Run the command again to continue."));
+  }
+
+  static String count(int secrets) {
+    return secrets + (secrets == 1 ? " secret" : " secrets");
+  }
+}

@@ -1,0 +1,139 @@
+package io.spike.cli.secret;
+
+import io.spike.api.Validation;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import io.spike.client.SpikeClient;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code spike secret copy} and {@code move}. Every destination is checked before the first write. */
+public final class SecretCopy extends ClusterVerb {
+
+  private static final String OVERWRITE = "--overwrite";
+  private static final String NO_METADATA = "--no-metadata";
+
+  private final boolean move;
+
+  private SecretCopy(boolean move) {
+    super(true);
+    this.move = move;
+  }
+
+  public static SecretCopy copy() {
+    return new SecretCopy(false);
+  }
+
+  public static SecretCopy move() {
+    return new SecretCopy(true);
+  }
+
+  @Override
+  protected Command declare() {
+    Command command = move
+        ? Command.named("move", "<source> <destination>", "Move a secret or a folder.",
+            "Copies as 'spike secret copy' does, then soft-deletes all versions of the source unless it has changed.",
+            "Earlier versions are not moved: undelete them at the source within 30 days if you need them.",
+            "\nExamples:\n  spike secret move app/db shop/db\n  spike secret move -r app shop --dry-run")
+        : Command.named("copy", "<source> <destination>", "Copy a secret or a folder.",
+            "Copies the current version, with its JSON types, and the metadata. Earlier versions are not copied.",
+            "A destination that ends in a slash is a folder. Secrets that are already identical are skipped, so an",
+            "interrupted command can be run again.",
+            "\nExamples:\n  spike secret copy staging/db prod/db\n  spike secret copy -r staging prod --dry-run");
+    return command.with(Flag.toggle(verb() + " every secret in the folder <source>", "-r", Folders.RECURSIVE))
+        .with(Flag.toggle("write a new version and replace the metadata where the destination differs", OVERWRITE))
+        .with(Flag.toggle("leave the destination's metadata as it is", NO_METADATA))
+        .with(Flag.toggle("show what would be done and change nothing", Folders.DRY_RUN));
+  }
+
+  private String verb() {
+    return move ? "move" : "copy";
+  }
+
+  @Override
+  protected boolean isLong(Parsed parsed) {
+    return parsed.has(Folders.RECURSIVE);
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    List<String> arguments = parsed.arguments(2, 2);
+    String source = SecretArguments.path(arguments.getFirst());
+    String target = SecretArguments.path(arguments.getLast());
+    Folders.rejectRequestId(parsed);
+    if (!parsed.has(Folders.RECURSIVE)) {
+      String destination = SecretArguments
+          .path(target.endsWith("/") ? target + source.substring(source.lastIndexOf('/') + 1) : target);
+      if (destination.equals(source))
+        throw CommandException.usage("cannot " + verb() + " " + source + " onto itself.");
+      return client -> run(client, Map.of(source, destination), parsed, console);
+    }
+    String from = Folders.prefix(source);
+    String to = Folders.prefix(target);
+    if (to.startsWith(from))
+      throw CommandException.usage("cannot " + verb() + " the folder " + from + " into itself.");
+    return client -> run(client, destinations(Folders.secrets(client, from), from, to), parsed, console);
+  }
+
+  private Map<String, String> destinations(List<String> sources, String from, String to) throws CommandException {
+    Map<String, String> destinations = new LinkedHashMap<>();
+    for (String source : sources) {
+      String destination = to + source.substring(from.length());
+      String invalid = Validation.secretPath(destination);
+      if (invalid != null)
+        throw CommandException.usage("cannot " + verb() + " " + source + ": the destination " + invalid + ".");
+      // Possible when the destination is a parent folder. A second run would take the copy for a source.
+      if (destination.startsWith(from))
+        throw CommandException.usage("cannot " + verb() + " the folder " + from + " into itself: " + source
+            + " would become " + destination + ".");
+      destinations.put(source, destination);
+    }
+    return destinations;
+  }
+
+  private int run(SpikeClient client, Map<String, String> destinations, Parsed parsed, Console console)
+      throws CommandException {
+    List<Transfer> transfers = new ArrayList<>();
+    for (Map.Entry<String, String> pair : destinations.entrySet()) {
+      transfers.add(Transfer.plan(client, pair.getKey(), pair.getValue(), !parsed.has(NO_METADATA)));
+    }
+    List<String> conflicts = transfers.stream().filter(Transfer::overwrites)
+        .map(transfer -> transfer.destination() + (transfer.to().currentVersion() == 0 ? " (metadata only)" : ""))
+        .toList();
+    if (!conflicts.isEmpty() && !parsed.has(OVERWRITE))
+      throw new CommandException(ExitCode.CONFLICT,
+          "Nothing was changed: these destinations exist and differ. Use " + OVERWRITE + " to replace them.", conflicts);
+    boolean dryRun = parsed.has(Folders.DRY_RUN);
+    for (int done = 0; done < transfers.size(); done++) {
+      Transfer transfer = transfers.get(done);
+      try {
+        if (!dryRun)
+          transfer.copy(client);
+        if (!dryRun && move)
+          transfer.deleteSource(client);
+      } catch (CommandException e) {
+        throw parsed.has(Folders.RECURSIVE) ? Folders.stopped(e, transfer.source(), done, transfers.size()) : e;
+      }
+      console.out().println(describe(transfer, dryRun));
+      console.out().flush();
+    }
+    if (move && transfers.stream().anyMatch(transfer -> transfer.from().currentVersion() > 1))
+      console.notice("earlier versions are not moved; they can be undeleted at the source for 30 days");
+    return ExitCode.OK;
+  }
+
+  private String describe(Transfer transfer, boolean dryRun) {
+    String action = transfer.identical() && !move
+        ? dryRun ? "would skip" : "skipped"
+        : dryRun ? "would " + verb() : move ? "moved" : "copied";
+    return action + " " + transfer.source() + " -> " + transfer.destination()
+        + (transfer.identical() ? " (already identical)" : transfer.overwrites() ? " (overwrite)" : "");
+  }
+}

@@ -1,0 +1,147 @@
+package io.spike.cli.secret;
+
+import io.spike.api.AsOf;
+import io.spike.api.Printable;
+import io.spike.api.SecretVersion;
+import io.spike.api.wire.RawJson;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.Fields;
+import io.spike.cli.Format;
+import io.spike.cli.ReadArguments;
+import io.spike.cli.Renderer;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import io.spike.client.SpikeClient;
+import java.io.PrintStream;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** {@code spike secret diff}. Compares top-level keys, because the names inside a nested value are part of that value. */
+public final class SecretDiff extends ClusterVerb {
+
+  private static final String FROM = "--from";
+  private static final String TO = "--to";
+  private static final String AS_OF = "--as-of";
+  private static final String SHOW_VALUES = "--show-values";
+
+  /** A key that differs; a value is null on the side that lacks the key. */
+  private record KeyChange(String key, @Nullable RawJson from, @Nullable RawJson to) {}
+
+  public SecretDiff() {
+    super(false);
+  }
+
+  @Override
+  protected Command declare() {
+    return Format.addTo(Command
+        .named("diff", "<path> [other-path]", "Show the keys that differ between two versions or two secrets.",
+            "With one path and no flags, compares the previous version with the current one. Marks keys as added (+),",
+            "removed (-) or changed (~). Exits with 0 if nothing differs, and with 10 otherwise.",
+            "\nExamples:\n  spike secret diff app/db --from 2 --to 5\n  spike secret diff app/db --as-of 2h"
+                + "\n  spike secret diff staging/db prod/db --show-values")
+        .with(Flag.value("N", "version of the first side", FROM))
+        .with(Flag.value("N", "version of the second side (default: the current version)", TO))
+        .with(Flag.value("MOMENT",
+            "read the first side as of a log position (1.42), a timestamp, a date or a time ago (2h)", AS_OF))
+        .with(Flag.toggle("also print the values that differ, as JSON", SHOW_VALUES)));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    List<String> paths = parsed.arguments(1, 2);
+    String first = SecretArguments.path(paths.getFirst());
+    String second = SecretArguments.path(paths.getLast());
+    long fromVersion = SecretArguments.version(parsed, FROM);
+    long toVersion = SecretArguments.version(parsed, TO);
+    AsOf moment = parsed.has(AS_OF) ? ReadArguments.moment(parsed, AS_OF) : null;
+    boolean previous = paths.size() == 1 && !parsed.has(FROM) && moment == null;
+    Format format = Format.of(parsed);
+    return client -> {
+      SpikeClient earlier = moment == null ? client : client.with(client.options().withAsOf(moment));
+      try (TypedSecret to = TypedSecret.read(client, second, toVersion);
+          TypedSecret from = readFirst(earlier, first, previous ? previousVersion(client, to) : fromVersion,
+              parsed.value(AS_OF, ""))) {
+        List<KeyChange> changes = changes(from.members(), to.members());
+        boolean values = parsed.has(SHOW_VALUES);
+        Fields document = new Fields().add("from", side(from)).add("to", side(to)).add("changes",
+            changes.stream().map(change -> fields(change, values)).toList());
+        new Renderer(console.out(), format, values ? Renderer.Style.SECRET : Renderer.Style.DEFAULT).print(document,
+            () -> print(console.out(), from, to, changes, values));
+        return changes.isEmpty() ? ExitCode.OK : ExitCode.CHANGES;
+      }
+    };
+  }
+
+  private static TypedSecret readFirst(SpikeClient client, String path, long version, String moment)
+      throws CommandException {
+    try {
+      return TypedSecret.read(client, path, version);
+    } catch (CommandException e) {
+      if (moment.isEmpty() || e.exitCode() != ExitCode.NOT_FOUND)
+        throw e;
+      throw new CommandException(ExitCode.NOT_FOUND, "Resource not found: " + path + " had no readable version "
+          + (version == 0 ? "" : version + " ") + "as of " + moment + ".");
+    }
+  }
+
+  private static long previousVersion(SpikeClient client, TypedSecret secret) throws CommandException {
+    return client.metadata(secret.path(), secret.version()).versions().headMap(secret.version()).values().stream()
+        .filter(version -> version.deletedTime() == null).mapToLong(SecretVersion::version).max()
+        .orElseThrow(() -> new CommandException(ExitCode.NOT_FOUND, secret.path()
+            + " has no readable version before version " + secret.version() + "; specify another path or " + AS_OF
+            + "."));
+  }
+
+  private static List<KeyChange> changes(Map<String, RawJson> from, Map<String, RawJson> to) {
+    return Stream.concat(from.keySet().stream(), to.keySet().stream()).distinct().sorted()
+        .map(key -> new KeyChange(key, from.get(key), to.get(key)))
+        .filter(change -> change.from == null || change.to == null || !change.from.isEquivalent(change.to)).toList();
+  }
+
+  private static Fields side(TypedSecret secret) {
+    return new Fields().add("path", secret.path()).add("version", secret.version());
+  }
+
+  private static Fields fields(KeyChange change, boolean values) {
+    Fields fields = new Fields().add("key", change.key).add("change",
+        change.from == null ? "added" : change.to == null ? "removed" : "changed");
+    if (values && change.from != null)
+      fields.add("from", change.from);
+    if (values && change.to != null)
+      fields.add("to", change.to);
+    return fields;
+  }
+
+  private static void print(PrintStream out, TypedSecret from, TypedSecret to, List<KeyChange> changes,
+      boolean values) {
+    if (changes.isEmpty())
+      return;
+    out.println("--- " + from.path() + " (version " + from.version() + ")");
+    out.println("+++ " + to.path() + " (version " + to.version() + ")");
+    for (KeyChange change : changes) {
+      if (values) {
+        printValue(out, "- " + change.key, change.from);
+        printValue(out, "+ " + change.key, change.to);
+      } else {
+        out.println((change.from == null ? "+ " : change.to == null ? "- " : "~ ") + change.key);
+      }
+    }
+  }
+
+  private static void printValue(PrintStream out, String label, @Nullable RawJson value) {
+    if (value == null)
+      return;
+    byte[] json = value.bytes();
+    out.print(Printable.line(label) + ": ");
+    out.write(json, 0, json.length);
+    out.write('\n');
+    Arrays.fill(json, (byte) 0);
+  }
+}

@@ -1,0 +1,75 @@
+package io.spike.cli.secret;
+
+import io.spike.api.WriteMetadataRequest;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** {@code spike secret metadata put}. */
+public final class SecretMetadataPut extends ClusterVerb {
+
+  private static final String MAX_VERSIONS = "--max-versions";
+  private static final String CAS_REQUIRED = "--cas-required";
+  private static final String DELETE_VERSION_AFTER = "--delete-version-after";
+  private static final String CUSTOM = "--custom-metadata";
+  private static final String REMOVE_CUSTOM = "--remove-custom-metadata";
+
+  public SecretMetadataPut() {
+    super(true);
+  }
+
+  @Override
+  protected Command declare() {
+    return Command
+        .named("put", "<path>", "Update a secret's version limit, expiry, check-and-set rule or custom metadata.",
+            "Settings and custom keys that you do not name stay as they are. Do not store secrets in custom metadata.",
+            "\nExample:\n  spike secret metadata put app/db --max-versions 5 --custom-metadata owner=shop")
+        .with(Flag.value("N", "number of versions to keep, from the next write on; 0 unsets it", MAX_VERSIONS))
+        .with(Flag.value("BOOL", "whether writes must use --cas: true or false", CAS_REQUIRED)
+            .withChoices("true", "false"))
+        .with(Flag.value("TIME", "lifetime of versions written from now on, such as 90m, 12h or 30d; 0 unsets it",
+            DELETE_VERSION_AFTER))
+        .with(Flag.value("KEY=VALUE", "set this key of the custom metadata; repeatable", CUSTOM).repeatable())
+        .with(Flag.value("KEY", "remove this key from the custom metadata; repeatable", REMOVE_CUSTOM).repeatable());
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    WriteMetadataRequest request = new WriteMetadataRequest(SecretArguments.path(parsed.arguments(1, 1).getFirst()),
+        parsed.has(MAX_VERSIONS) ? Long.valueOf(parsed.number(MAX_VERSIONS)) : null, casRequired(parsed),
+        lifetime(parsed), parsed.pairs(CUSTOM), parsed.values(REMOVE_CUSTOM));
+    if (request.isEmpty())
+      throw CommandException.usage("nothing to change; specify "
+          + String.join(", ", MAX_VERSIONS, CAS_REQUIRED, DELETE_VERSION_AFTER, CUSTOM) + " or " + REMOVE_CUSTOM + ".");
+    return client -> {
+      List<String> warnings = client.writeMetadata(request).warnings();
+      console.out().println("OK");
+      warnings.forEach(console::notice);
+      return ExitCode.OK;
+    };
+  }
+
+  private static @Nullable Boolean casRequired(Parsed parsed) throws CommandException {
+    if (!parsed.has(CAS_REQUIRED))
+      return null;
+    String text = parsed.value(CAS_REQUIRED, "");
+    if (!text.equals("true") && !text.equals("false"))
+      throw CommandException.usage(CAS_REQUIRED + " must be true or false, not '" + text + "'.");
+    return text.equals("true");
+  }
+
+  /** Converts days, which the API's durations do not have. */
+  private static @Nullable String lifetime(Parsed parsed) {
+    if (!parsed.has(DELETE_VERSION_AFTER))
+      return null;
+    String text = parsed.value(DELETE_VERSION_AFTER, "");
+    return text.matches("[0-9]{1,9}d") ? Duration.ofDays(Long.parseLong(text.replace("d", ""))).toHours() + "h" : text;
+  }
+}

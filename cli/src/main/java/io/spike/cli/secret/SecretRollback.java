@@ -1,0 +1,50 @@
+package io.spike.cli.secret;
+
+import io.spike.api.WriteSecretAnswer;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import java.util.OptionalLong;
+
+/** {@code spike secret rollback}. */
+public final class SecretRollback extends ClusterVerb {
+
+  private static final String VERSION = "--version";
+
+  public SecretRollback() {
+    super(true);
+  }
+
+  @Override
+  protected Command declare() {
+    return SecretArguments.addCas(Command
+        .named("rollback", "<path>", "Write the values of an earlier version as a new version.",
+            "Keeps JSON types and deletes no version. Exits with 5 if the secret changes in the meantime.",
+            "Undelete a deleted version before you roll back to it.", "\nExample:\n  spike secret rollback app/db -v 2")
+        .with(Flag.value("N", "version to restore; required", "-v", VERSION)));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
+    long version = SecretArguments.version(parsed, VERSION);
+    if (version == 0)
+      throw CommandException.usage("specify the version to restore with " + VERSION
+          + "; 'spike secret metadata get' lists the versions.");
+    OptionalLong cas = SecretArguments.cas(parsed);
+    return client -> {
+      long current = cas.isPresent() ? cas.getAsLong() : client.readMetadata(path).currentVersion();
+      try (TypedSecret earlier = TypedSecret.read(client, path, version)) {
+        WriteSecretAnswer written = earlier.writeTo(client, path, current);
+        console.out().println("OK");
+        console.notice("version " + written.version() + " has the values of version " + version
+            + (written.lostKeys().isEmpty() ? "" : ", without these keys: " + String.join(", ", written.lostKeys())));
+      }
+      return ExitCode.OK;
+    };
+  }
+}

@@ -1,0 +1,224 @@
+package io.spike.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.Routes;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Copy, move, diff, rollback and generated values: the requests that they send, and what they say when one fails. */
+class SecretToolsTest {
+
+  private static final String READ = Routes.SECRETS_JSON_READ;
+  private static final String WRITE = Routes.SECRETS_JSON_WRITE;
+  private static final String READ_METADATA = Routes.SECRETS_METADATA_READ;
+  private static final String WRITE_METADATA = Routes.SECRETS_METADATA_WRITE;
+  private static final String DELETE = Routes.SECRETS_DELETE;
+  private static final String NOT_FOUND = "{'err':'api_not_found'}";
+  private static final String DENIED = "{'err':'access_unauthorized'}";
+
+  private static FakeNexus nexus;
+  private Shell shell;
+
+  @BeforeAll
+  static void start() throws IOException {
+    nexus = new FakeNexus();
+  }
+
+  @AfterAll
+  static void stop() {
+    nexus.close();
+  }
+
+  @BeforeEach
+  void reset() {
+    nexus.reset();
+    shell = Shell.connectedTo(nexus.address());
+    String written = "{'version':9,'lostKeys':[],'neighbours':[]}";
+    nexus.answer(READ_METADATA, 404, NOT_FOUND).answer(READ, 404, NOT_FOUND).answer(WRITE, 200, written)
+        .answer(Routes.SECRETS_WRITE, 200, written).answer(WRITE_METADATA, 200, "{'warnings':[]}")
+        .answer(DELETE, 200, "{'currentVersion':0}")
+        .answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/x'},{'path':'a/y'}],'next':''}");
+    secret("a/x", 3, "{'n':1.10}", "{}");
+    secret("a/y", 1, "{'k':'hidden'}", "{}");
+  }
+
+  private static void secret(String path, long version, String data, String settings) {
+    String body = "{'version':" + version + ",'data':" + data + "}";
+    nexus.answer(READ + " {'path':'" + path + "','version':" + version + "}", 200, body)
+        .answer(READ + " {'path':'" + path + "'}", 200, body).answer(READ_METADATA + " {'path':'" + path + "'}", 200,
+            "{'currentVersion':" + version + ",'settings':" + settings + "}");
+  }
+
+  private static List<String> writes() {
+    return nexus.requests.stream().filter(request -> request.matches("\\S*/(write|delete) .*")).toList();
+  }
+
+  @Test
+  void aMoveWritesMetadataThenValuesThenDeletesTheSourceWithCheckAndSet() {
+    secret("a/x", 3, "{'n':1.10}", "{'maxVersions':5,'deleteVersionAfter':'1h0m0s','customMetadata':{'o':'me'}}");
+
+    Shell.Result result = shell.run("secret move a/x b/");
+
+    assertThat(result.out()).isEqualTo("moved a/x -> b/x\n");
+    assertThat(result.err()).contains("earlier versions are not moved");
+    assertThat(writes()).containsExactly(
+        WRITE_METADATA + " {'path':'b/x','maxVersions':5,'casRequired':false,'deleteVersionAfter':'1h0m0s',"
+            + "'customMetadata':{'o':'me'}}",
+        WRITE + " {'path':'b/x','data':{'n':1.10},'cas':0}",
+        DELETE + " {'path':'a/x','versions':[],'all':true,'cas':3}");
+  }
+
+  @Test
+  void oneDestinationThatDiffersPreventsAllWritesUnlessOverwritten() {
+    secret("b/y", 7, "{'k':'other'}", "{'customMetadata':{'stale':'1'}}");
+
+    Shell.Result refused = shell.run("secret copy -r a b");
+    assertThat(refused.exitCode()).isEqualTo(ExitCode.CONFLICT);
+    assertThat(refused.err()).contains("--overwrite", "\n  b/y");
+    assertThat(shell.run("secret move -r a b --overwrite --dry-run").out())
+        .isEqualTo("would move a/x -> b/x\nwould move a/y -> b/y (overwrite)\n");
+    assertThat(writes()).isEmpty();
+
+    assertThat(shell.run("secret copy a/y b/y --overwrite").exitCode()).isZero();
+    assertThat(writes()).satisfiesExactly(first -> assertThat(first).contains("'removedCustomMetadata':['stale']"),
+        second -> assertThat(second).endsWith("'cas':7}"));
+  }
+
+  @Test
+  void metadataOnAnEmptyDestinationIsNotReplacedSilently() {
+    secret("b", 0, "null", "{'casRequired':true}");
+
+    assertThat(shell.run("secret copy a/x b").err()).contains("b (metadata only)");
+    assertThat(shell.run("secret copy a/x b --no-metadata").exitCode()).isZero();
+    assertThat(writes()).containsExactly(WRITE + " {'path':'b','data':{'n':1.10},'cas':0}");
+  }
+
+  @Test
+  void aFailedCopyKeepsItsSourceAndTheReportSaysWhatWasDone() {
+    nexus.answer(WRITE + " {'path':'b/y','data':{'k':'hidden'},'cas':0}", 401, DENIED);
+
+    Shell.Result result = shell.run("secret move -r a b");
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.DENIED);
+    assertThat(result.out()).isEqualTo("moved a/x -> b/x\n");
+    assertThat(result.err()).contains("were not written to b/y", "Stopped at a/y after 1 of 2 secrets")
+        .doesNotContain("hidden");
+    assertThat(writes()).filteredOn(request -> request.startsWith(DELETE)).singleElement().asString().contains("a/x");
+  }
+
+  @Test
+  void aSecondRunFinishesWhatTheFirstBegan() {
+    secret("b/x", 1, "{'n':1.10}", "{}");
+
+    assertThat(shell.run("secret copy -r a/ b/").out())
+        .isEqualTo("skipped a/x -> b/x (already identical)\ncopied a/y -> b/y\n");
+    nexus.requests.clear();
+    assertThat(shell.run("secret move a/x b/x").exitCode()).isZero();
+    assertThat(writes()).singleElement().asString().startsWith(DELETE);
+  }
+
+  @Test
+  void aSourceThatChangedDuringAMoveIsReported() {
+    nexus.answer(DELETE, 409, "{'err':'entity_exists'}", "X-Spike-Current-Version", "4");
+
+    Shell.Result result = shell.run("secret move a/x b");
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.CONFLICT);
+    assertThat(result.err()).contains("the current version is 4",
+        "Version 3 of a/x was copied to b, and the source was not deleted");
+  }
+
+  @Test
+  void aMoveToAParentIsRefusedIfASecretWouldStayInTheSourceFolder() {
+    nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/b/b/x'}],'next':''}");
+
+    assertThat(shell.run("secret move -r a/b a").err()).contains("a/b/b/x would become a/b/x");
+    assertThat(writes()).isEmpty();
+  }
+
+  @Test
+  void aRecursiveDeleteNeedsConfirmationAndReportsWhereItStopped() {
+    assertThat(shell.run("secret delete -r a --dry-run").out()).isEqualTo("would delete a/x\nwould delete a/y\n");
+    assertThat(shell.run("secret delete -r a").exitCode()).isEqualTo(ExitCode.USAGE);
+    shell.input = "n\n".getBytes(UTF_8);
+    assertThat(shell.run("secret delete -r a").out()).contains("2 secrets under a/?", "canceled");
+    assertThat(writes()).isEmpty();
+
+    nexus.answer(DELETE + " {'path':'a/y','versions':[],'all':true}", 401, DENIED);
+    Shell.Result result = shell.run("secret delete -r a --yes");
+    assertThat(result.out()).isEqualTo("deleted a/x\n");
+    assertThat(result.err()).contains("a/y was not deleted", "after 1 of 2 secrets");
+  }
+
+  @Test
+  void aDiffShowsValuesOnlyOnRequest() {
+    secret("b", 1, "{'same':'<','gone':'s1','port':'5','deep':{'s2':1}}", "{}");
+    secret("c", 2, "{'same':'\\u003c','port':5,'deep':{'s3':1},'new':null}", "{}");
+
+    Shell.Result masked = shell.run("secret diff b c");
+    assertThat(masked.exitCode()).isEqualTo(ExitCode.CHANGES);
+    assertThat(masked.out()).isEqualTo("--- b (version 1)\n+++ c (version 2)\n~ deep\n- gone\n+ new\n~ port\n");
+    assertThat(shell.run("secret diff b c -f json").out()).contains("\"removed\"").doesNotContain("s1", "s2", "s3");
+    assertThat(shell.run("secret diff b c --show-values").out()).endsWith("+ new: null\n- port: \"5\"\n+ port: 5\n");
+    nexus.modes.clear();
+    assertThat(shell.run("secret diff b --as-of 1.7")).isEqualTo(new Shell.Result(0, "", ""));
+    assertThat(nexus.modes).extracting(mode -> mode.split(" ", -1)[0]).containsExactly("null", "1.7");
+  }
+
+  @Test
+  void aRollbackExpectsTheVersionThatWasCurrent() {
+    nexus.answer(READ + " {'path':'a/x','version':1}", 200, "{'version':1,'data':{'n':[true]}}");
+
+    assertThat(shell.run("secret rollback a/x -v 2").err()).contains("Version 2 of a/x does not exist or is not readable");
+    assertThat(shell.run("secret rollback a/x -v 1").exitCode()).isZero();
+    assertThat(writes()).containsExactly(WRITE + " {'path':'a/x','data':{'n':[true]},'cas':3}");
+  }
+
+  @Test
+  void generatedValuesFollowTheAlphabetAndAreNotPrinted() {
+    shell.environment.put("SPIKE_NO_ARGV_SECRETS", "true");
+
+    assertThat(shell.run("secret put a --generate k --generate l")).isEqualTo(new Shell.Result(0, "OK\n", ""));
+    shell.run("secret patch a --generate k=200 --alphabet custom:xy");
+
+    assertThat(writes().getFirst()).matches(".*'k':'([A-Za-z0-9]{32})','l':'(?!\\1)[A-Za-z0-9]{32}'.*");
+    assertThat(writes().getLast()).matches(".*'k':'(?=x*y)(?=y*x)[xy]{200}'.*");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+      secret copy a a                              | onto itself
+      secret move a/x a/                           | onto itself
+      secret copy -r a a/b                         | into itself
+      secret move -r a/ a                          | into itself
+      secret copy a b --request-id r               | safe to run again
+      secret delete a --dry-run                    | --dry-run requires --recursive
+      secret delete -r a -v 1                      | cannot be used with --versions
+      secret rollback a                            | specify the version
+      secret put a --generate k=hunter2            | the length of 'k' must be a number from 1 to 4096.
+      secret put a --generate k --generate k=5     | more than once
+      secret put a k=v --generate k                | both set and generated
+      secret put a k=v --alphabet hex              | --alphabet requires --generate
+      secret put a --generate k --alphabet custom:aab | each once
+      secret put a k=v --json -                    | cannot be used with key=value
+      secret put a --json -                        | expected a JSON object
+      secret get a --typed -f env                  | requires the format json or yaml
+      secret metadata put a                        | nothing to change
+      secret metadata put a --cas-required yes     | must be true or false
+      """)
+  void mistakesAreRejectedBeforeConnecting(String command, String message) {
+    Shell.Result result = shell.run(command);
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(result.err()).contains(message);
+    assertThat(shell.connections).hasValue(0);
+  }
+}

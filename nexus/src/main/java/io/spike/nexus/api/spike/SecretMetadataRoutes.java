@@ -1,0 +1,126 @@
+package io.spike.nexus.api.spike;
+
+import io.spike.api.GoDuration;
+import io.spike.api.ReadMetadataRequest;
+import io.spike.api.ReadMetadataResponse;
+import io.spike.api.SecretSettings;
+import io.spike.api.WriteMetadataRequest;
+import io.spike.api.WriteMetadataResponse;
+import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.secret.SecretPaths;
+import io.spike.nexus.secret.SecretService;
+import io.spike.nexus.secret.SecretState;
+import io.spike.nexus.secret.VersionSelection;
+import io.spike.store.log.LogPosition;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.secret.SecretCommand;
+import io.spike.store.tenant.TenantPath;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Native routes that read and update a secret's own metadata. */
+public final class SecretMetadataRoutes {
+
+  private static final Duration MAX_LIFETIME = Duration.ofDays(36_500);
+  /** Parsing a number takes superlinear time. */
+  private static final int MAX_DURATION_LENGTH = 100;
+
+  private final SecretService secrets;
+
+  private SecretMetadataRoutes(SecretService secrets) {
+    this.secrets = secrets;
+  }
+
+  public static List<SpikeRoute<?>> of(SecretService secrets) {
+    SecretMetadataRoutes routes = new SecretMetadataRoutes(secrets);
+    return List.of(
+        SpikeRoute.route(SecretEndpoints.READ_METADATA, routes::read).on(ReadMetadataRequest::path)
+            .checked(request -> SecretPaths.fault(request.path())),
+        SpikeRoute.route(SecretEndpoints.WRITE_METADATA, routes::write).on(WriteMetadataRequest::path)
+            .checked(SecretMetadataRoutes::fault));
+  }
+
+  private Result<ReadMetadataResponse> read(Call call, ReadMetadataRequest request) throws Exception {
+    return secrets.describe(call, TenantPath.parse(request.path()), VersionSelection.CURRENT, 0).map(described -> {
+      MetadataFields own = described.secret().metadata();
+      long lifetime = own.lifetime(Long.MAX_VALUE);
+      return new ReadMetadataResponse(described.secret().current(), new SecretSettings(own.maxVersions(),
+          own.casRequired(), lifetime == 0 ? "" : format(lifetime), own.customMetadata()), null);
+    });
+  }
+
+  private static @Nullable String fault(WriteMetadataRequest request) {
+    Long maxVersions = request.maxVersions();
+    if (maxVersions != null && (maxVersions < 0 || maxVersions > SecretCommand.MAX_VERSIONS_KEPT)) {
+      return "maxVersions must be 0 to " + SecretCommand.MAX_VERSIONS_KEPT + ", not " + maxVersions;
+    }
+    if (request.removedCustomMetadata().stream().anyMatch(request.customMetadata()::containsKey)) {
+      return "a key of the custom metadata cannot be both set and removed";
+    }
+    return request.isEmpty() ? "the request names no setting to change" : SecretPaths.fault(request.path());
+  }
+
+  private Result<WriteMetadataResponse> write(Call call, WriteMetadataRequest request) throws Exception {
+    TenantPath path = TenantPath.parse(request.path());
+    Long maxVersions = request.maxVersions();
+    Boolean casRequired = request.casRequired();
+    String duration = request.deleteVersionAfter();
+    Long lifetime = duration == null ? null : lifetime(duration);
+    long now = System.currentTimeMillis() * 1_000_000;
+    LogPosition position = secrets.updateMetadata(call, path, old -> {
+      MetadataFields next = maxVersions == null ? old : old.withMaxVersions(maxVersions.intValue());
+      next = casRequired == null ? next : next.withCasRequired(casRequired);
+      next = lifetime == null ? next : next.withLifetime(now, lifetime);
+      Map<String, String> custom = new HashMap<>(old.customMetadata());
+      request.removedCustomMetadata().forEach(custom::remove);
+      custom.putAll(request.customMetadata());
+      return next.withCustomMetadata(custom);
+    });
+    return new Result<>(new WriteMetadataResponse(warnings(request, secrets.latest(path)), null), position);
+  }
+
+  private static long lifetime(String text) throws Failure {
+    Failure invalid = Failure.badRequest("deleteVersionAfter must be 0 or a duration such as 90m or 720h, at most "
+        + MAX_LIFETIME.toHours() + "h");
+    if (text.length() > MAX_DURATION_LENGTH) {
+      throw invalid;
+    }
+    try {
+      return text.matches("0+[smh]?") ? 0 : GoDuration.parse(text, MAX_LIFETIME).toNanos();
+    } catch (IllegalArgumentException _) {
+      throw invalid;
+    }
+  }
+
+  private static List<String> warnings(WriteMetadataRequest request, SecretState secret) {
+    MetadataFields own = secret.metadata();
+    List<String> warnings = new ArrayList<>();
+    if (secret.current() == 0) {
+      warnings.add("the secret has no current version; the metadata applies once it is written");
+    }
+    if (request.casRequired() != null && secret.casRequired() != own.casRequired()) {
+      warnings.add("the tenant's configuration still requires check-and-set");
+    }
+    if (request.maxVersions() != null && own.maxVersions() != 0
+        && secret.defaults().maxVersions() > own.maxVersions()) {
+      warnings.add("the tenant's higher limit of " + secret.defaults().maxVersions() + " versions applies");
+    }
+    if (request.deleteVersionAfter() != null && secret.lifetime() != own.lifetime(Long.MAX_VALUE)) {
+      warnings.add(secret.lifetime() == 0
+          ? "the tenant's configuration disables expiry"
+          : "the tenant's version lifetime of " + format(secret.lifetime()) + " applies");
+    }
+    return warnings;
+  }
+
+  private static String format(long nanos) {
+    return GoDuration.format(Duration.ofNanos(nanos));
+  }
+}
