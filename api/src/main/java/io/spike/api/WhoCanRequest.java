@@ -4,7 +4,8 @@ package io.spike.api;
  * {@code POST /v1/audit/who-can}, which returns a {@link WhoCanAnswer}. Supports point-in-time reads.
  *
  * @param path a secret's path, which need not exist
- * @param action {@code read}, {@code write} or {@code list}; empty for {@code read}
+ * @param action {@code read}, {@code write}, {@code put} or {@code list}; empty for {@code read}
  */
 @Json
-public record WhoCanRequest(String path, @OmitEmpty @JsonField(oneOf = {"", "read", "write", "list"}) String action) {}
+public record WhoCanRequest(String path,
+    @OmitEmpty @JsonField(oneOf = {"", "read", "write", "put", "list"}) String action) {}

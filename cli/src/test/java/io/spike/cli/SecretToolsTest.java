@@ -177,7 +177,8 @@ class SecretToolsTest {
   void aRollbackExpectsTheVersionThatWasCurrent() {
     nexus.answer(READ + " {'path':'a/x','version':1}", 200, "{'version':1,'data':{'n':[true]}}");
 
-    assertThat(shell.run("secret rollback a/x -v 2").err()).contains("Version 2 of a/x does not exist or is not readable");
+    assertThat(shell.run("secret rollback a/x -v 2").err())
+        .contains("Version 2 of a/x does not exist or is not readable");
     assertThat(shell.run("secret rollback a/x -v 1").exitCode()).isZero();
     assertThat(writes()).containsExactly(WRITE + " {'path':'a/x','data':{'n':[true]},'cas':3}");
   }

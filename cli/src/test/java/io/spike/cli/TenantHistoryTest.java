@@ -92,8 +92,8 @@ class TenantHistoryTest {
       assertThat(proven.out()).contains("all 5 entries, under a signed checkpoint of " + log.size() + " entries")
           .containsPattern("SecretWritten  db/creds  v1  spiffe://spike.ist/spike/pilot/role/superuser")
           .containsPattern("SecretWritten  db/creds  v2  spiffe://spike.ist/spike/pilot/role/superuser")
-          .contains("readers  v1  lets ^spiffe://spike.ist/app$ read, list at ^tenants/pepsi/old/",
-              "readers  v2  lets ^spiffe://spike.ist/app$ read, list at ^tenants/pepsi/new/", "PolicyDeleted  readers")
+          .contains("readers  v1  lets ^spiffe://spike.ist/app$ read, put at ^tenants/pepsi/old/",
+              "readers  v2  lets ^spiffe://spike.ist/app$ read, put at ^tenants/pepsi/new/", "PolicyDeleted  readers")
           .doesNotContain("über");
       assertThat(python()).startsWith("0 proven").contains("all 5 entries of tenant 1");
     }

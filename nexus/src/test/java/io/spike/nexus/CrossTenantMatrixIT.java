@@ -50,6 +50,11 @@ class CrossTenantMatrixIT {
        "from":1,"pathPattern":"^tenants/matrix-closed/.*$","spiffeidPattern":"^spiffe://spike.ist/any$",
        "permissions":["super"],"plaintext":"YQ==","patch":true}""";
 
+  /** For the routes that reject unknown fields. */
+  private static final Map<String, String> STRICT_BODIES = Map.of(Routes.SECRETS_JSON_WRITE,
+      "{\"path\":\"PATHdb\",\"data\":{\"v\":1}}", Routes.SECRETS_METADATA_WRITE,
+      "{\"path\":\"PATHdb\",\"maxVersions\":9}");
+
   private static final int AT_ONCE = 120;
 
   /** What Vault's clients ask about one secret, and the list that it is in, in an order in which each finds what it needs. */
@@ -83,8 +88,10 @@ class CrossTenantMatrixIT {
         ? client.get(target)
         : route.octets()
             ? client.octets(target, new byte[64])
-            : client.post(target, ASKED.replace("PATH", root(tenant)).replace("NAME", tenant.isEmpty() ? "db" : tenant)
-                .replace("SEQUENCE", sequence)));
+            : client.post(target,
+                STRICT_BODIES.getOrDefault(target, ASKED).replace("PATH", root(tenant))
+                    .replace("NAME", tenant.isEmpty() ? "db" : tenant)
+                    .replace("SEQUENCE", sequence)));
   }
 
   private static Query vault(Operation operation, String text) {

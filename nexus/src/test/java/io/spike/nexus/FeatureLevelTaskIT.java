@@ -24,6 +24,10 @@ class FeatureLevelTaskIT {
       cluster.bootstrap(false).run();
       cluster.awaitServing();
       assertThat(level(cluster, cluster.leader())).isEqualTo(FeatureLevel.FIRST);
+      RawHttps.Answer early = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/acl/policy",
+          "{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\",\"pathPattern\":\"^a$\",\"permissions\":[\"put\"]}");
+      assertThat(early.status()).isEqualTo(503);
+      assertThat(early.header("X-Spike-Message")).contains("requires level " + FeatureLevel.PUT_PERMISSION);
 
       cluster.start(away);
       TestCluster.await("all nodes are at the newest level", () -> level(cluster, 0) == FeatureLevel.NEWEST

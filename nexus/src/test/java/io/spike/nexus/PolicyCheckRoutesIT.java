@@ -67,7 +67,7 @@ class PolicyCheckRoutesIT {
 
   @ParameterizedTest
   @CsvSource(delimiter = ';', quoteCharacter = '\'', value = {"spiffe://a/b;'';read;path must not be empty",
-      "spiffe://a/b;db;delete;action must be one of read, write, list, execute, super",
+      "spiffe://a/b;db;delete;action must be one of read, write, list, execute, super, put",
       "alice;db;read;spiffeid is not a SPIFFE ID"})
   void aBadQuestionIsRefusedWithTheField(String id, String path, String action, String message) throws Exception {
     Answer answer = pilot.post(EXPLAIN, question(id, path, action));

@@ -135,7 +135,7 @@ class TenantMoveIT {
     RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
     post(from, "/v1/tenants", "{\"name\":\"moved\",\"class\":\"enterprise\",\"limits\":{\"secrets\":9},\"policies\":[{"
-        + "\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\",\"pathPattern\":\"^tenants/moved/\",\"permissions\":[\"read\"]}]}");
+        + "\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\",\"pathPattern\":\"^tenants/moved/\",\"permissions\":[\"put\"]}]}");
     for (int version = 1; version <= 4; version++) {
       put(from, "tenants/moved/db/creds", "value-" + version);
     }
@@ -159,6 +159,11 @@ class TenantMoveIT {
     assertThat(taken.stream().mapToLong(TenantImportAnswer::policies).sum()).isEqualTo(1);
     assertThat(post(to, "/v1/tenants?action=get", "{\"name\":\"moved\"}").body()).contains("\"class\":\"enterprise\"",
         "\"limits\":{\"secrets\":9}", "\"policies\":1");
+
+    assertThat(
+        post(to, "/v1/acl/explain", "{\"spiffeid\":\"spiffe://a/b\",\"path\":\"tenants/moved/x\",\"action\":\"put\"}")
+            .body())
+        .contains("\"allowed\":true");
 
     TestCluster.await("what the part has is counted",
         () -> there.node(0).store().scopes().uncounted().isEmpty());

@@ -41,7 +41,7 @@ final class IrregularCodecs {
    * @param name unique name of the policy
    * @param spiffiedPattern RE2 pattern that can match anywhere in a SPIFFE ID; the misspelled name is part of SPIKE's format
    * @param pathPattern RE2 pattern that can match anywhere in a path
-   * @param permissions any of {@code read}, {@code write}, {@code list}, {@code execute} and {@code super}
+   * @param permissions any of {@code read}, {@code write}, {@code list}, {@code execute}, {@code super} and {@code put}
    * @param createdAt when the policy took effect
    * @param updatedAt when this version was written
    * @param version version number for check-and-set, starting at 1

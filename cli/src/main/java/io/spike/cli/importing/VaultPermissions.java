@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Converts an identity's Vault policies to SPIKE permissions, never granting more. Pure.
@@ -35,7 +36,8 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
   record Right(String place, boolean below, List<String> permissions) {
 
     private boolean covers(VaultRule other, List<String> wanted) {
-      return below && other.path().startsWith(place) && permissions.containsAll(wanted);
+      return below && other.path().startsWith(place) && wanted.stream()
+          .allMatch(word -> permissions.contains(word) || (word.equals("put") && permissions.contains("write")));
     }
   }
 
@@ -84,7 +86,8 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
     boolean lists = place.below() && may(metadata, place, "list") && !hidesFolder(metadata + place.path());
     boolean reads = may(data, place, "read");
     boolean writes = may(data, place, "create") || may(data, place, "update");
-    boolean doesAll = may(data, place, "create") && may(data, place, "update") && may(data, place, "delete")
+    boolean puts = may(data, place, "create") && may(data, place, "update");
+    boolean doesAll = puts && may(data, place, "delete")
         && may(metadata, place, "delete") && may(metadata, place, "update") && (!versioned
             || may(mount + "delete/", place, "update") && may(mount + "undelete/", place, "update")
                 && may(mount + "destroy/", place, "update"));
@@ -100,14 +103,28 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
     }
     if (doesAll) {
       permissions.add("write");
+    } else if (puts) {
+      permissions.add("put");
     } else if (writes) {
-      lost.accept(
-          "partial write access to '" + place + "': in SPIKE, 'write' also permits other operations, such as destroy");
+      lost.accept("partial write access to '" + place + "': in SPIKE, 'put' permits both create and update");
+    }
+    if (!doesAll && writes && changesMoreThanValues(mount, versioned, place)) {
+      lost.accept("delete or metadata access to '" + place
+          + "': in SPIKE, it needs 'write', which also permits other operations, such as destroy");
     }
     if (lists) {
       permissions.add("list");
     }
     return permissions;
+  }
+
+  private boolean changesMoreThanValues(String mount, boolean versioned, VaultRule place) {
+    if (!versioned) {
+      return isGranted(mount, place, "delete");
+    }
+    return isGranted(mount + "data/", place, "delete") || isGranted(mount + "metadata/", place, "delete")
+        || Stream.of("metadata/", "delete/", "undelete/", "destroy/")
+            .anyMatch(folder -> isGranted(mount + folder, place, "update"));
   }
 
   /** Vault also matches the listing of a folder against an exact rule for its name without the trailing slash. */

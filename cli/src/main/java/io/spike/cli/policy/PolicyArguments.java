@@ -22,7 +22,7 @@ final class PolicyArguments {
   static final String PERMISSIONS = "--permissions";
 
   private static final List<String> ALL = List.of(NAME, SPIFFE_ID_PATTERN, PATH_PATTERN, PERMISSIONS);
-  private static final List<String> WORDS = List.of("read", "write", "list", "execute", "super");
+  private static final List<String> WORDS = List.of("read", "write", "list", "execute", "super", "put");
 
   private PolicyArguments() {}
 
@@ -31,8 +31,10 @@ final class PolicyArguments {
         .with(Flag.value("RE", "RE2 pattern for the caller's SPIFFE ID, such as ^spiffe://example\\.org/shop/.*$",
             SPIFFE_ID_PATTERN))
         .with(Flag.value("RE", "RE2 pattern for paths, such as ^tenants/acme/.*$", PATH_PATTERN))
-        .with(Flag.value("LIST", "comma-separated permissions: read, write, list, execute, super",
-            PERMISSIONS).commaSeparated());
+        .with(Flag
+            .value("LIST", "comma-separated permissions: read, write, list, execute, super, put (write without delete)",
+                PERMISSIONS)
+            .commaSeparated());
   }
 
   /** Whether any of the flags was given. */

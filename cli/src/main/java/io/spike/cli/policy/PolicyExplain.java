@@ -39,7 +39,7 @@ public final class PolicyExplain extends ClusterVerb {
         .with(Flag.value("ID", "SPIFFE ID to check; required", SPIFFE_ID))
         .with(Flag.value("PATH",
             "a secret path, spike/system/acl, spike/system/secret or spike/system/cipher/exec; required", PATH))
-        .with(Flag.value("WORD", "permission to check: read, write, list, execute or super; required", ACTION))));
+        .with(Flag.value("WORD", "permission to check: read, write, list, execute, super or put; required", ACTION))));
   }
 
   @Override

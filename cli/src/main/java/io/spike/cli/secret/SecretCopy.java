@@ -109,7 +109,8 @@ public final class SecretCopy extends ClusterVerb {
         .toList();
     if (!conflicts.isEmpty() && !parsed.has(OVERWRITE))
       throw new CommandException(ExitCode.CONFLICT,
-          "Nothing was changed: these destinations exist and differ. Use " + OVERWRITE + " to replace them.", conflicts);
+          "Nothing was changed: these destinations exist and differ. Use " + OVERWRITE + " to replace them.",
+          conflicts);
     boolean dryRun = parsed.has(Folders.DRY_RUN);
     for (int done = 0; done < transfers.size(); done++) {
       Transfer transfer = transfers.get(done);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -47,10 +48,8 @@ enum Check {
       for (TenantDetails tenant : seen.tenants) {
         List<String> paths = seen.paths(tenant);
         for (String who : List.of("/tenant/" + seen.other(tenant) + "/workload/tenancy-check", "/tenancy-check")) {
-          for (String action : List.of("read", "write")) {
-            paths.stream().filter(path -> seen.mayReach(who, path, action)).findFirst()
-                .ifPresent(path -> faults.add(who + " may " + action + " " + path));
-          }
+          seen.access(who, paths, "read").ifPresent(faults::add);
+          seen.access(who, paths, "write").or(() -> seen.access(who, paths, "put")).ifPresent(faults::add);
         }
       }
       return faults;
@@ -153,8 +152,21 @@ enum Check {
       }
     }
 
+    /** Describes the first of {@code paths} on which the identity may perform the action. */
+    private Optional<String> access(String who, List<String> paths, String action) {
+      return paths.stream().filter(path -> mayReach(who, path, action)).findFirst()
+          .map(path -> who + " may " + action + " " + path);
+    }
+
     private boolean mayReach(String who, String path, String action) {
-      return client.explain(new ExplainRequest("spiffe://" + trustDomain + who, path, action)).allowed();
+      try {
+        return client.explain(new ExplainRequest("spiffe://" + trustDomain + who, path, action)).allowed();
+      } catch (SpikeException e) {
+        // While a node does not know this permission, no policy can grant it.
+        if (action.equals("put") && e.kind() == SpikeException.Kind.INVALID)
+          return false;
+        throw e;
+      }
     }
 
     private List<String> without(TenantLimit limit) {

@@ -256,7 +256,7 @@ public final class Bundles implements AutoCloseable {
     int pepsi = store.tenant("pepsi").orElseThrow();
     for (String path : List.of("^tenants/pepsi/old/", "^tenants/pepsi/new/")) {
       append(pepsi, Mutation.of("readers", new PolicyCommand.WritePolicy(OptionalLong.empty()),
-          new PolicyText("^spiffe://spike.ist/app$", path, List.of(Permission.READ, Permission.LIST), PatternForm.FULL)
+          new PolicyText("^spiffe://spike.ist/app$", path, List.of(Permission.READ, Permission.PUT), PatternForm.FULL)
               .encode()));
     }
     append(pepsi, Mutation.of("readers", new PolicyCommand.DeletePolicy(OptionalLong.empty())));

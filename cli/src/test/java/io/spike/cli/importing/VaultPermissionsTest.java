@@ -44,10 +44,20 @@ class VaultPermissionsTest {
 
   @Test
   void write_needs_all_that_it_permits_here() {
-    assertThat(rights("path \"secret/data/a\" { capabilities = [\"create\", \"update\", \"delete\"] }")).isEmpty();
+    assertThat(rights("path \"secret/data/a\" { capabilities = [\"create\", \"update\", \"delete\"] }"))
+        .containsExactly(new Right("a", false, List.of("put")));
     assertThat(lost).singleElement().asString().contains("destroy");
     assertThat(rights("path \"secret/*\" { capabilities = [\"create\", \"read\", \"update\", \"delete\", \"list\"] }"))
         .containsExactly(new Right("", true, List.of("read", "write", "list")));
+  }
+
+  @Test
+  void put_needs_both_create_and_update() {
+    assertThat(rights("path \"secret/data/ci/*\" { capabilities = [\"create\", \"update\"] }"))
+        .containsExactly(new Right("ci/", true, List.of("put")));
+    assertThat(lost).isEmpty();
+    assertThat(rights("path \"secret/data/ci/*\" { capabilities = [\"create\"] }")).isEmpty();
+    assertThat(lost).singleElement().asString().contains("both create and update");
   }
 
   @Test

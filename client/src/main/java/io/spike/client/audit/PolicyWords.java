@@ -9,7 +9,7 @@ final class PolicyWords {
   static final int PART = 2;
   private static final int ENCODING = 2;
   private static final int INSIDE = 2;
-  private static final List<String> PERMISSIONS = List.of("read", "write", "list", "execute", "super");
+  private static final List<String> PERMISSIONS = List.of("read", "write", "list", "execute", "super", "put");
 
   private PolicyWords() {}
 

@@ -24,7 +24,7 @@ import java.util.Set;
  */
 public enum Operation {
   /** Write a new version of a secret. */
-  SECRET_PUT("secret put", policy(Permission.WRITE), PILOT, ONE_SECRET),
+  SECRET_PUT("secret put", policy(Permission.PUT), PILOT, ONE_SECRET),
   /** Read the values of a version. */
   SECRET_GET("secret get", policy(Permission.READ), PILOT, ONE_SECRET, AS_OF),
   /** Read the key names of a version, without their values. */
@@ -252,7 +252,7 @@ public enum Operation {
 
   /** Whether an overloaded node may drop the response and let the client retry: it is routine, read-only work. */
   public boolean maySkipResponse() {
-    return takesTurns() && needs.permission() != Permission.WRITE;
+    return takesTurns() && needs.permission() != Permission.WRITE && needs.permission() != Permission.PUT;
   }
 
   boolean isOfOneSecret() {

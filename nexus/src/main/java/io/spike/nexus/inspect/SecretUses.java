@@ -292,7 +292,7 @@ public final class SecretUses {
 
   private static boolean admits(ActivePolicy policy, String path, Permission wanted) {
     String inner = TenantPath.find(path).map(TenantPath::path).orElse(path);
-    return (policy.text().permissions().contains(wanted) || policy.text().permissions().contains(Permission.SUPER))
+    return policy.text().permits(wanted)
         && policy.isAboutPath(policy.text().form() == PatternForm.FULL ? path : inner);
   }
 

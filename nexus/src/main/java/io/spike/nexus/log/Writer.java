@@ -94,7 +94,8 @@ public final class Writer {
   public Outcome.Accepted write(String requestId, List<Mutation> mutations, Instant deadline, Judge authorize)
       throws Exception {
     long validUntil = validUntil(store.state().logTime(), Clocks.nanos(clock));
-    awaitLevel(mutations, deadline);
+    awaitLevel(mutations.stream().mapToInt(mutation -> mutation.command().since()).max().orElse(FeatureLevel.FIRST),
+        deadline);
     while (true) {
       LogState view = store.state();
       Authorized authorized = authorize.on(view);
@@ -123,12 +124,11 @@ public final class Writer {
   }
 
   /**
-   * Waits until the log's feature level supports the mutations, which takes seconds in a new or just upgraded cluster.
+   * Waits until the log's feature level is at least {@code needed}, which takes seconds in a new or just upgraded cluster.
    *
-   * @throws Failure if some node's version does not support them
+   * @throws Failure if some node's version does not support that level
    */
-  private void awaitLevel(List<Mutation> mutations, Instant deadline) throws Exception {
-    int needed = mutations.stream().mapToInt(mutation -> mutation.command().since()).max().orElse(FeatureLevel.FIRST);
+  public void awaitLevel(int needed, Instant deadline) throws Exception {
     for (LogState view = store.state(); level(view) < needed; view = store.state()) {
       try {
         // The level rises only through a log entry.

@@ -60,6 +60,7 @@ public final class Policies {
     String tenant = tenantOf(call);
     PolicyText text = draft.text(tenant);
     OwnPolicies.requireInside(call, text);
+    writer.awaitLevel(text.since(), call.deadline());
     return write(call, tenants.existingOrNew(call, tenant),
         Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
         Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope"));
@@ -75,9 +76,11 @@ public final class Policies {
    */
   public LogPosition give(Call call, String tenant, PolicyDraft draft, OptionalLong cas) throws Exception {
     int number = tenants.existing(call, tenant);
+    PolicyText text = draft.text(tenant);
+    writer.awaitLevel(text.since(), call.deadline());
     Outcome.Accepted written = writer.write(call, call.requestId() + "/" + draft.name(),
         List.of(Mutation.of(draft.name(),
-            new PolicyCommand.WritePolicy(cas), draft.text(tenant).encode())),
+            new PolicyCommand.WritePolicy(cas), text.encode())),
         view -> {
           Caller caller = call.permissions().on(view);
           if (OperatorClosure.isClosed(view, number)) {

@@ -38,7 +38,8 @@ class AuthorizerTest {
   /** What SPIKE's table says that an operation asks for (spike-go.md 3.2); null: no policy ever allows it. */
   private static @Nullable Permission wanted(Operation operation) {
     return switch (operation) {
-      case SECRET_PUT, SECRET_DELETE, SECRET_UNDELETE, SECRET_DESTROY, SECRET_TERMS, TENANT_TERMS, POLICY_PUT,
+      case SECRET_PUT -> Permission.PUT;
+      case SECRET_DELETE, SECRET_UNDELETE, SECRET_DESTROY, SECRET_TERMS, TENANT_TERMS, POLICY_PUT,
           POLICY_DELETE ->
         Permission.WRITE;
       case SECRET_GET, SECRET_SUBKEYS, SECRET_METADATA, POLICY_GET, POLICY_HISTORY, POLICY_EXPLAIN -> Permission.READ;
@@ -163,7 +164,8 @@ class AuthorizerTest {
       return true;
     }
     Permission wanted = wanted(operation);
-    boolean permits = wanted != null && (policy.permission == wanted || policy.permission == Permission.SUPER);
+    boolean permits = wanted != null && (policy.permission == wanted || policy.permission == Permission.SUPER
+        || (policy.permission == Permission.WRITE && wanted == Permission.PUT));
     boolean reaches = policy.tenant.isEmpty() || isOfOneSecret(operation) && policy.tenant.equals(tenant);
     return permits && reaches && role != Role.LITE;
   }

@@ -16,6 +16,8 @@ public final class FeatureLevel {
   public static final int OWN_KEYS = 3;
   /** From this level on, every secret operation can expect a current version. */
   public static final int EXPECTATIONS = 3;
+  /** From this level on, a policy can grant {@code put}. */
+  public static final int PUT_PERMISSION = 4;
   /** From this level on, the state tracks tenant usage. */
   public static final int USE = 3;
   /** From this level on, a log can continue in a new cluster epoch. */

@@ -34,8 +34,8 @@ public final class ActivePolicy {
     this.created = created;
     this.updated = updated;
     this.text = text;
-    this.permissions = EnumSet.noneOf(Permission.class);
-    this.permissions.addAll(text.permissions());
+    this.permissions = EnumSet.allOf(Permission.class);
+    this.permissions.removeIf(permission -> !text.permits(permission));
     this.spiffeId = PolicyPattern.of(text.spiffeIdPattern());
     this.path = PolicyPattern.of(text.pathPattern());
     this.reserved = ReservedPaths.reachable(path, text.spiffeIdPattern(), text.pathPattern());
@@ -89,7 +89,7 @@ public final class ActivePolicy {
 
   /** Whether it grants this permission, ignoring caller and path. */
   boolean permits(Permission wanted) {
-    return permissions.contains(Permission.SUPER) || permissions.contains(wanted);
+    return permissions.contains(wanted);
   }
 
   /**

@@ -3,7 +3,7 @@ package io.spike.store.policy;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** SPIKE's five policy permissions. Codes are part of the storage format and never reused. */
+/** SPIKE's five policy permissions, and {@link #PUT}. Codes are part of the storage format and never reused. */
 public enum Permission {
   /** Get a secret and its metadata. */
   READ(1, "read"),
@@ -14,7 +14,9 @@ public enum Permission {
   /** Use the cipher. */
   EXECUTE(4, "execute"),
   /** All of them. */
-  SUPER(5, "super");
+  SUPER(5, "super"),
+  /** Put or patch a secret: the part of {@link #WRITE} that cannot delete. Metadata is excluded, because it can expire versions. */
+  PUT(6, "put");
 
   private final int code;
   private final String word;
@@ -32,6 +34,11 @@ public enum Permission {
   /** SPIKE's name on the wire. */
   public String word() {
     return word;
+  }
+
+  /** Whether a policy that grants this permission also grants {@code other}. */
+  public boolean includes(Permission other) {
+    return this == other || this == SUPER || (this == WRITE && other == PUT);
   }
 
   /** The permission of a stored code; throws {@link IllegalArgumentException} for an unknown one. */

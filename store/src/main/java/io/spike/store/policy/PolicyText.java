@@ -1,6 +1,7 @@
 package io.spike.store.policy;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.UnopenableException;
 import java.util.List;
 
@@ -11,6 +12,16 @@ import java.util.List;
  * @param permissions as written, at least one
  */
 public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permission> permissions, PatternForm form) {
+
+  /** Whether it grants this permission, ignoring caller and path. */
+  public boolean permits(Permission wanted) {
+    return permissions.stream().anyMatch(granted -> granted.includes(wanted));
+  }
+
+  /** The feature level from which every node can read it. Deciders cannot check this, because the text is encrypted. */
+  public int since() {
+    return permissions.contains(Permission.PUT) ? FeatureLevel.PUT_PERMISSION : FeatureLevel.FIRST;
+  }
 
   /** The content of the value payload: deterministic protobuf. */
   public byte[] encode() {

@@ -59,7 +59,7 @@ class ExplanationTest {
       List<ActivePolicy> policies = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
         policies.add(policy("p" + i, callers.get(random.nextInt(5)), paths.get(random.nextInt(7)),
-            Permission.values()[random.nextInt(5)]));
+            Permission.values()[random.nextInt(Permission.values().length)]));
       }
       PolicySet set = PolicySet.of("", policies);
       for (String path : List.of("db/a", "db/b", "tenants/a/db", ReservedPaths.ACL)) {

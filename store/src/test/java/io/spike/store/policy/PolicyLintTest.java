@@ -92,9 +92,9 @@ class PolicyLintTest {
     int shadowed = 0;
     for (int round = 0; round < 3000; round++) {
       ActivePolicy one = policy("a", ids.get(random.nextInt(ids.size())), paths.get(random.nextInt(paths.size())),
-          Permission.values()[random.nextInt(5)]);
+          Permission.values()[random.nextInt(Permission.values().length)]);
       ActivePolicy other = policy("b", ids.get(random.nextInt(ids.size())), paths.get(random.nextInt(paths.size())),
-          Permission.values()[random.nextInt(5)]);
+          Permission.values()[random.nextInt(Permission.values().length)]);
       PolicySet both = PolicySet.of("", List.of(one, other));
       assertThat(both.covering(other).isPresent())
           .isEqualTo(one.covers(other) && (!other.covers(one) || "a".compareTo("b") < 0));

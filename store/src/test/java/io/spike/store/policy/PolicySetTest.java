@@ -27,7 +27,8 @@ class PolicySetTest {
   void aPolicyPermitsWhatItNamesAndSuperPermitsAll(Permission wanted) {
     for (Permission named : Permission.values()) {
       assertThat(one("^spiffe://spike\\.ist/alice$", "^a$", named).allowing(ALICE, "a", wanted).isPresent())
-          .isEqualTo(named == wanted || named == Permission.SUPER);
+          .isEqualTo(
+              named == wanted || named == Permission.SUPER || (named == Permission.WRITE && wanted == Permission.PUT));
     }
     assertThat(PolicySet.of("", List.of()).allowing(ALICE, "a", wanted)).isEmpty();
   }
@@ -128,13 +129,13 @@ class PolicySetTest {
         policies.add(policy("p" + n, callers[random.nextInt(callers.length)].formatted(random.nextInt(6)),
             paths[random.nextInt(random.nextInt(5) == 0 ? 6 : 5)].formatted(random.nextInt(6)),
             tenant.isEmpty() ? PatternForm.FULL : PatternForm.INNER,
-            Permission.values()[random.nextInt(5)]));
+            Permission.values()[random.nextInt(Permission.values().length)]));
       }
       PolicySet set = PolicySet.of(tenant, policies);
       for (int n = 0; n < 200; n++) {
         String caller = "spiffe://spike.ist/app-" + random.nextInt(7);
         String inner = "db-" + random.nextInt(7) + (random.nextBoolean() ? "/x" : "");
-        Permission wanted = Permission.values()[random.nextInt(5)];
+        Permission wanted = Permission.values()[random.nextInt(Permission.values().length)];
         List<ActivePolicy> expected = policies.stream()
             .filter(p -> p.permits(wanted) && p.isAbout(caller, root + inner, inner)).toList();
         assertThat(set.allowing(caller, root + inner, wanted).isPresent()).isEqualTo(!expected.isEmpty());

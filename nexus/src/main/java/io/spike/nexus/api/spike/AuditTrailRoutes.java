@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class AuditTrailRoutes {
 
   private static final SortedMap<String, Permission> ACTIONS = new TreeMap<>(
-      Map.of("read", Permission.READ, "write", Permission.WRITE, "list", Permission.LIST));
+      Map.of("read", Permission.READ, "write", Permission.WRITE, "put", Permission.PUT, "list", Permission.LIST));
 
   private static final SortedMap<String, RecordingMode> MODES = new TreeMap<>(
       Arrays.stream(RecordingMode.values()).collect(Collectors.toMap(RecordingMode::word, mode -> mode)));

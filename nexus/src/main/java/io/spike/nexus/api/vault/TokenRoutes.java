@@ -71,10 +71,14 @@ final class TokenRoutes {
     LogState state = node.state();
     boolean reads = call.permissions().allow(
         parts[0].equals("metadata") ? Operation.SECRET_METADATA : Operation.SECRET_GET, secret, state);
-    boolean writes = call.permissions().allow(Operation.SECRET_PUT, secret, state);
+    boolean puts = call.permissions().allow(Operation.SECRET_PUT, secret, state);
+    boolean writes = call.permissions().allow(Operation.SECRET_DELETE, secret, state);
     List<String> can = new ArrayList<>();
     switch (parts[0]) {
-      case "data" -> add(can, reads, writes, "create", "delete", "patch", "read", "update");
+      case "data" -> {
+        add(can, reads, puts, "create", "patch", "read", "update");
+        add(can, false, writes, "delete");
+      }
       case "metadata" -> {
         add(can, reads, writes, "create", "delete", "patch", "read", "update");
         if (call.permissions().allow(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
