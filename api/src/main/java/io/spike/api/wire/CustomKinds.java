@@ -55,6 +55,7 @@ final class CustomKinds {
   }
 
   /** Validates the text, which could otherwise add fields to the message around it. */
+  @SuppressWarnings("ReferenceEquality") // repair returns its argument if that is valid
   private static void writeObject(JsonOutput out, byte @Nullable [] text) {
     if (text == null) {
       out.nullValue();

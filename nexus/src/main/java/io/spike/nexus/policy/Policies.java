@@ -60,7 +60,7 @@ public final class Policies {
     String tenant = tenantOf(call);
     PolicyText text = draft.text(tenant);
     OwnPolicies.requireInside(call, text);
-    writer.awaitLevel(text.since(), call.deadline());
+    awaitSupport(call, text);
     return write(call, tenants.existingOrNew(call, tenant),
         Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
         Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope"));
@@ -77,7 +77,7 @@ public final class Policies {
   public LogPosition give(Call call, String tenant, PolicyDraft draft, OptionalLong cas) throws Exception {
     int number = tenants.existing(call, tenant);
     PolicyText text = draft.text(tenant);
-    writer.awaitLevel(text.since(), call.deadline());
+    awaitSupport(call, text);
     Outcome.Accepted written = writer.write(call, call.requestId() + "/" + draft.name(),
         List.of(Mutation.of(draft.name(),
             new PolicyCommand.WritePolicy(cas), text.encode())),
@@ -89,6 +89,11 @@ public final class Policies {
           return new Writer.Authorized(number, caller);
         });
     return new LogPosition(written.clusterEpoch(), written.sequence());
+  }
+
+  /** Waits until every node can read such a policy; throws a 503 failure if some node is not upgraded in time. */
+  public void awaitSupport(Call call, PolicyText text) throws Exception {
+    writer.awaitLevel(text.since(), call.deadline());
   }
 
   /** Deletes a policy; {@code cas} is the version that must be current. */

@@ -7,7 +7,7 @@ package io.spike.store.cluster;
  * <p>Level 1: the {@link io.spike.store.entry.EntryKind}s of that level. Level 2: denials name the node. Level 3: a new
  * tenant must take the next number, an entry adds keys only for its own tenant, imported version numbers must leave
  * room for more, other commands in a proposal must precede a new tenant key, every secret operation can expect a
- * version, and metadata records exist. Level 4: trusted issuers.
+ * version, and metadata records exist. Level 4: trusted issuers, and the {@code put} permission.
  */
 public final class FeatureLevel {
 

@@ -82,6 +82,10 @@ public final class TenantRoutes {
           + ". Create the tenant without policies, or create it open to operators and have its pilot "
           + "review the policies and close it");
     }
+    // Otherwise the tenant would be created without some of its policies.
+    for (PutPolicyRequest policy : request.policies()) {
+      policies.awaitSupport(call, PolicyRoutes.draft(policy).text(request.name()));
+    }
     Result<TenantView> tenant = life.create(call, request.name(), change(request));
     for (PutPolicyRequest policy : request.policies()) {
       policies.give(call, request.name(), PolicyRoutes.draft(policy), OptionalLong.empty());
