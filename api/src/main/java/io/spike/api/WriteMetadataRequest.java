@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param customMetadata the keys to add or replace; other keys are kept
  * @param removedCustomMetadata the keys to remove from the custom metadata
  */
-@Json(strict = "the request")
+@Json
 public record WriteMetadataRequest(String path, @OmitEmpty @Nullable Long maxVersions,
     @OmitEmpty @Nullable Boolean casRequired, @OmitEmpty @Nullable String deleteVersionAfter,
     @OmitEmpty Map<String, String> customMetadata, @OmitEmpty List<String> removedCustomMetadata) {

@@ -48,12 +48,7 @@ class CrossTenantMatrixIT {
       {"path":"PATHdb","name":"NAME","id":"NAME","tenant":"NAME","prefix":"PATH","deep":true,"limit":100,"versions":[1],
        "version":1,"values":{"v":"taken"},"spiffeid":"spiffe://spike.ist/workload/any","action":"read","sequence":SEQUENCE,
        "from":1,"pathPattern":"^tenants/matrix-closed/.*$","spiffeidPattern":"^spiffe://spike.ist/any$",
-       "permissions":["super"],"plaintext":"YQ==","patch":true}""";
-
-  /** For the routes that reject unknown fields. */
-  private static final Map<String, String> STRICT_BODIES = Map.of(Routes.SECRETS_JSON_WRITE,
-      "{\"path\":\"PATHdb\",\"data\":{\"v\":1}}", Routes.SECRETS_METADATA_WRITE,
-      "{\"path\":\"PATHdb\",\"maxVersions\":9}");
+       "permissions":["super"],"plaintext":"YQ==","data":{"v":1},"maxVersions":9,"patch":true}""";
 
   private static final int AT_ONCE = 120;
 
@@ -88,10 +83,8 @@ class CrossTenantMatrixIT {
         ? client.get(target)
         : route.octets()
             ? client.octets(target, new byte[64])
-            : client.post(target,
-                STRICT_BODIES.getOrDefault(target, ASKED).replace("PATH", root(tenant))
-                    .replace("NAME", tenant.isEmpty() ? "db" : tenant)
-                    .replace("SEQUENCE", sequence)));
+            : client.post(target, ASKED.replace("PATH", root(tenant)).replace("NAME", tenant.isEmpty() ? "db" : tenant)
+                .replace("SEQUENCE", sequence)));
   }
 
   private static Query vault(Operation operation, String text) {

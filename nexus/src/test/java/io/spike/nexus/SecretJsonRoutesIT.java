@@ -44,8 +44,9 @@ class SecretJsonRoutesIT {
     assertThat(ok(READ, "{'path':'typed/a'}")).isEqualTo("{'version':1,'data':" + DOCUMENT + "}");
     assertThat(ok("/v1/store/secrets?action=get", "{'path':'typed/a'}")).startsWith("{'data':{'z':'1.10',");
     assertThat(post(WRITE, "{'path':'typed/a','data':{},'cas':0}").status()).isEqualTo(409);
-    assertThat(ok(WRITE, "{'path':'typed/a','data':null}")).contains("'lostKeys':['a','big','z']");
-    assertThat(ok(READ, "{'path':'typed/a'}")).isEqualTo("{'version':2,'data':null}");
+    assertThat(ok(WRITE, "{'path':'typed/a','data':{'z':0}}")).contains("'lostKeys':['a','big']");
+    ok(Routes.SECRETS_WRITE, "{'path':'typed/a'}");
+    assertThat(ok(READ, "{'path':'typed/a'}")).isEqualTo("{'version':3,'data':null}");
     assertThat(ok(READ, "{'path':'typed/a','version':1}")).contains(DOCUMENT);
   }
 

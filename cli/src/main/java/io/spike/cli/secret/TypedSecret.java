@@ -3,12 +3,14 @@ package io.spike.cli.secret;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.WriteJsonRequest;
 import io.spike.api.WriteSecretAnswer;
+import io.spike.api.WriteSecretRequest;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.CommandException;
 import io.spike.cli.ExitCode;
 import io.spike.cli.ShellWord;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -43,7 +45,9 @@ record TypedSecret(String path, ReadJsonResponse response) implements AutoClosea
 
   /** Writes these values as a new version of the secret at {@code target}, if {@code cas} is its current version. */
   WriteSecretAnswer writeTo(SpikeClient client, String target, long cas) {
-    return client.writeJson(new WriteJsonRequest(target, response.data(), false, OptionalLong.of(cas)));
+    return response.data() == null
+        ? client.write(new WriteSecretRequest(target, null, false, List.of(), OptionalLong.of(cas)))
+        : client.writeJson(new WriteJsonRequest(target, response.data(), false, OptionalLong.of(cas)));
   }
 
   @Override

@@ -201,7 +201,7 @@ class AuthorizerTest {
         }
       }
     }
-    assertThat(cells).isEqualTo(16 * (9 + 4) * Operation.values().length * 3);
+    assertThat(cells).isEqualTo(19 * (9 + 4) * Operation.values().length * 3);
     assertThat(allowed).isBetween(cells / 10, cells / 2);
     System.out
         .println("truth table of authorization: " + cells + " cells, " + allowed + " of them allowed, none wrong");

@@ -31,6 +31,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -51,8 +52,8 @@ public final class SecretEditRoutes {
         route(SecretEndpoints.WRITE_SECRET, routes::write).on(WriteSecretRequest::path)
             .checked(SecretEditRoutes::fault),
         route(SecretEndpoints.WRITE_JSON, routes::writeJson).on(WriteJsonRequest::path)
-            .checked(request -> request.patch() && request.data() == null
-                ? "data must be an object in a patch"
+            .checked(request -> request.data() == null
+                ? "data must be a JSON object"
                 : SecretPaths.fault(request.path())),
         routes.versions(SecretEndpoints.DELETE_VERSIONS, Action.DELETE),
         routes.versions(SecretEndpoints.UNDELETE_VERSIONS, Action.UNDELETE),
@@ -91,9 +92,8 @@ public final class SecretEditRoutes {
 
   private Result<WriteSecretAnswer> writeJson(Call call, WriteJsonRequest request) throws Exception {
     TenantPath place = TenantPath.parse(request.path());
-    byte[] sent = request.data();
-    RawJson data = sent == null ? RawJson.NULL : RawJson.of(sent);
-    Map<String, RawJson> members = data.isObject() ? data.members() : Map.of();
+    RawJson data = RawJson.of(Objects.requireNonNull(request.data()));
+    Map<String, RawJson> members = data.members();
     if (!request.patch()) {
       return response(call, place, whole(call, place, data.bytes(), request.cas()), members.keySet(), List.of());
     }
