@@ -54,6 +54,8 @@ final class Attempts implements AutoCloseable {
   private final CallObserver observer;
   private final Endpoints endpoints;
   private final Transport transport;
+  /** Null for mutual TLS. */
+  private final @Nullable TokenSource tokens;
   private final String idPrefix;
   private final AtomicLong idCounter = new AtomicLong();
   private final AtomicReference<@Nullable Position> position = new AtomicReference<>();
@@ -62,7 +64,9 @@ final class Attempts implements AutoCloseable {
   Attempts(ClientSettings settings, CallObserver observer) {
     this.observer = observer;
     this.settings = settings;
-    this.endpoints = new Endpoints(settings.addresses(), settings.leaderFirst(), settings.zone());
+    this.tokens = settings.credentials() instanceof Credentials.Token token ? token.source() : null;
+    // Leader and member hints name mutual TLS ports, and a token must go only to the configured addresses.
+    this.endpoints = new Endpoints(settings.addresses(), settings.leaderFirst() && tokens == null, settings.zone());
     this.transport = new Transport(settings, HttpClient.Builder::build, endpoints::failed);
     byte[] random = new byte[12];
     new SecureRandom().nextBytes(random);
@@ -80,9 +84,10 @@ final class Attempts implements AutoCloseable {
     String requestId = options.requestId();
     if (requestId == null)
       requestId = freshId();
+    String token = currentToken();
     Duration limit = options.deadline();
     long end = System.nanoTime() + (limit == null ? settings.deadline() : limit).toNanos();
-    Call call = new Call(operation, requestId, options, end);
+    Call call = new Call(operation, requestId, options, end, token);
     return observed(call, call::run);
   }
 
@@ -92,9 +97,23 @@ final class Attempts implements AutoCloseable {
    */
   HttpResponse<byte[]> ask(URI address, Operation operation) {
     String requestId = freshId();
+    String token = settings.addresses().contains(address) ? currentToken() : "";
     long end = System.nanoTime() + settings.attemptTimeout().toNanos();
-    Call call = new Call(operation, requestId, CallOptions.DEFAULT, end);
+    Call call = new Call(operation, requestId, CallOptions.DEFAULT, end, token);
     return observed(call, () -> call.once(address));
+  }
+
+  private String currentToken() {
+    return tokens == null ? "" : checkedToken(tokens.token());
+  }
+
+  /** The JDK's own check of header values would quote the token in its exception. */
+  static String checkedToken(String token) {
+    for (int i = 0; i < token.length(); i++) {
+      if (token.charAt(i) <= ' ' || token.charAt(i) > '~')
+        throw new IllegalArgumentException("the token contains whitespace or a character that is not printable ASCII");
+    }
+    return token;
   }
 
   private <T> T observed(Call call, Supplier<T> work) {
@@ -147,8 +166,12 @@ final class Attempts implements AutoCloseable {
     /** The verdict that all addresses share in this round, if any; null before the first attempt. */
     private @Nullable Verdict unanimous;
     private boolean mixed;
+    /** Empty for none. */
+    private String token;
+    private boolean tokenReplaced;
 
-    Call(Operation operation, String requestId, CallOptions options, long end) {
+    Call(Operation operation, String requestId, CallOptions options, long end, String token) {
+      this.token = token;
       this.operation = operation;
       this.requestId = requestId;
       this.options = options;
@@ -172,6 +195,8 @@ final class Attempts implements AutoCloseable {
         Failure failure = result.failure;
         if (failure == null)
           return result.body;
+        if (failure.isInvalidToken() && replaceToken(failure))
+          continue;
         note(address, failure);
         if (failure.verdict() != Verdict.FINAL)
           checkOpen();
@@ -184,6 +209,24 @@ final class Attempts implements AutoCloseable {
           failures.putLast(address, failure);
         last = mostInformative();
       }
+    }
+
+    /** Whether to retry with another token; a call does so at most once. */
+    private boolean replaceToken(Failure rejection) {
+      if (tokens == null || tokenReplaced)
+        return false;
+      tokenReplaced = true;
+      String rejected = token;
+      tokens.invalidate(rejected);
+      if (isOver())
+        return false;
+      try {
+        token = currentToken();
+      } catch (SpikeException e) {
+        // The login's exception would hide that an earlier attempt may have taken effect.
+        throw outcomeUnknown ? failed(rejection) : e;
+      }
+      return !token.equals(rejected) && remaining() > 0;
     }
 
     /** A node that responds knows why the cluster does not serve; a refused connection says only that one node is down. */
@@ -300,6 +343,8 @@ final class Attempts implements AutoCloseable {
       long timeout = Math.max(1, timeoutOfAttempt());
       HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(address + operation.target()))
           .timeout(Duration.ofNanos(timeout)).header(Headers.REQUEST_ID, requestId);
+      if (!token.isEmpty())
+        builder.header("Authorization", "Bearer " + token);
       AsOf asOf = options.asOf();
       if (asOf != null)
         builder.header(Headers.AS_OF, asOf.toString());
@@ -391,7 +436,7 @@ final class Attempts implements AutoCloseable {
       default -> Verdict.FINAL;
     };
     String neighbour = neighbour(response);
-    String text = response.headers().firstValue(Headers.MESSAGE).map(message -> "responded: " + message)
+    String text = response.headers().firstValue(Headers.MESSAGE).map(message -> Failure.RESPONDED + message)
         .orElseGet(() -> "responded with status " + status + (reason == null ? "" : " (" + reason.wire() + ")"))
         + (neighbour == null ? "" : "; did you mean '" + neighbour + "'?");
     return new Failure(address, text, status, code(response), reason, verdict, currentVersion(response), neighbour,
@@ -426,7 +471,7 @@ final class Attempts implements AutoCloseable {
     }
   }
 
-  private static Failure unanswered(URI address, Exception e) {
+  private Failure unanswered(URI address, Exception e) {
     return switch (e) {
       case HttpConnectTimeoutException _ ->
         unanswered(address, "did not accept the connection before the timeout", Verdict.ELSEWHERE, e);
@@ -436,6 +481,9 @@ final class Attempts implements AutoCloseable {
       // The node responded, so the request may have taken effect.
       case SSLPeerUnverifiedException _ ->
         unanswered(address, "responded, but its certificate is no longer trusted: " + clause(e), Verdict.UNKNOWN, e);
+      case SSLException tls when tokens != null && isRefusal(tls) -> unanswered(address, "failed the TLS handshake: "
+          + clause(e) + "; check the CA bundle, the trust root, and that this port is the token listener",
+          Verdict.UNTRUSTED, e);
       case SSLException tls when isRefusal(tls) ->
         unanswered(address, "failed mutual TLS authentication with this client: " + clause(e),
             Verdict.UNTRUSTED, e);

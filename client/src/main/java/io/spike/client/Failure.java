@@ -21,10 +21,18 @@ import org.jspecify.annotations.Nullable;
 record Failure(URI address, String text, int status, ErrorCode code, @Nullable Reason reason, Verdict verdict,
     long currentVersion, @Nullable String neighbour, @Nullable Exception cause) {
 
+  /** Precedes the server's message in {@code text}. */
+  static final String RESPONDED = "responded: ";
+
   /** A failure without a version conflict. */
   Failure(URI address, String text, int status, ErrorCode code, @Nullable Reason reason, Verdict verdict,
       @Nullable Exception cause) {
     this(address, text, status, code, reason, verdict, -1, null, cause);
+  }
+
+  /** Whether Nexus rejected the token itself, as opposed to denying the operation. */
+  boolean isInvalidToken() {
+    return status == 401 && text.startsWith(RESPONDED + "invalid token");
   }
 
   /** What to do next. */

@@ -22,6 +22,8 @@ import io.spike.api.ListNamesRequest;
 import io.spike.api.ListPoliciesRequest;
 import io.spike.api.LogAnswer;
 import io.spike.api.LogRequest;
+import io.spike.api.LoginAnswer;
+import io.spike.api.LoginRequest;
 import io.spike.api.PolicyDetails;
 import io.spike.api.PolicyHistoryAnswer;
 import io.spike.api.PolicyHistoryRequest;
@@ -44,12 +46,14 @@ import io.spike.api.SecretDetails;
 import io.spike.api.SecretMetadataAnswer;
 import io.spike.api.SecretValues;
 import io.spike.api.SecretVersionsRequest;
+import io.spike.api.WhoAmIAnswer;
 import io.spike.api.WriteJsonRequest;
 import io.spike.api.WriteMetadataRequest;
 import io.spike.api.WriteMetadataResponse;
 import io.spike.api.WriteSecretAnswer;
 import io.spike.api.WriteSecretRequest;
 import io.spike.api.endpoint.AuditEndpoints;
+import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.CipherEndpoints;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.OperatorEndpoints;
@@ -478,6 +482,26 @@ public final class SpikeClient implements AutoCloseable {
    */
   public ConsistencyProof consistency(long size, long to) {
     return call(AuditEndpoints.AUDIT_CONSISTENCY, new ConsistencyRequest(size, to));
+  }
+
+  /**
+   * Exchanges a JWT of a trusted issuer for a token. This client keeps its own credentials; pass the token to
+   * {@link ClientSettings#withToken}, or use {@link JwtLogin}.
+   *
+   * @throws SpikeException of kind DENIED if the JWT is rejected, or INVALID if the issuer or role does not exist
+   */
+  public LoginAnswer login(LoginRequest request) {
+    return call(AuthEndpoints.LOGIN, request);
+  }
+
+  /** Revokes this client's token. Fails as invalid for a batch token, which cannot be revoked. */
+  public void logout() {
+    call(AuthEndpoints.LOGOUT);
+  }
+
+  /** Describes the caller as Nexus authenticated it, for any kind of credential. */
+  public WhoAmIAnswer whoAmI() {
+    return call(AuthEndpoints.WHOAMI);
   }
 
   public Reports reports() {

@@ -38,6 +38,7 @@ public final class SpikeException extends RuntimeException {
   private final @Nullable Reason reason;
   private final String requestId;
   private final boolean outcomeUnknown;
+  private final boolean invalidToken;
   /** -1 if the response did not report it. */
   private final long currentVersion;
   private final @Nullable String neighbour;
@@ -50,6 +51,7 @@ public final class SpikeException extends RuntimeException {
     this.reason = failure.reason();
     this.requestId = requestId;
     this.outcomeUnknown = outcomeUnknown;
+    this.invalidToken = failure.isInvalidToken();
     this.currentVersion = failure.currentVersion();
     this.neighbour = failure.neighbour();
   }
@@ -85,6 +87,11 @@ public final class SpikeException extends RuntimeException {
    */
   public boolean outcomeUnknown() {
     return outcomeUnknown;
+  }
+
+  /** Returns whether the token is missing, expired or revoked, so that the caller must log in. The kind is then {@link Kind#DENIED}. */
+  public boolean invalidToken() {
+    return invalidToken;
   }
 
   /** Returns the current version (0 for none) after a failed check-and-set; empty for any other failure. */

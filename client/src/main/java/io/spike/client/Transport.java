@@ -21,7 +21,9 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +37,14 @@ final class Transport implements AutoCloseable {
   private static final HttpResponse.BodyHandler<byte[]> WHOLE = HttpResponse.BodyHandlers
       .limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES);
 
+  private interface ServerVerifier {
+    SpiffeId verifyServer(SSLSession session) throws PeerRefusedException;
+  }
+
   private final ClientSettings settings;
   private final Function<HttpClient.Builder, HttpClient> build;
   private final Consumer<URI> onGone;
-  private final PeerVerifier verifier;
+  private final ServerVerifier verifier;
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final Consumer<Identity> rotation = _ -> rotate();
   private final Set<Pool> pools = ConcurrentHashMap.newKeySet();
@@ -54,9 +60,12 @@ final class Transport implements AutoCloseable {
     this.settings = settings;
     this.build = build;
     this.onGone = onGone;
-    this.verifier = new PeerVerifier(settings.identity());
+    this.verifier = settings.credentials() instanceof Credentials.Token token
+        ? token.bundle()::verifyServer
+        : new PeerVerifier(settings.identity())::verifyServer;
     this.current = newPool();
-    settings.identity().onChange(rotation);
+    if (settings.credentials() instanceof Credentials.Svid svid)
+      svid.source().onChange(rotation);
   }
 
   /**
@@ -103,7 +112,8 @@ final class Transport implements AutoCloseable {
     synchronized (this) {
       closed = true;
     }
-    settings.identity().removeListener(rotation);
+    if (settings.credentials() instanceof Credentials.Svid svid)
+      svid.source().removeListener(rotation);
     List<Pool> left = List.copyOf(pools);
     left.forEach(Pool::end);
     try {
@@ -150,8 +160,11 @@ final class Transport implements AutoCloseable {
 
   private Pool newPool() {
     HttpClient.Version version = settings.multiplexed() ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1;
+    SSLContext tls = settings.credentials() instanceof Credentials.Token token
+        ? Tls.clientWithoutSvid(token.bundle(), settings.isNexus())
+        : Tls.briefClient(settings.identity(), settings.isNexus());
     HttpClient client = build.apply(HttpClient.newBuilder().version(version).connectTimeout(CONNECT_TIMEOUT)
-        .executor(executor).sslContext(Tls.briefClient(settings.identity(), settings.isNexus()))
+        .executor(executor).sslContext(tls)
         .sslParameters(Tls.parameters()).followRedirects(HttpClient.Redirect.NEVER));
     Duration limit = settings.attemptTimeout();
     Duration silence = limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT;

@@ -32,7 +32,8 @@ final class FakeNode implements AutoCloseable {
   private static final int MAX_BODY = 1 << 20;
 
   /** What came in, and from which port. */
-  record Seen(String target, String requestId, String body, String asOf, String consistency, int port) {}
+  record Seen(String target, String requestId, String body, String asOf, String consistency, int port,
+      String authorization) {}
 
   /** What goes out; status 0 means nothing, ever, -1 the end of the connection, -200 a good answer that never ends, and -201 one that comes slowly. */
   record Reply(int status, String body, Map<String, String> headers) {
@@ -78,25 +79,31 @@ final class FakeNode implements AutoCloseable {
   private final MtlsServer server;
   private volatile Function<Seen, Reply> script;
 
-  private FakeNode(DevAuthority authority, SpiffeId id, Duration connectionAge, Function<Seen, Reply> script)
+  private FakeNode(DevAuthority authority, SpiffeId id, Duration connectionAge, boolean acceptsTokens,
+      Function<Seen, Reply> script)
       throws IOException {
     this.script = script;
     this.source = authority.svidSource(id);
-    this.server = MtlsServer.start(MtlsServer.Settings.of("fake", new InetSocketAddress("127.0.0.1", 0), source,
-        peer -> true, MAX_BODY).withGracePeriod(GRACE).withMaxConnectionAge(connectionAge), new Answering());
+    MtlsServer.Settings settings = MtlsServer.Settings.of("fake", new InetSocketAddress("127.0.0.1", 0), source,
+        peer -> true, MAX_BODY).withGracePeriod(GRACE).withMaxConnectionAge(connectionAge);
+    this.server = MtlsServer.start(acceptsTokens ? settings.withStrangers() : settings, new Answering());
   }
 
   static FakeNode start(DevAuthority authority, Function<Seen, Reply> script) throws IOException {
-    return new FakeNode(authority, NEXUS, Duration.ofMinutes(30), script);
+    return new FakeNode(authority, NEXUS, Duration.ofMinutes(30), false, script);
   }
 
   static FakeNode start(DevAuthority authority, SpiffeId id, Function<Seen, Reply> script) throws IOException {
-    return new FakeNode(authority, id, Duration.ofMinutes(30), script);
+    return new FakeNode(authority, id, Duration.ofMinutes(30), false, script);
+  }
+
+  static FakeNode tokenListener(DevAuthority authority, SpiffeId id, Function<Seen, Reply> script) throws IOException {
+    return new FakeNode(authority, id, Duration.ofMinutes(30), true, script);
   }
 
   static FakeNode shortLived(DevAuthority authority, Duration connectionAge, Function<Seen, Reply> script)
       throws IOException {
-    return new FakeNode(authority, NEXUS, connectionAge, script);
+    return new FakeNode(authority, NEXUS, connectionAge, false, script);
   }
 
   void script(Function<Seen, Reply> next) {
@@ -125,7 +132,8 @@ final class FakeNode implements AutoCloseable {
       Seen call = new Seen(request.getHttpURI().getPathQuery(), id == null ? "" : id,
           new String(MtlsRequest.readBody(request), StandardCharsets.UTF_8),
           String.valueOf(request.getHeaders().get(Headers.AS_OF)),
-          String.valueOf(request.getHeaders().get(Headers.CONSISTENCY)), Request.getRemotePort(request));
+          String.valueOf(request.getHeaders().get(Headers.CONSISTENCY)), Request.getRemotePort(request),
+          String.valueOf(request.getHeaders().get("Authorization")));
       seen.add(call);
       Reply reply = script.apply(call);
       switch (reply.status) {

@@ -52,7 +52,7 @@ public final class PeerVerifier {
     return unexpired(verify(source.current(), session, Direction.PEER_IS_SERVER));
   }
 
-  private static SpiffeId unexpired(Peer peer) throws PeerRefusedException {
+  static SpiffeId unexpired(Peer peer) throws PeerRefusedException {
     if (peer.hasExpired()) {
       throw new PeerRefusedException("the certificate of " + peer.id() + ", or one in its chain, has expired");
     }
@@ -68,7 +68,7 @@ public final class PeerVerifier {
     }
   }
 
-  private static X509Certificate[] chain(SSLSession session) throws PeerRefusedException {
+  static X509Certificate[] chain(SSLSession session) throws PeerRefusedException {
     try {
       if (session.getPeerCertificates() instanceof X509Certificate[] chain) {
         return chain;

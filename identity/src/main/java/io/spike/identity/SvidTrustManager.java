@@ -1,6 +1,7 @@
 package io.spike.identity;
 
 import io.spike.identity.SpiffeCertificates.Direction;
+import io.spike.identity.VerifiedPeerCache.Peer;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -15,12 +16,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class SvidTrustManager extends X509ExtendedTrustManager {
 
-  private final SvidSource source;
+  private interface Verifier {
+    Peer verify(X509Certificate[] chain, Direction direction) throws CertificateException;
+  }
+
+  private final Verifier verifier;
   private final Predicate<SpiffeId> peers;
-  private final VerifiedPeerCache verified = new VerifiedPeerCache();
 
   SvidTrustManager(SvidSource source, Predicate<SpiffeId> peers) {
-    this.source = source;
+    VerifiedPeerCache verified = new VerifiedPeerCache();
+    this.verifier = (chain, direction) -> verified.verify(source.current(), chain, direction);
+    this.peers = peers;
+  }
+
+  SvidTrustManager(TrustBundle bundle, Predicate<SpiffeId> peers) {
+    this.verifier = bundle::verifyHandshake;
     this.peers = peers;
   }
 
@@ -29,7 +39,7 @@ final class SvidTrustManager extends X509ExtendedTrustManager {
       if (chain == null || chain.length == 0) {
         throw new CertificateException("the peer presented no certificate");
       }
-      SpiffeId id = verified.verify(source.current(), chain, direction).id();
+      SpiffeId id = verifier.verify(chain, direction).id();
       if (!peers.test(id)) {
         throw new CertificateException(id + " is not an expected peer identity");
       }

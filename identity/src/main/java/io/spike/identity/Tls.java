@@ -51,6 +51,11 @@ public final class Tls {
     return context;
   }
 
+  /** A client context that presents no certificate; otherwise like {@link #client}. */
+  public static SSLContext clientWithoutSvid(TrustBundle bundle, Predicate<SpiffeId> peers) {
+    return context(new KeyManager[0], new SvidTrustManager(bundle, peers));
+  }
+
   private static SessionLimit limited(SSLContext context, SvidSource source) {
     SessionLimit limit = new SessionLimit(context.getClientSessionContext(), true);
     limit.accept(source.current());
@@ -87,9 +92,13 @@ public final class Tls {
   }
 
   private static SSLContext context(SvidSource source, Predicate<SpiffeId> peers) {
+    return context(new KeyManager[]{keyManager(source)}, trustManager(source, peers));
+  }
+
+  private static SSLContext context(KeyManager[] keys, TrustManager trust) {
     try {
       SSLContext context = SSLContext.getInstance("TLSv1.3");
-      context.init(new KeyManager[]{keyManager(source)}, new TrustManager[]{trustManager(source, peers)}, null);
+      context.init(keys, new TrustManager[]{trust}, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("TLS 1.3 is not available in this JDK", e);

@@ -36,7 +36,11 @@ final class VerifiedPeerCache {
 
     /** Whether it is still trusted, ignoring expiry. */
     boolean isBelievedBy(Identity own) {
-      return authorities.equals(own.bundles().get(id.trustDomain()));
+      return isTrustedBy(own.bundles());
+    }
+
+    private boolean isTrustedBy(Map<String, List<X509Certificate>> bundles) {
+      return authorities.equals(bundles.get(id.trustDomain()));
     }
 
     boolean hasExpired() {
@@ -50,10 +54,19 @@ final class VerifiedPeerCache {
 
   /** Fully verifies a non-empty chain, leaf first, but does not authorize its ID. */
   Peer verify(Identity own, X509Certificate[] chain, Direction direction) throws CertificateException {
+    if (own.isWithdrawn()) {
+      throw new CertificateException("the Workload API withdrew this process's identity " + own.id());
+    }
+    return verify(own.bundles(), chain, direction);
+  }
+
+  /** The same, against bundles by trust domain. */
+  Peer verify(Map<String, List<X509Certificate>> bundles, X509Certificate[] chain, Direction direction)
+      throws CertificateException {
     Shown shown = new Shown(chain[0], direction);
     Peer peer = peers.get(shown);
-    if (peer == null || !peer.isBelievedBy(own) || peer.hasExpired()) {
-      peer = verifyUncached(own, chain, direction);
+    if (peer == null || !peer.isTrustedBy(bundles) || peer.hasExpired()) {
+      peer = verifyUncached(bundles, chain, direction);
       if (peers.size() >= MAX) {
         peers.clear();
       }
@@ -62,14 +75,12 @@ final class VerifiedPeerCache {
     return peer;
   }
 
-  private static Peer verifyUncached(Identity own, X509Certificate[] chain, Direction direction)
+  private static Peer verifyUncached(Map<String, List<X509Certificate>> bundles, X509Certificate[] chain,
+      Direction direction)
       throws CertificateException {
-    if (own.isWithdrawn()) {
-      throw new CertificateException("the Workload API withdrew this process's identity " + own.id());
-    }
     X509Certificate leaf = chain[0];
     SpiffeId id = SpiffeCertificates.idOf(leaf);
-    List<X509Certificate> authorities = own.bundles().get(id.trustDomain());
+    List<X509Certificate> authorities = bundles.get(id.trustDomain());
     if (authorities == null) {
       throw new CertificateException("there is no trust bundle for trust domain " + id.trustDomain());
     }

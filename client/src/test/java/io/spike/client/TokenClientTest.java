@@ -1,0 +1,209 @@
+package io.spike.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+
+import io.spike.api.Headers;
+import io.spike.api.Reason;
+import io.spike.api.Routes;
+import io.spike.client.FakeNode.Reply;
+import io.spike.client.FakeNode.Seen;
+import io.spike.client.SpikeException.Kind;
+import io.spike.identity.SpiffeId;
+import io.spike.identity.TrustBundle;
+import io.spike.identity.dev.DevAuthority;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(30)
+class TokenClientTest {
+
+  private static final DevAuthority AUTHORITY = DevAuthority.create("spike.ist", Duration.ofHours(1));
+  private static final TrustBundle BUNDLE = TrustBundle.of("spike.ist", AUTHORITY.x509Bundle());
+  private static final Reply OK = Reply.ok("{}");
+  private static final Reply DENIED = Reply.error(401, "access_unauthorized");
+  private static final Reply INVALID_TOKEN = DENIED.with(Headers.MESSAGE, "invalid token: expired");
+
+  private final List<AutoCloseable> open = new ArrayList<>();
+  private final AtomicInteger logins = new AtomicInteger();
+  private volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
+
+  @TempDir
+  private Path directory;
+
+  @AfterEach
+  void closeAll() throws Exception {
+    for (AutoCloseable closeable : open.reversed()) {
+      closeable.close();
+    }
+  }
+
+  @Test
+  void theTokenAuthenticatesCallsAndStreamsButGoesOnlyToConfiguredAddresses() throws IOException {
+    FakeNode leader = node(_ -> OK);
+    FakeNode node = node(_ -> OK.with(Headers.LEADER, leader.address().toString()));
+    SpikeClient client = client(settings(node).withToken(TokenSource.of("t0k3n")));
+
+    client.list();
+    client.encrypt(new Upload(() -> new ByteArrayInputStream(new byte[3]), 3, true), new ByteArrayOutputStream());
+    client.health(leader.address());
+
+    assertThat(node.seen).extracting(Seen::authorization).containsExactly("Bearer t0k3n", "Bearer t0k3n");
+    assertThat(leader.seen).extracting(Seen::authorization).containsExactly("null");
+  }
+
+  @Test
+  void aServerThatIsNotNexusGetsNoRequest() throws IOException {
+    FakeNode otherId = keep(FakeNode.tokenListener(AUTHORITY, SpiffeId.parse("spiffe://spike.ist/web"), _ -> OK));
+    FakeNode otherCa = keep(
+        FakeNode.tokenListener(DevAuthority.create("spike.ist", Duration.ofHours(1)), FakeNode.NEXUS, _ -> OK));
+
+    for (FakeNode node : List.of(otherId, otherCa)) {
+      assertThatThrownBy(client(settings(node).withToken(TokenSource.of("t0k3n")).withOneShot())::list)
+          .hasMessageContaining("check the CA bundle");
+      assertThat(node.seen).isEmpty();
+    }
+  }
+
+  @Test
+  void aBundleFileIsReadAgainAndSurvivesAPartialWrite() throws Exception {
+    Path file = Files.writeString(directory.resolve("ca.pem"),
+        pem(DevAuthority.create("spike.ist", Duration.ofHours(1))));
+    assertThat(TrustBundle.trustDomainOf(file)).contains("spike.ist");
+    ClientSettings settings = ClientSettings.of(List.of(node(_ -> OK).address().toString()),
+        TrustBundle.load("spike.ist", file), FakeNode.NEXUS::equals).withOneShot();
+    assertThatThrownBy(client(settings)::list).isInstanceOf(SpikeException.class);
+
+    Files.writeString(file, pem(AUTHORITY));
+    assertThat(client(settings).list()).isEmpty();
+    Files.writeString(file, pem(AUTHORITY).substring(0, 100));
+    assertThat(client(settings).list()).isEmpty();
+  }
+
+  @Test
+  void noTextRevealsAToken() throws IOException {
+    record Leaky(String token) implements TokenSource {}
+    ClientSettings settings = settings(node(_ -> OK)).withToken(new Leaky("t0k3n\n"));
+
+    assertThat(settings.toString()).doesNotContain("t0k3n");
+    assertThatThrownBy(client(settings)::list).isInstanceOf(IllegalArgumentException.class).message()
+        .doesNotContain("t0k3n");
+  }
+
+  @Test
+  void anInvalidTokenIsDistinguishedFromADenialAndNeitherIsRetried() throws IOException {
+    FakeNode node = node(_ -> INVALID_TOKEN);
+    SpikeClient client = client(settings(node).withToken(TokenSource.of("t0k3n")));
+
+    assertThat(catchThrowableOfType(SpikeException.class, client::list).invalidToken()).isTrue();
+    node.script(_ -> DENIED);
+    assertThat(catchThrowableOfType(SpikeException.class, client::list).invalidToken()).isFalse();
+    assertThat(node.seen).hasSize(2);
+  }
+
+  @Test
+  void aLoginIsRepeatedWithTheNewJwtBeforeTheTokenExpires() throws IOException {
+    FakeNode node = node(_ -> newToken());
+    JwtLogin login = login(settings(node));
+    assertThat(login.token()).isEqualTo("token-1");
+    now = now.plusSeconds(599);
+    assertThat(login.token()).isEqualTo("token-1");
+
+    Files.writeString(directory.resolve("jwt"), "second\n");
+    now = now.plusSeconds(1);
+    assertThat(login.token()).isEqualTo("token-1");
+    await().until(() -> login.token().equals("token-2"));
+
+    assertThat(node.seen).extracting(Seen::body).containsExactly("{\"issuer\":\"k8s\",\"jwt\":\"first\"}",
+        "{\"issuer\":\"k8s\",\"jwt\":\"second\"}");
+  }
+
+  @Test
+  void anOutageFailsCallsOnlyOnceTheTokenHasExpired() throws IOException {
+    FakeNode node = node(_ -> newToken());
+    JwtLogin login = login(settings(node).withDeadline(Duration.ofSeconds(10)));
+    assertThat(login.token()).isEqualTo("token-1");
+
+    node.script(_ -> Reply.notReady(Reason.UNINITIALIZED));
+    now = now.plusSeconds(899);
+    assertThat(login.token()).isEqualTo("token-1");
+    now = now.plusSeconds(1);
+    assertThat(catchThrowableOfType(SpikeException.class, login::token).kind()).isEqualTo(Kind.NOT_READY);
+
+    node.script(_ -> newToken());
+    assertThat(login.token()).isEqualTo("token-2");
+  }
+
+  @Test
+  void aRevokedTokenIsReplacedOncePerCall() throws IOException {
+    FakeNode node = node(seen -> seen.target().equals(Routes.LOGIN)
+        ? newToken()
+        : seen.authorization().equals("Bearer token-2") ? OK : INVALID_TOKEN);
+    SpikeClient client = client(settings(node).withToken(login(settings(node))));
+
+    assertThat(client.list()).isEmpty();
+    assertThat(node.seen.get(3).requestId()).isEqualTo(node.seen.get(1).requestId());
+
+    node.script(seen -> seen.target().equals(Routes.LOGIN) ? newToken() : INVALID_TOKEN);
+    assertThat(catchThrowableOfType(SpikeException.class, client::list).invalidToken()).isTrue();
+    assertThat(logins).hasValue(3);
+  }
+
+  @Test
+  void aMissingJwtFileIsNamed() throws IOException {
+    JwtLogin login = login(settings(node(_ -> newToken())));
+    Files.delete(directory.resolve("jwt"));
+
+    assertThatThrownBy(login::token).isInstanceOf(SpikeException.class)
+        .hasMessageContaining(directory.resolve("jwt").toString());
+  }
+
+  private Reply newToken() {
+    return Reply.ok("{\"token\":\"token-%d\",\"spiffeId\":\"spiffe://spike.ist/a\",\"expires\":\"%s\"}"
+        .formatted(logins.incrementAndGet(), now.plusSeconds(900)));
+  }
+
+  private JwtLogin login(ClientSettings settings) throws IOException {
+    return keep(
+        new JwtLogin(settings, "", "k8s", "", Files.writeString(directory.resolve("jwt"), "first\n"), () -> now));
+  }
+
+  private static String pem(DevAuthority authority) throws Exception {
+    return "-----BEGIN CERTIFICATE-----\n"
+        + Base64.getMimeEncoder().encodeToString(authority.x509Bundle().getFirst().getEncoded())
+        + "\n-----END CERTIFICATE-----\n";
+  }
+
+  private FakeNode node(Function<Seen, Reply> script) throws IOException {
+    return keep(FakeNode.tokenListener(AUTHORITY, FakeNode.NEXUS, script));
+  }
+
+  private static ClientSettings settings(FakeNode node) {
+    return ClientSettings.of(List.of(node.address().toString()), BUNDLE, FakeNode.NEXUS::equals);
+  }
+
+  private SpikeClient client(ClientSettings settings) {
+    return keep(SpikeClient.open(settings));
+  }
+
+  private <T extends AutoCloseable> T keep(T closeable) {
+    open.add(closeable);
+    return closeable;
+  }
+}

@@ -1,0 +1,94 @@
+package io.spike.identity;
+
+import io.spike.identity.SpiffeCertificates.Direction;
+import io.spike.identity.VerifiedPeerCache.Peer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/** The CA certificates of one trust domain, with which a client that has no SVID authenticates servers. Thread-safe. */
+public final class TrustBundle {
+
+  private static final String SCHEME = "spiffe://";
+
+  private final String trustDomain;
+  private final @Nullable Path file;
+  private final VerifiedPeerCache verified = new VerifiedPeerCache();
+  private volatile Map<String, List<X509Certificate>> bundles;
+
+  private TrustBundle(String trustDomain, List<X509Certificate> authorities, @Nullable Path file) {
+    this.trustDomain = trustDomain;
+    this.file = file;
+    this.bundles = Map.of(trustDomain, List.copyOf(authorities));
+  }
+
+  /** Creates a bundle that never changes. */
+  public static TrustBundle of(String trustDomain, List<X509Certificate> authorities) {
+    return new TrustBundle(trustDomain, authorities, null);
+  }
+
+  /**
+   * Reads a PEM file, and reads it again for each new connection, so that the CA can rotate. While the file is missing or
+   * malformed, the previous certificates stay in use.
+   *
+   * @throws IOException naming the file, if it cannot be read now
+   */
+  public static TrustBundle load(String trustDomain, Path file) throws IOException {
+    return new TrustBundle(trustDomain, PemFiles.certificates(file), file);
+  }
+
+  /** Returns the trust domain that the certificates in a PEM file name; empty if they name none or several. */
+  public static Optional<String> trustDomainOf(Path file) throws IOException {
+    Set<String> domains = new HashSet<>();
+    try {
+      for (X509Certificate authority : PemFiles.certificates(file)) {
+        Collection<List<?>> names = authority.getSubjectAlternativeNames();
+        for (List<?> name : names == null ? List.<List<?>>of() : names) {
+          if (name.get(1) instanceof String uri && uri.startsWith(SCHEME))
+            domains.add(uri.substring(SCHEME.length()).split("/", 2)[0]);
+        }
+      }
+    } catch (CertificateException e) {
+      throw new IOException("'" + file + "' contains a malformed certificate", e);
+    }
+    return domains.size() == 1 ? domains.stream().findFirst() : Optional.empty();
+  }
+
+  /** Like {@link PeerVerifier#verifyServer}. */
+  public SpiffeId verifyServer(SSLSession session) throws PeerRefusedException {
+    try {
+      return PeerVerifier.unexpired(verified.verify(bundles, PeerVerifier.chain(session), Direction.PEER_IS_SERVER));
+    } catch (CertificateException e) {
+      throw new PeerRefusedException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  Peer verifyHandshake(X509Certificate[] chain, Direction direction) throws CertificateException {
+    reload();
+    return verified.verify(bundles, chain, direction);
+  }
+
+  private void reload() {
+    if (file == null)
+      return;
+    try {
+      bundles = Map.of(trustDomain, PemFiles.completeCertificates(file));
+    } catch (IOException _) {
+      // The file is probably being replaced.
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "TrustBundle[" + trustDomain + "]";
+  }
+}
