@@ -32,7 +32,7 @@ architecture=$(uname -m)
 [ "$architecture" != x86_64 ] || architecture=x64
 
 # The required JDK modules. jdeps also reports java.desktop, java.sql and jdk.jfr, but only for library code that SPIKE does not use.
-modules=java.logging,java.management,java.naming,java.net.http,java.xml,jdk.management,jdk.unsupported
+modules=java.logging,java.management,java.naming,java.net.http,java.xml,jdk.httpserver,jdk.management,jdk.unsupported
 
 caches=
 [ "${SPIKE_PACKAGE_CACHES-}" != no ] || caches=--no-caches

@@ -36,6 +36,8 @@ install_conda_package minio minio-server
 install_conda_package etcd etcd
 [ -d "$PYTHONPATH/dotenv" ] || python3 -m pip install -q --target "$PYTHONPATH" hvac==2.4.0 python-dotenv==1.2.4
 [ -d "$NODE_PATH/dotenv" ] || npm install --silent --ignore-scripts --prefix "$tools/node" dotenv@18.0.10
+# Version 9 needs a newer Node.js than Debian 12 has.
+[ -d "$NODE_PATH/oidc-provider" ] || npm install --silent --ignore-scripts --prefix "$tools/node" oidc-provider@8.8.1
 
 export SPIKE_REQUIRE_TOOLS=true
 # Tests give explicit credentials; nothing may ask a cloud's metadata service for others.

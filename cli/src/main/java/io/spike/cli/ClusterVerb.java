@@ -1,7 +1,6 @@
 package io.spike.cli;
 
 import io.spike.api.AsOf;
-import io.spike.api.Consistency;
 import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -50,7 +49,7 @@ public abstract class ClusterVerb implements Verb {
   @Override
   public final int run(Parsed parsed, Console console) throws CommandException {
     GlobalOptions options = GlobalOptions.of(parsed, console);
-    CallOptions callOptions = options(parsed, atMoment(common(options), console));
+    CallOptions callOptions = options(parsed, atMoment(options.callOptions(), console));
     Call call = prepare(parsed, console);
     Connector connector = console.connector();
     try (SpikeClient client = isLong(parsed)
@@ -77,14 +76,6 @@ public abstract class ClusterVerb implements Verb {
       return options.withAsOf(AsOf.parse(moment));
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(ReadArguments.MOMENT + ": " + e.getMessage() + ".");
-    }
-  }
-
-  private static CallOptions common(GlobalOptions options) throws CommandException {
-    try {
-      return new CallOptions(options.requestId(), options.timeout(), Consistency.LINEARIZABLE, null);
-    } catch (IllegalArgumentException e) {
-      throw CommandException.usage(GlobalOptions.TIMEOUT + ": " + e.getMessage() + ".");
     }
   }
 }

@@ -11,11 +11,15 @@ import io.spike.api.BuildVersion;
 import io.spike.cli.audit.Why;
 import io.spike.cli.auth.AuthCommands;
 import io.spike.cli.completion.Completion;
+import io.spike.cli.context.ContextCommands;
 import io.spike.cli.secret.SecretRun;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
+import io.spike.cli.login.Login;
+import io.spike.cli.login.Logout;
+import io.spike.cli.login.WhoAmI;
 import io.spike.cli.watch.WatchChanges;
 
 /**
@@ -36,6 +40,10 @@ public final class CommandTree {
       .group("tenant", () -> TenantCommands.table())
       .group("tenancy", () -> TenancyCommands.table())
       .group("operator", () -> OperatorCommands.table())
+      .group("context", () -> ContextCommands.table())
+      .add("login", () -> new Login())
+      .add("logout", () -> new Logout())
+      .add("whoami", () -> new WhoAmI())
       .add("run", () -> new SecretRun())
       .add("watch", () -> new WatchChanges())
       .add("why", () -> new Why())
@@ -114,6 +122,8 @@ public final class CommandTree {
           + "\n  spike auth issuer list";
       case "issuer" -> "Manage trusted issuers, whose JWTs can be exchanged for tokens.";
       case "role" -> "Manage the roles that map an issuer's JWTs to SPIFFE IDs.";
+      case "context" -> "Manage contexts: named clusters with their credentials." + "\n\nExamples:"
+          + "\n  spike context list" + "\n  spike context use prod";
       case "members" -> "Manage cluster membership.";
       case "rotate" -> "Rotate encryption keys.";
       case "raft" -> "Recover from a loss of quorum.";

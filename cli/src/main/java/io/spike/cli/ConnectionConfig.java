@@ -64,13 +64,21 @@ record ConnectionConfig(SvidConfig svid, Roles roles, List<URI> addresses) {
   }
 
   private static List<String> addresses(Console console, List<String> given, @Nullable DevFile cluster) {
+    List<String> explicit = explicitAddresses(console, given);
+    if (!explicit.isEmpty())
+      return explicit;
+    return cluster == null ? List.of(DEFAULT_ADDRESS) : cluster.addresses();
+  }
+
+  /** The addresses from the command line or else the environment; may be empty. */
+  static List<String> explicitAddresses(Console console, List<String> given) {
     if (!given.isEmpty())
       return given;
     String list = console.variable("SPIKE_ADDR");
     if (list.isEmpty())
       list = console.variable("SPIKE_NEXUS_API_URL");
     if (list.isEmpty())
-      return cluster == null ? List.of(DEFAULT_ADDRESS) : cluster.addresses();
+      return List.of();
     List<String> addresses = new ArrayList<>();
     for (String address : list.split(",", -1)) {
       addresses.add(address.strip());

@@ -42,7 +42,7 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
         new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER), false,
         StandardCharsets.UTF_8);
     PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
-    return new Console(System.in, out, err, System.getenv(), Path.of(""), isTerminal(2), new WorkloadConnector());
+    return new Console(System.in, out, err, System.getenv(), Path.of(""), isTerminal(2), new ContextConnector());
   }
 
   /** On Linux, checks the descriptor's target in /proc, which starts faster than a native call. */
@@ -55,6 +55,10 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
     } catch (IOException | UnsupportedOperationException _) {
       return false;
     }
+  }
+
+  public Console withEnvironment(Map<String, String> variables) {
+    return new Console(in, out, err, variables, directory, terminal, connector);
   }
 
   /** The variable's value; empty when it is not set. */

@@ -17,6 +17,9 @@ public final class Failures {
         ? "; the write may have been applied: retry it safely with --request-id " + ShellWord.of(e.requestId())
         : "";
     String detail = ": " + e.getMessage() + unknown + ".";
+    if (e.invalidToken())
+      return new CommandException(ExitCode.DENIED, "Not logged in: " + e.getMessage() + unknown
+          + "; run 'spike login', or replace SPIKE_TOKEN if it is set.");
     return switch (e.kind()) {
       case INVALID -> new CommandException(ExitCode.USAGE, "Invalid request" + detail);
       case DENIED -> new CommandException(ExitCode.DENIED, String.valueOf(e.getMessage()).startsWith(EXPLAINED)

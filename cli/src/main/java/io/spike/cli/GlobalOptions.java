@@ -1,13 +1,16 @@
 package io.spike.cli;
 
+import io.spike.api.Consistency;
 import io.spike.api.GoDuration;
 import io.spike.api.Validation;
+import io.spike.cli.context.ActiveContext;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.client.CallOptions;
 
 /**
  * The options of every command that calls a cluster.
@@ -16,10 +19,13 @@ import io.spike.cli.line.Parsed;
  * @param timeout from {@code --timeout} or {@code SPIKE_HTTP_CLIENT_TIMEOUT}
  * @param requestId from {@code --request-id}; null if not given
  * @param zone the client's zone, from {@code SPIKE_ZONE}; empty for none
+ * @param context from {@code --context}; empty if not given
  */
-public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable String requestId, String zone) {
+public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable String requestId, String zone,
+    String context) {
 
   static final String ADDR = "--addr";
+  public static final String CONTEXT = "--context";
   static final String TIMEOUT = "--timeout";
   /** The flag that makes a write idempotent. */
   public static final String REQUEST_ID = "--request-id";
@@ -34,7 +40,7 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
   }
 
   static Command addTo(Command command) {
-    return addTimeout(addAddresses(command), "15s")
+    return addTimeout(addContext(addAddresses(command)), "15s")
         .with(Flag.value("ID", "idempotency key: a write retried with the same ID is applied only once", REQUEST_ID));
   }
 
@@ -44,8 +50,13 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
             .repeatable());
   }
 
+  public static Command addContext(Command command) {
+    return command
+        .with(Flag.value("NAME", "use this context instead of the current one (env: SPIKE_CONTEXT)", CONTEXT));
+  }
+
   /** Declares only {@code --timeout}; {@code otherwise} is the default shown in help. */
-  static Command addTimeout(Command command, String otherwise) {
+  public static Command addTimeout(Command command, String otherwise) {
     return command
         .with(Flag
             .value("TIME", "timeout including retries, such as 500ms, 10s or 1m (default: " + otherwise + ")", TIMEOUT)
@@ -67,7 +78,21 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
       throw CommandException.usage(ZONE_VARIABLE + " is '" + zone + "', which " + noZone + ".");
     return new GlobalOptions(addresses,
         timeout.isEmpty() ? DEFAULT_TIMEOUT : duration(given ? TIMEOUT : TIMEOUT_VARIABLE, timeout), requestId,
-        zone);
+        zone, parsed.value(CONTEXT, ""));
+  }
+
+  /** The context that applies to a command line. */
+  public static ActiveContext activeContext(Parsed parsed, Console console) throws CommandException {
+    return ActiveContext.of(console, parsed.value(CONTEXT, ""), parsed.values(ADDR));
+  }
+
+  /** The options of a linearizable call with this timeout and request ID. */
+  public CallOptions callOptions() throws CommandException {
+    try {
+      return new CallOptions(requestId, timeout, Consistency.LINEARIZABLE, null);
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage(TIMEOUT + ": " + e.getMessage() + ".");
+    }
   }
 
   static Duration duration(String name, String text) throws CommandException {

@@ -1,12 +1,17 @@
 package io.spike.cli;
 
+import io.spike.cli.context.ActiveContext;
+import io.spike.cli.line.Parsed;
+
 /** The trust domain of the cluster that commands connect to. */
 public final class HomeDomain {
 
   private HomeDomain() {}
 
-  /** Reads it from the environment or the development cluster in use. */
-  public static String of(Console console) throws CommandException {
-    return ConnectionConfig.rolesFor(console).trustDomain();
+  /** Reads it from the context, the environment or the development cluster in use. */
+  public static String of(Parsed parsed, Console console) throws CommandException {
+    ActiveContext active = GlobalOptions.activeContext(parsed, console);
+    return (active.usesToken() ? TokenConnection.roles(active.console()) : ConnectionConfig.rolesFor(active.console()))
+        .trustDomain();
   }
 }

@@ -61,6 +61,9 @@ public final class Spike {
   private static int execute(String[] arguments, Console console) throws CommandException {
     if (arguments.length > 0 && arguments[0].equals("help"))
       return help(arguments, console);
+    // kubectl accepts it here.
+    if (arguments.length > 0 && arguments[0].startsWith(GlobalOptions.CONTEXT))
+      throw CommandException.usage("put --context after the command, for example: spike status --context prod");
     Parsed parsed = Parser.parse(CommandTree.forArguments(arguments), arguments);
     Command command = parsed.command();
     if (parsed.has(CommandTree.HELP))

@@ -40,6 +40,7 @@ final class FakeNexus implements AutoCloseable {
 
   final List<String> requests = new CopyOnWriteArrayList<>();
   final List<String> requestIds = new CopyOnWriteArrayList<>();
+  final List<String> authorizations = new CopyOnWriteArrayList<>();
   final List<String> types = new CopyOnWriteArrayList<>();
   final List<String> modes = new CopyOnWriteArrayList<>();
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
@@ -50,8 +51,15 @@ final class FakeNexus implements AutoCloseable {
   private final MtlsServer server;
 
   FakeNexus() throws IOException {
-    server = MtlsServer.start(MtlsServer.Settings.of("fake", new InetSocketAddress("127.0.0.1", 0), source, _ -> true,
-        MAX_BODY).withGracePeriod(Duration.ofMillis(100)), new Answering());
+    this(false);
+  }
+
+  FakeNexus(boolean acceptsTokens) throws IOException {
+    MtlsServer.Settings settings = MtlsServer.Settings
+        .of("fake", new InetSocketAddress("127.0.0.1", 0), source, _ -> true,
+            MAX_BODY)
+        .withGracePeriod(Duration.ofMillis(100));
+    server = MtlsServer.start(acceptsTokens ? settings.withStrangers() : settings, new Answering());
   }
 
   /** From now on {@code target} (path and query, perhaps with a body behind a space) is answered so; {@code '} in the body stands for a double quote. */
@@ -82,6 +90,7 @@ final class FakeNexus implements AutoCloseable {
     answers.clear();
     requests.clear();
     requestIds.clear();
+    authorizations.clear();
     types.clear();
     modes.clear();
   }
@@ -109,6 +118,7 @@ final class FakeNexus implements AutoCloseable {
       String body = new String(bytes, StandardCharsets.UTF_8);
       requests.add(body.isEmpty() ? target : target + " " + body.replace('"', '\''));
       requestIds.add(String.valueOf(request.getHeaders().get("X-Spike-Request-Id")));
+      authorizations.add(String.valueOf(request.getHeaders().get("Authorization")));
       types.add(String.valueOf(request.getHeaders().get("Content-Type")));
       modes.add(request.getHeaders().get("X-Spike-As-Of") + " " + request.getHeaders().get("X-Spike-Consistency"));
       Answer answer = answers.containsKey(requests.getLast())

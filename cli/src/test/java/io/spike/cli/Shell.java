@@ -87,7 +87,7 @@ final class Shell {
 
   /** Clients come about as they do for users. */
   static Shell real() {
-    return new Shell(new WorkloadConnector());
+    return new Shell(new ContextConnector());
   }
 
   private static OutputStream closed() {

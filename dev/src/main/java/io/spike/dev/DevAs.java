@@ -4,6 +4,7 @@ import io.spike.cli.CallersEnvironment;
 import io.spike.cli.CommandException;
 import io.spike.cli.DevFile;
 import io.spike.cli.PassedSignals;
+import io.spike.cli.context.ActiveContext;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import io.spike.identity.SvidConfig;
@@ -40,6 +41,7 @@ final class DevAs implements DevVerb {
     CallersEnvironment.giveBack(builder.environment());
     builder.environment().putAll(DevEnv.variables(cluster));
     builder.environment().keySet().removeAll(SvidConfig.FILE_VARIABLES);
+    builder.environment().remove(ActiveContext.TOKEN);
     builder.environment().put("SPIFFE_ENDPOINT_SOCKET", socket);
     // Replace the superuser token from 'spike dev env', but leave a token for another Vault alone.
     if (!cluster.vault().isEmpty() && cluster.vault().equals(builder.environment().get("VAULT_ADDR"))

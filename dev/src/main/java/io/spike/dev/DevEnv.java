@@ -3,12 +3,14 @@ package io.spike.dev;
 import io.spike.cli.DevFile;
 import io.spike.cli.ExitCode;
 import io.spike.cli.ShellWord;
+import io.spike.cli.context.ActiveContext;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import io.spike.identity.SvidConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** {@code spike dev env}: prints the environment for other clients. */
 final class DevEnv implements DevVerb {
@@ -26,8 +28,9 @@ final class DevEnv implements DevVerb {
     if (!cluster.vault().isEmpty()) {
       variables.putAll(VaultLogin.variables(cluster, cluster.socket(), err));
     }
-    // SVID files would take precedence over the cluster's socket.
-    SvidConfig.FILE_VARIABLES.stream().filter(System.getenv()::containsKey)
+    // A token or SVID files would take precedence over the cluster's socket.
+    Stream.concat(Stream.of(ActiveContext.TOKEN), SvidConfig.FILE_VARIABLES.stream())
+        .filter(System.getenv()::containsKey)
         .forEach(name -> out.println("unset " + name));
     variables.forEach((name, value) -> out.println("export " + name + "=" + ShellWord.quoted(value)));
     return ExitCode.OK;

@@ -24,7 +24,7 @@ final class CliReference {
       Every command accepts `--help`. Commands that connect to a cluster list which of the other global flags they accept.
       """;
   private static final String HELP = "--help";
-  private static final Set<String> GLOBAL = Set.of("--addr", "--timeout", "--request-id", HELP);
+  private static final Set<String> GLOBAL = Set.of("--addr", "--context", "--timeout", "--request-id", HELP);
 
   private final StringBuilder page = new StringBuilder(INTRODUCTION);
   private final List<Flag> global;

@@ -64,7 +64,10 @@ final class FromVault {
             VaultTransport.FIRST_BACKOFF);
         VaultApi source = new VaultApi(there, new VaultToken(there, InstantSource.system()));
         VaultApi destination = new VaultApi(new VaultTransport(ours.client(), ours.address(),
-            headers("X-Vault-Request", "true", tenant), VaultTransport.FIRST_BACKOFF));
+            ours.token().isEmpty()
+                ? headers("X-Vault-Request", "true", tenant)
+                : headers("X-Vault-Token", ours.token(), tenant),
+            VaultTransport.FIRST_BACKOFF));
         new VaultImporter(source, destination, here, tenant, dryRun, report, console).run(mounts);
       } catch (IOException e) {
         throw new CommandException(ExitCode.UNAVAILABLE, "The import stopped: " + e.getMessage() + ".");

@@ -6,6 +6,7 @@ import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
 import io.spike.cli.GlobalOptions;
+import io.spike.cli.context.ActiveContext;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -76,12 +77,17 @@ public final class OperatorImport extends ClusterVerb {
   }
 
   private static GlobalOptions elsewhere(List<String> from, CallOptions here) {
-    return new GlobalOptions(from, Objects.requireNonNull(here.deadline(), "every command has a deadline"), null, "");
+    return new GlobalOptions(from, Objects.requireNonNull(here.deadline(), "every command has a deadline"), null, "",
+        "");
   }
 
-  /** The environment for the source: the same Workload API, possibly with another trust root. */
-  private static Console outside(Parsed parsed, Console console) {
-    Map<String, String> environment = new HashMap<>(console.environment());
+  /** The environment for the source: the same SVID, possibly with another trust root. */
+  private static Console outside(Parsed parsed, Console console) throws CommandException {
+    ActiveContext active = GlobalOptions.activeContext(parsed, console);
+    if (active.usesToken())
+      throw CommandException.usage(FROM + " requires an SVID, because a token is valid only in its own cluster; unset "
+          + ActiveContext.TOKEN + ", or use a context with a Workload API socket or SVID files.");
+    Map<String, String> environment = new HashMap<>(active.console().environment());
     if (parsed.has(SOURCE_TRUST_ROOT))
       environment.put(Role.NEXUS.variable(), parsed.value(SOURCE_TRUST_ROOT, ""));
     return new Console(console.in(), console.out(), console.err(), environment, console.directory(), false,

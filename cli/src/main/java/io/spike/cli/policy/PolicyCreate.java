@@ -68,7 +68,8 @@ public final class PolicyCreate extends ClusterVerb {
     if (!TENANT_NAME.matcher(tenant).matches())
       throw CommandException.usage(TENANT + " must be a tenant name: 1 to 63 lowercase letters, digits and hyphens.");
     return PolicyArguments.checked(parsed.value(PolicyArguments.NAME, template.name(tenant)),
-        parsed.value(PolicyArguments.SPIFFE_ID_PATTERN, template.spiffeIdPattern(HomeDomain.of(console), tenant)),
+        parsed.value(PolicyArguments.SPIFFE_ID_PATTERN,
+            template.spiffeIdPattern(HomeDomain.of(parsed, console), tenant)),
         parsed.value(PolicyArguments.PATH_PATTERN, template.pathPattern(tenant)),
         List.of(parsed.value(PolicyArguments.PERMISSIONS, template.permission()).split(",", -1)), "");
   }

@@ -6,10 +6,12 @@ import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.Platform;
 import io.spike.cli.ReadArguments;
+import io.spike.cli.context.ActiveContext;
 import io.spike.cli.env.ChildProgram;
 import io.spike.cli.env.ProcessExec;
 import io.spike.cli.env.Variables;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.client.CallOptions;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +23,8 @@ import java.util.Set;
 
 /** {@code spike run}: executes a program with secrets in its environment. */
 public final class SecretRun extends ClusterVerb {
+
+  private static final String KEEP_TOKEN = "--keep-token";
 
   public SecretRun() {
     super(false);
@@ -34,7 +38,8 @@ public final class SecretRun extends ClusterVerb {
             "Nothing is written to disk. If two secrets have the same key, the later one wins and a "
                 + "warning is printed.",
             "The program sets the exit code. On Linux, it replaces this process and receives signals directly."
-                + "\n\nExample:" + "\n  spike run --env-names app/db -- ./server --port 8080")));
+                + "\n\nExample:" + "\n  spike run --env-names app/db -- ./server --port 8080")
+            .with(Flag.toggle("pass SPIKE_TOKEN on to the program, which can then read other secrets", KEEP_TOKEN))));
   }
 
   @Override
@@ -60,6 +65,8 @@ public final class SecretRun extends ClusterVerb {
         }
         Map<String, String> callers = new HashMap<>(console.environment());
         CallersEnvironment.giveBack(callers);
+        if (!parsed.has(KEEP_TOKEN))
+          callers.remove(ActiveContext.TOKEN);
         Map<String, byte[]> set = new HashMap<>();
         callers.forEach((name, value) -> {
           if (!value.equals(console.environment().get(name)))

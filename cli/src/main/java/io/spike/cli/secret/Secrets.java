@@ -49,7 +49,7 @@ record Secrets(Map<String, SecretValues> byPath) implements AutoCloseable {
     if (e.kind() == SpikeException.Kind.NOT_FOUND)
       return new CommandException(ExitCode.NOT_FOUND, "Resource not found: " + path
           + (e.neighbour() == null ? "." : "; did you mean '" + e.neighbour() + "'?"));
-    if (e.kind() == SpikeException.Kind.DENIED)
+    if (e.kind() == SpikeException.Kind.DENIED && !e.invalidToken())
       return new CommandException(ExitCode.DENIED, "Unauthorized access: " + path
           + ". For the reason, an administrator can run: spike why " + ShellWord.of(e.requestId()));
     return Failures.of(e, false);

@@ -54,7 +54,7 @@ public final class TenancyCheck extends ClusterVerb {
     if (level < 1 || level > HIGHEST)
       throw CommandException.usage(LEVEL + " must be between 1 and " + HIGHEST + ", not " + level + ".");
     Format format = Format.of(parsed);
-    String trustDomain = HomeDomain.of(console);
+    String trustDomain = HomeDomain.of(parsed, console);
     return client -> {
       // An erased tenant serves no requests and cannot be changed.
       List<TenantDetails> tenants = client.tenants().list().stream().filter(tenant -> !tenant.state().equals(ERASED))

@@ -60,7 +60,7 @@ public final class TenantSpireEntries implements Verb {
               + " and must be segments of letters, digits, '.', '_' and '-', separated by '/'.");
     if (!form.equals(COMMANDS) && !form.equals(YAML))
       throw CommandException.usage(FORMAT + " must be " + COMMANDS + " or " + YAML + ".");
-    String domain = HomeDomain.of(console);
+    String domain = HomeDomain.of(parsed, console);
     String namespace = parsed.value(NAMESPACE, name + "-secrets");
     String parent = parsed.value(PARENT, "spiffe://" + domain + "/spire/agent/k8s/" + namespace);
     if (parsed.has(NAMESPACE) && !NAMESPACE_NAME.matcher(namespace).matches())

@@ -2,6 +2,7 @@ package io.spike.cli.watch;
 
 import io.spike.cli.CallersEnvironment;
 import io.spike.cli.Console;
+import io.spike.cli.context.ActiveContext;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 
@@ -12,11 +13,14 @@ import java.util.concurrent.Semaphore;
 final class Reaction implements AutoCloseable {
 
   private final String command;
+  private final String context;
   private final Console console;
   private final Semaphore due = new Semaphore(0);
   private final Thread thread;
 
-  Reaction(String command, Console console) {
+  /** @param context from {@code --context}; empty if not given */
+  Reaction(String command, String context, Console console) {
+    this.context = context;
     this.command = command;
     this.console = console;
     this.thread = Thread.ofVirtual().name("exec").start(this::react);
@@ -41,6 +45,9 @@ final class Reaction implements AutoCloseable {
   private void run() throws InterruptedException {
     ProcessBuilder program = new ProcessBuilder("/bin/sh", "-c", "exec 1>&2\n" + command).inheritIO();
     CallersEnvironment.giveBack(program.environment());
+    // The command usually reads the changed secret, so it keeps SPIKE_TOKEN and uses the same context.
+    if (!context.isEmpty())
+      program.environment().put(ActiveContext.VARIABLE, context);
     try {
       int exit = program.start().waitFor();
       if (exit != 0)

@@ -9,6 +9,7 @@ import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Format;
+import io.spike.cli.GlobalOptions;
 import io.spike.cli.Renderer;
 import io.spike.cli.ShellWord;
 import io.spike.cli.line.Command;
@@ -70,7 +71,9 @@ public final class WatchChanges extends ClusterVerb {
       throw CommandException.usage(EXEC + ": the command is empty.");
     return client -> {
       try (Watch watch = client.changes().watch(arguments.isEmpty() ? "" : arguments.getFirst(), from, include);
-          Reaction reaction = command.isEmpty() ? null : new Reaction(command, console)) {
+          Reaction reaction = command.isEmpty()
+              ? null
+              : new Reaction(command, parsed.value(GlobalOptions.CONTEXT, ""), console)) {
         for (Change change; (change = watch.next()) != null;) {
           print(console.out(), format, change);
           console.flush();

@@ -46,7 +46,7 @@ class CompletionTest {
 
   @ParameterizedTest(name = "spike {0}")
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      ''                    | secret policy cipher audit tenant tenancy operator run watch why status bootstrap completion version dev bench nexus keeper
+      ''                    | secret policy auth cipher audit tenant tenancy operator context login logout whoami run watch why status bootstrap completion version dev bench nexus keeper
       se                    | secret
       secret ''             | put patch get list find diff rollback copy move delete undelete destroy metadata
       secret un             | undelete
@@ -54,7 +54,7 @@ class CompletionTest {
       secret get -f ''      | human json yaml env dotenv docker-env
       secret get -f j       | json
       secret get a --f      | --format
-      secret delete a -     | -r --recursive --dry-run --yes -v --versions --all --cas --addr --timeout --request-id -h --help
+      secret delete a -     | -r --recursive --dry-run --yes -v --versions --all --cas --addr --context --timeout --request-id -h --help
       secret get -v ''      | ``
       completion ''         | bash zsh fish
       """)

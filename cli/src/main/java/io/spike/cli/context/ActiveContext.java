@@ -1,0 +1,160 @@
+package io.spike.cli.context;
+
+import io.spike.api.LoginAnswer;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.DevFile;
+import io.spike.cli.ExitCode;
+import io.spike.identity.Role;
+import io.spike.identity.Roles;
+import io.spike.identity.SvidConfig;
+import io.spike.identity.WorkloadApi;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies a context by turning its settings into the equivalent environment variables. In order of precedence: {@code --addr}, the
+ * context named by {@code --context}, the environment, the context named by {@code SPIKE_CONTEXT}, a development cluster, the current
+ * context.
+ *
+ * @param context null if no context applies
+ * @param console has the resulting environment, which is not for child processes
+ * @param overriddenBy the variables that take precedence over the context's address or credential
+ */
+public record ActiveContext(@Nullable Context context, Console console, List<String> overriddenBy) {
+
+  public static final String VARIABLE = "SPIKE_CONTEXT";
+  public static final String TOKEN = "SPIKE_TOKEN";
+  public static final String CA_BUNDLE = "SPIKE_CA_BUNDLE";
+
+  private static final String ADDR = "SPIKE_ADDR";
+  private static final List<String> ADDRESSES = List.of(ADDR, "SPIKE_NEXUS_API_URL");
+  private static final List<String> CREDENTIALS = List.of(TOKEN, WorkloadApi.ENDPOINT_VARIABLE, SvidConfig.CERT_FILE,
+      SvidConfig.KEY_FILE, SvidConfig.BUNDLE_FILE);
+
+  /**
+   * Finds the context of a command. The configuration file is not read if flags and variables give all that is needed.
+   *
+   * @param flag the value of {@code --context}; empty if not given
+   * @param addresses the values of {@code --addr}
+   */
+  public static ActiveContext of(Console console, String flag, List<String> addresses) throws CommandException {
+    if (!flag.isEmpty())
+      return exactly(ConfigFile.read(console).require(flag).validated(), console);
+    boolean hasCredential = !setVariables(console, CREDENTIALS).isEmpty();
+    boolean needsBundle = !console.variable(TOKEN).isEmpty() && console.variable(CA_BUNDLE).isEmpty();
+    if (hasCredential && !needsBundle && !(addresses.isEmpty() && setVariables(console, ADDRESSES).isEmpty()))
+      return new ActiveContext(null, console, List.of());
+    ConfigFile config = ConfigFile.read(console);
+    String name = config.selected("", console);
+    if (name.isEmpty() || (console.variable(VARIABLE).isEmpty() && !hasCredential && isNearDevelopmentCluster(console)))
+      return new ActiveContext(null, console, List.of());
+    return applied(config.require(name).validated(), console);
+  }
+
+  /** Applies {@code context} in place of the environment's address, credential and trust settings. */
+  public static ActiveContext exactly(Context context, Console console) {
+    Map<String, String> environment = new HashMap<>(console.environment());
+    environment.keySet().removeAll(ADDRESSES);
+    environment.keySet().removeAll(CREDENTIALS);
+    environment.remove(CA_BUNDLE);
+    environment.remove(SvidConfig.FEDERATED_BUNDLES);
+    if (context.has(Setting.TRUST_ROOT))
+      environment.keySet().removeIf(name -> name.startsWith(Roles.TRUST_ROOT));
+    return applied(context, console.withEnvironment(environment));
+  }
+
+  private static ActiveContext applied(Context context, Console console) {
+    Map<String, String> environment = new HashMap<>(console.environment());
+    List<String> overriddenBy = setVariables(console, ADDRESSES);
+    if (overriddenBy.isEmpty())
+      environment.put(ADDR, context.get(Setting.ADDRESSES));
+    List<String> credentials = setVariables(console, CREDENTIALS);
+    overriddenBy.addAll(credentials);
+    if (credentials.isEmpty()) {
+      putIfUnset(environment, WorkloadApi.ENDPOINT_VARIABLE, context.get(Setting.SOCKET));
+      putIfUnset(environment, SvidConfig.CERT_FILE, context.get(Setting.SVID_CERT));
+      putIfUnset(environment, SvidConfig.KEY_FILE, context.get(Setting.SVID_KEY));
+      putIfUnset(environment, SvidConfig.BUNDLE_FILE,
+          context.has(Setting.SVID_CERT) ? context.get(Setting.CA_BUNDLE) : "");
+    }
+    putIfUnset(environment, CA_BUNDLE, context.get(Setting.CA_BUNDLE));
+    defaultTrustRoots(environment, context.get(Setting.TRUST_ROOT));
+    return new ActiveContext(context, console.withEnvironment(environment), overriddenBy);
+  }
+
+  /** Sets each trust root variable that is not set yet. */
+  public static void defaultTrustRoots(Map<String, String> environment, String root) {
+    putIfUnset(environment, Roles.TRUST_ROOT, root);
+    for (Role role : Role.values()) {
+      putIfUnset(environment, role.variable(), root);
+    }
+  }
+
+  private static void putIfUnset(Map<String, String> environment, String name, String value) {
+    if (!value.isEmpty() && environment.getOrDefault(name, "").isBlank())
+      environment.put(name, value);
+  }
+
+  private static List<String> setVariables(Console console, List<String> names) {
+    List<String> set = new ArrayList<>();
+    for (String name : names) {
+      if (!console.variable(name).isEmpty())
+        set.add(name);
+    }
+    return set;
+  }
+
+  private static boolean isNearDevelopmentCluster(Console console) throws CommandException {
+    try {
+      return DevFile.find(console.directory()).isPresent();
+    } catch (IOException e) {
+      throw CommandException.usage(e.getMessage() + ".");
+    }
+  }
+
+  /** Whether the command authenticates with {@code SPIKE_TOKEN} or a stored token, as opposed to an SVID. */
+  public boolean usesToken() {
+    return !console.variable(TOKEN).isEmpty() || (context != null && setVariables(console, CREDENTIALS).isEmpty());
+  }
+
+  /** The token for a request to {@code addresses}, if {@link #usesToken}. Nexus decides whether it has expired. */
+  public String token(List<String> addresses) throws CommandException {
+    if (context == null || !console.variable(TOKEN).isEmpty())
+      return console.variable(TOKEN);
+    if (!context.hasAddresses(addresses))
+      throw CommandException.usage("the token of context '" + context.name() + "' is sent only to "
+          + context.get(Setting.ADDRESSES) + "; remove --addr and unset " + String.join(" and ", ADDRESSES)
+          + ", or select another context with --context.");
+    LoginAnswer login = ConfigFile.read(console).tokens().get(context);
+    if (login == null)
+      throw new CommandException(ExitCode.DENIED,
+          "Not logged in to context '" + context.name() + "'; run 'spike login --context " + context.name() + "'.");
+    return login.token();
+  }
+
+  /** Tells the user if commands without {@code --context} would not use {@code context} here. */
+  public static void warnIfUnused(Context context, Console console) throws CommandException {
+    String selected = ConfigFile.read(console).selected("", console);
+    ActiveContext active = context.name().equals(selected) ? of(console, "", List.of()) : null;
+    if (active != null && active.context != null && active.overriddenBy.isEmpty())
+      return;
+    List<String> variables = setVariables(console, ADDRESSES);
+    variables.addAll(setVariables(console, CREDENTIALS));
+    if (active == null && !console.variable(VARIABLE).isEmpty())
+      variables.add(VARIABLE);
+    String advice = "pass --context " + context.name();
+    if (!variables.isEmpty()) {
+      console.notice("the environment takes precedence over this context; unset " + String.join(", ", variables)
+          + ", or " + advice);
+    } else if (active == null) {
+      console.notice("to use this context, run 'spike context use " + context.name() + "' or " + advice);
+    } else {
+      console.notice("the development cluster in this directory takes precedence over this context; " + advice);
+    }
+  }
+}

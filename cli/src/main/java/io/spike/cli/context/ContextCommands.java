@@ -1,0 +1,19 @@
+package io.spike.cli.context;
+
+import io.spike.cli.CommandTable;
+
+/** The {@code spike context} commands. */
+public final class ContextCommands {
+
+  private ContextCommands() {}
+
+  /** Returns the commands in the order that help lists them. */
+  public static CommandTable table() {
+    return new CommandTable()
+        .add("set", () -> new ContextSet())
+        .add("use", () -> new ContextUse())
+        .add("list", () -> new ContextList())
+        .add("show", () -> new ContextShow())
+        .add("delete", () -> new ContextDelete());
+  }
+}

@@ -1,0 +1,33 @@
+package io.spike.cli.context;
+
+import io.spike.api.LoginAnswer;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.Verb;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+import java.time.Instant;
+
+/** {@code spike context delete}. */
+final class ContextDelete implements Verb {
+
+  @Override
+  public Command command() {
+    return Command.named("delete", "<name>", "Delete a context and its stored token.",
+        "Run 'spike logout' first to revoke the token." + "\n\nExample:" + "\n  spike context delete staging");
+  }
+
+  @Override
+  public int run(Parsed parsed, Console console) throws CommandException {
+    String name = parsed.arguments(1, 1).getFirst();
+    ConfigFile.update(console, (config, tokens) -> {
+      LoginAnswer login = tokens.get(config.require(name));
+      config.remove(name);
+      if (login != null && login.expires().isAfter(Instant.now()))
+        console.notice("its token is not revoked, and expires at " + TokenFile.expiry(login));
+    });
+    console.out().println("Context '" + name + "' deleted.");
+    return ExitCode.OK;
+  }
+}

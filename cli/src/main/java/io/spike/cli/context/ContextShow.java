@@ -1,0 +1,33 @@
+package io.spike.cli.context;
+
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.Format;
+import io.spike.cli.Renderer;
+import io.spike.cli.Verb;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+import java.util.List;
+
+/** {@code spike context show}. */
+final class ContextShow implements Verb {
+
+  @Override
+  public Command command() {
+    return Format.addTo(Command.named("show", "[name]", "Show the settings of a context, by default the current one."));
+  }
+
+  @Override
+  public int run(Parsed parsed, Console console) throws CommandException {
+    List<String> names = parsed.arguments(0, 1);
+    Format format = Format.of(parsed);
+    ConfigFile config = ConfigFile.read(console);
+    String name = config.selected(names.isEmpty() ? "" : names.getFirst(), console);
+    if (name.isEmpty())
+      throw CommandException.usage("no context is current; run 'spike context list' to see all contexts.");
+    Object document = ContextStatus.of(config.require(name), config, console).document();
+    new Renderer(console.out(), format).print(document, () -> console.out().print(Renderer.yaml(document)));
+    return ExitCode.OK;
+  }
+}

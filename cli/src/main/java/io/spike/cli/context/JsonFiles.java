@@ -1,0 +1,59 @@
+package io.spike.cli.context;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.JsonText;
+import io.spike.api.wire.RawJson;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.Renderer;
+import io.spike.cli.Target;
+import io.spike.cli.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes the configuration and token files. Errors never quote a value. */
+final class JsonFiles {
+
+  private JsonFiles() {}
+
+  /** The members of the file's object; none if the file is missing or empty. Throws {@link IllegalArgumentException} if malformed. */
+  static Map<String, RawJson> read(Path file) throws CommandException {
+    String text = Files.exists(file) ? TextFile.read(file, file.toString()) : "";
+    try {
+      return text.isBlank() ? Map.of() : members(RawJson.parse(text.getBytes(UTF_8)), "its content");
+    } catch (BadMessageException _) {
+      throw new IllegalArgumentException("it is not valid JSON");
+    }
+  }
+
+  static Map<String, RawJson> members(@Nullable RawJson json, String what) {
+    if (json == null || !json.isObject())
+      throw new IllegalArgumentException(what + " must be a JSON object");
+    json.conflictingName().ifPresent(name -> {
+      throw new IllegalArgumentException(what + " has '" + name + "' twice");
+    });
+    return json.members();
+  }
+
+  static String string(@Nullable RawJson json, String field) {
+    if (json == null || !json.isString())
+      throw new IllegalArgumentException("'" + field + "' must be a string");
+    return json.text();
+  }
+
+  /** Replaces the file atomically with one that only its owner can read. A symbolic link to it stays intact. */
+  static void write(Path file, Object document, Console console) throws CommandException {
+    try {
+      Path target = Files.exists(file) ? file.toRealPath() : file;
+      String text = new String(JsonText.indented(Renderer.json(document), 2), UTF_8) + "\n";
+      Target.writeAll(target.toString(), console, text.getBytes(UTF_8));
+    } catch (IOException e) {
+      throw CommandException.usage("the file '" + file + "' cannot be written: " + e.getMessage() + ".");
+    }
+  }
+}

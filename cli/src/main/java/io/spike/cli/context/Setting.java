@@ -1,0 +1,59 @@
+package io.spike.cli.context;
+
+import io.spike.cli.line.Flag;
+
+/** A setting of a context, with its field in the configuration file and its flag. */
+public enum Setting {
+  ADDRESSES("addresses", "--addr", "URL", "address of a Nexus node, for a login its token listener; repeatable"),
+
+  CA_BUNDLE("caBundle", "--ca-bundle", "FILE", "PEM file with the CA certificates of the cluster's trust domain"),
+
+  TRUST_ROOT("trustRoot", "--trust-root", "ROOT", "the cluster's trust root, such as example.org"),
+
+  ISSUER("issuer", "--issuer", "NAME", "the trusted issuer to log in with"),
+
+  TENANT("tenant", "--tenant", "NAME", "the tenant that owns the issuer; omit it for a system issuer"),
+
+  ROLE("role", "--role", "NAME", "the issuer's role to request; omit it for the role named default"),
+
+  SOCKET("socket", "--socket", "URI",
+      "get an SVID from this Workload API socket, such as unix:///run/spire/agent.sock"),
+
+  SVID_CERT("svidCert", "--svid-cert", "FILE", "read the SVID's certificate chain from this PEM file"),
+
+  SVID_KEY("svidKey", "--svid-key", "FILE", "read the SVID's private key from this PEM file");
+
+  private final String field;
+  private final String flag;
+  private final String label;
+  private final String help;
+
+  Setting(String field, String flag, String label, String help) {
+    this.field = field;
+    this.flag = flag;
+    this.label = label;
+    this.help = help;
+  }
+
+  String field() {
+    return field;
+  }
+
+  public String flag() {
+    return flag;
+  }
+
+  boolean isFile() {
+    return label.equals("FILE");
+  }
+
+  /** An empty value removes an optional setting. */
+  public Flag declare() {
+    Flag declared = Flag.value(label, help, flag);
+    return switch (this) {
+      case ADDRESSES -> declared.repeatable();
+      case TRUST_ROOT, TENANT, ROLE -> declared.orEmpty();
+      default -> declared;
+    };
+  }
+}

@@ -1,0 +1,84 @@
+package io.spike.cli.login;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.spike.cli.CommandException;
+import io.spike.cli.ExitCode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** Receives the provider's redirect on loopback. A request with another state is rejected, and does not end the login. */
+final class CallbackServer implements AutoCloseable {
+
+  private static final String HOST = "127.0.0.1";
+  private static final String PATH = "/callback";
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+  private final HttpServer server;
+  private final byte[] state;
+  private final BlockingQueue<OAuthResponse> redirects = new ArrayBlockingQueue<>(1);
+
+  private CallbackServer(HttpServer server, String state) {
+    this.server = server;
+    this.state = state.getBytes(UTF_8);
+  }
+
+  static CallbackServer start(int port, String state) throws CommandException {
+    try {
+      HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(HOST), port), 0);
+      CallbackServer callback = new CallbackServer(server, state);
+      server.createContext(PATH, callback::handle);
+      server.setExecutor(Thread::startVirtualThread);
+      server.start();
+      return callback;
+    } catch (IOException e) {
+      throw CommandException.usage("cannot listen on " + HOST + ":" + port + " (" + e.getMessage()
+          + "); stop the program that uses it, or use " + Login.CALLBACK_PORT + " or " + Login.DEVICE + ".");
+    }
+  }
+
+  String uri() {
+    return "http://" + HOST + ":" + server.getAddress().getPort() + PATH;
+  }
+
+  OAuthResponse await() throws CommandException, InterruptedException {
+    OAuthResponse redirect = redirects.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    if (redirect == null)
+      throw new CommandException(ExitCode.UNAVAILABLE, "The login was not completed within " + TIMEOUT.toMinutes()
+          + " minutes; check that the identity provider allows the redirect URI " + uri() + ".");
+    return redirect;
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    OAuthResponse redirect = OAuthResponse
+        .fromQuery(Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), ""));
+    boolean expected = MessageDigest.isEqual(state, redirect.get("state").getBytes(UTF_8));
+    byte[] page = (expected
+        ? "You can close this page. 'spike login' shows the result in your terminal.\n"
+        : "This page does not belong to the running 'spike login'. Open the URL that it printed.\n").getBytes(UTF_8);
+    try (exchange) {
+      exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+      exchange.getResponseHeaders().set("Cache-Control", "no-store");
+      exchange.sendResponseHeaders(expected ? 200 : 400, page.length);
+      exchange.getResponseBody().write(page);
+    } finally {
+      if (expected) {
+        var _ = redirects.offer(redirect);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

@@ -1,0 +1,71 @@
+package io.spike.cli.login;
+
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+
+/** The OAuth device authorization grant (RFC 8628). */
+final class DeviceFlow {
+
+  private static final String ENDPOINT = "device_authorization_endpoint";
+  /** Both the default polling interval and its increase after {@code slow_down}. */
+  private static final Duration STEP = Duration.ofSeconds(5);
+  private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(10);
+  private static final int MAX_FAILURES = 3;
+
+  /** Waits between polls. */
+  interface Sleeper {
+    void sleep(Duration time) throws InterruptedException;
+  }
+
+  private DeviceFlow() {}
+
+  static String idToken(OidcProvider provider, Console console, Sleeper sleeper)
+      throws CommandException, InterruptedException {
+    if (!provider.has(ENDPOINT))
+      throw CommandException
+          .usage("the identity provider does not support the device flow; omit " + Login.DEVICE + ".");
+    URI tokenEndpoint = provider.endpoint("token_endpoint");
+    OAuthResponse grant = provider.post(provider.endpoint(ENDPOINT), Map.of("scope", provider.scope())).successful();
+    Map<String, String> poll = Map.of("grant_type", "urn:ietf:params:oauth:grant-type:device_code", "device_code",
+        grant.require("device_code"));
+    String page = grant.get("verification_uri_complete").isEmpty() ? "verification_uri" : "verification_uri_complete";
+    console.err().println(
+        "To log in, open this URL on any device, and enter or confirm the code " + grant.require("user_code") + ":");
+    console.err().println("  " + OidcProvider.secureUrl(page, grant.require(page)));
+
+    Duration interval = seconds(grant.get("interval"), STEP);
+    Duration remaining = seconds(grant.get("expires_in"), DEFAULT_LIFETIME);
+    int failures = 0;
+    while (remaining.compareTo(interval) >= 0) {
+      sleeper.sleep(interval);
+      remaining = remaining.minus(interval);
+      try {
+        OAuthResponse response = provider.post(tokenEndpoint, poll);
+        switch (response.get("error")) {
+          case "authorization_pending" -> failures = 0;
+          case "slow_down" -> interval = interval.plus(STEP);
+          case "expired_token" -> remaining = Duration.ZERO;
+          default -> {
+            // Only an outage is worth another poll.
+            if (response.status() < 500)
+              failures = MAX_FAILURES;
+            return response.successful().require("id_token");
+          }
+        }
+      } catch (CommandException e) {
+        if (++failures >= MAX_FAILURES)
+          throw e;
+        interval = interval.multipliedBy(2);
+      }
+    }
+    throw new CommandException(ExitCode.DENIED, "The code expired; run 'spike login " + Login.DEVICE + "' again.");
+  }
+
+  private static Duration seconds(String text, Duration fallback) {
+    return text.matches("[1-9][0-9]{0,8}") ? Duration.ofSeconds(Long.parseLong(text)) : fallback;
+  }
+}

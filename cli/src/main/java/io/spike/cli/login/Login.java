@@ -1,0 +1,169 @@
+package io.spike.cli.login;
+
+import static io.spike.cli.context.Setting.ADDRESSES;
+import static io.spike.cli.context.Setting.CA_BUNDLE;
+import static io.spike.cli.context.Setting.ISSUER;
+import static io.spike.cli.context.Setting.ROLE;
+import static io.spike.cli.context.Setting.TENANT;
+import static io.spike.cli.context.Setting.TRUST_ROOT;
+
+import io.spike.api.IssuerRequest;
+import io.spike.api.LoginAnswer;
+import io.spike.api.LoginOptionsAnswer;
+import io.spike.api.LoginRequest;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.Failures;
+import io.spike.cli.GlobalOptions;
+import io.spike.cli.TextFile;
+import io.spike.cli.TokenConnection;
+import io.spike.cli.Verb;
+import io.spike.cli.context.ActiveContext;
+import io.spike.cli.context.ConfigFile;
+import io.spike.cli.context.Context;
+import io.spike.cli.context.Setting;
+import io.spike.cli.context.TokenFile;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import io.spike.client.CallOptions;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.util.List;
+
+/** {@code spike login}. */
+public final class Login implements Verb {
+
+  static final String DEVICE = "--device";
+  static final String CALLBACK_PORT = "--callback-port";
+
+  private static final String NO_BROWSER = "--no-browser";
+  private static final String JWT_FILE = "--jwt-file";
+  private static final String TOKEN_ONLY = "--token-only";
+  private static final String FIRST_CONTEXT = "default";
+  private static final int MAX_PORT = 65_535;
+
+  @Override
+  public Command command() {
+    Command command = Command.named("login", "",
+        "Log in with a trusted issuer, and store the token for later commands.",
+        "Opens a browser unless --device or --jwt-file is given. The settings are saved in a context, so the next login",
+        "needs no flags." + "\n\nExamples:"
+            + "\n  spike login --addr https://spike.example.org:8200 --ca-bundle ca.pem --issuer corp"
+            + "\n  spike login --device"
+            + "\n  SPIKE_TOKEN=$(spike login --issuer github --role deploy --jwt-file id-token --token-only)");
+    for (Setting setting : List.of(ADDRESSES, CA_BUNDLE, TRUST_ROOT, ISSUER, TENANT, ROLE)) {
+      command.with(setting.declare());
+    }
+    command.with(Flag.toggle("log in with a code on another device, for machines without a browser", DEVICE))
+        .with(Flag.value("FILE", "log in with the JWT in this file; - for standard input", JWT_FILE))
+        .with(Flag.toggle("print the token, and store nothing", TOKEN_ONLY))
+        .with(Flag.toggle("print the provider's URL without opening a browser", NO_BROWSER))
+        .with(Flag.value("PORT", "port of the redirect URI http://127.0.0.1:PORT/callback; 0 for any free port",
+            CALLBACK_PORT).withDefault(8250));
+    return GlobalOptions.addTimeout(GlobalOptions.addContext(command), "15s");
+  }
+
+  @Override
+  public int run(Parsed parsed, Console console) throws CommandException {
+    parsed.refuseTogether(JWT_FILE, DEVICE, NO_BROWSER, CALLBACK_PORT);
+    parsed.refuseTogether(DEVICE, NO_BROWSER, CALLBACK_PORT);
+    if (parsed.number(CALLBACK_PORT) < 0 || parsed.number(CALLBACK_PORT) > MAX_PORT)
+      throw CommandException.usage(CALLBACK_PORT + " must be between 0 and " + MAX_PORT + ".");
+    GlobalOptions options = GlobalOptions.of(parsed, console);
+    Context context = context(parsed, options, console);
+    if (parsed.has(TOKEN_ONLY)) {
+      console.out().println(login(context, parsed, options.callOptions(), console).token());
+      return ExitCode.OK;
+    }
+    // Find out now, not after the user has signed in, if the token cannot be stored.
+    ConfigFile.update(console, (_, _) -> {});
+    LoginAnswer login = login(context, parsed, options.callOptions(), console);
+    ConfigFile.update(console, (config, tokens) -> {
+      if (config.current().isEmpty())
+        config.use(context.name());
+      config.put(context);
+      tokens.put(context, login);
+    });
+    console.out().println("Logged in to context '" + context.name() + "' as " + login.spiffeId() + " until "
+        + TokenFile.expiry(login) + ".");
+    ActiveContext.warnIfUnused(context, console);
+    return ExitCode.OK;
+  }
+
+  /** The selected context, changed by flags and variables with the same precedence as in other commands. */
+  private static Context context(Parsed parsed, GlobalOptions options, Console console) throws CommandException {
+    ConfigFile config = ConfigFile.read(console);
+    String name = config.selected(options.context(), console);
+    Context stored = config.getOrNew(name.isEmpty() ? FIRST_CONTEXT : name);
+    boolean named = !options.context().isEmpty();
+    Context context = stored;
+    if (!parsed.has(ADDRESSES.flag()) && !(named && stored.has(ADDRESSES)))
+      context = withVariable(context, ADDRESSES, "SPIKE_ADDR", console);
+    if (!parsed.has(CA_BUNDLE.flag()) && !(named && stored.has(CA_BUNDLE)))
+      context = withVariable(context, CA_BUNDLE, ActiveContext.CA_BUNDLE, console);
+    context = context.withFlags(parsed, console);
+    if (!context.has(ISSUER) || !context.has(ADDRESSES) || !context.has(CA_BUNDLE))
+      throw CommandException.usage((stored.has(ADDRESSES) && !stored.has(ISSUER)
+          ? "context '" + stored.name()
+              + "' uses an SVID and needs no login; for a new context, specify --context NAME with"
+          : "the first login needs") + " --addr (or SPIKE_ADDR), --ca-bundle (or SPIKE_CA_BUNDLE) and --issuer.");
+    if (!stored.has(ADDRESSES) || parsed.has(TOKEN_ONLY))
+      return context.validated();
+    boolean sameCluster = stored.hasAddresses(context.addresses());
+    if (!named && !(sameCluster && stored.has(ISSUER)))
+      throw CommandException.usage("context '" + stored.name() + "' "
+          + (sameCluster ? "uses an SVID" : "is for " + stored.get(ADDRESSES))
+          + "; specify --context NAME to create another context or to change this one.");
+    // Naming some of the context's nodes does not remove the others.
+    return (sameCluster ? context.with(ADDRESSES, stored.get(ADDRESSES)) : context).validated();
+  }
+
+  private static Context withVariable(Context context, Setting setting, String variable, Console console)
+      throws CommandException {
+    String value = console.variable(variable);
+    return value.isEmpty() ? context : context.withInput(setting, value, console);
+  }
+
+  private static LoginAnswer login(Context context, Parsed parsed, CallOptions options, Console console)
+      throws CommandException {
+    try (SpikeClient client = TokenConnection.of(ActiveContext.exactly(context, console), List.of()).open("")
+        .with(options)) {
+      String jwt = parsed.has(JWT_FILE)
+          ? readJwt(parsed.value(JWT_FILE, ""), console)
+          : idToken(
+              client.call(AuthEndpoints.LOGIN_OPTIONS, new IssuerRequest(context.get(TENANT), context.get(ISSUER))),
+              parsed, console);
+      return client.login(new LoginRequest(context.get(TENANT), context.get(ISSUER), context.get(ROLE), jwt));
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.DENIED)
+        throw new CommandException(ExitCode.DENIED, "Login rejected: " + e.getMessage() + ".");
+      throw Failures.of(e, false);
+    }
+  }
+
+  private static String readJwt(String file, Console console) throws CommandException {
+    // Errors name the file, and would reveal a JWT that was passed by mistake.
+    if (file.matches("eyJ[\\w-]+\\.[\\w-]+\\.[\\w-]*"))
+      throw CommandException
+          .usage(JWT_FILE + " takes a file name, not the JWT; to pipe the JWT in, use " + JWT_FILE + " -.");
+    String jwt = TextFile.read(file, console).strip();
+    if (jwt.isEmpty())
+      throw CommandException
+          .usage(JWT_FILE + ": " + (file.equals("-") ? "standard input" : "'" + file + "'") + " is empty.");
+    return jwt;
+  }
+
+  private static String idToken(LoginOptionsAnswer settings, Parsed parsed, Console console) throws CommandException {
+    try (OidcProvider provider = OidcProvider.discover(settings, console)) {
+      return parsed.has(DEVICE)
+          ? DeviceFlow.idToken(provider, console, Thread::sleep)
+          : BrowserFlow.idToken(provider, parsed.number(CALLBACK_PORT), !parsed.has(NO_BROWSER), console);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new CommandException(ExitCode.UNAVAILABLE, "The login was interrupted.");
+    }
+  }
+}

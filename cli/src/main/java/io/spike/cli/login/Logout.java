@@ -1,0 +1,80 @@
+package io.spike.cli.login;
+
+import io.spike.api.LoginAnswer;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.Failures;
+import io.spike.cli.GlobalOptions;
+import io.spike.cli.TokenConnection;
+import io.spike.cli.Verb;
+import io.spike.cli.context.ActiveContext;
+import io.spike.cli.context.ConfigFile;
+import io.spike.cli.context.Context;
+import io.spike.cli.context.TokenFile;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.time.Instant;
+import java.util.List;
+
+/** {@code spike logout}. */
+public final class Logout implements Verb {
+
+  @Override
+  public Command command() {
+    return GlobalOptions.addTimeout(GlobalOptions.addContext(Command.named("logout", "",
+        "Revoke and delete the token of the current context.",
+        "If SPIKE_TOKEN is set and --context is not given, revokes that token instead. A stored token is deleted even if",
+        "it cannot be revoked.")), "15s");
+  }
+
+  @Override
+  public int run(Parsed parsed, Console console) throws CommandException {
+    GlobalOptions options = GlobalOptions.of(parsed, console);
+    String token = console.variable(ActiveContext.TOKEN);
+    if (options.context().isEmpty() && !token.isEmpty()) {
+      try {
+        revoke(ActiveContext.of(console, "", List.of()), token, options);
+      } catch (SpikeException e) {
+        throw Failures.of(e, false);
+      }
+      console.out().println("The token in " + ActiveContext.TOKEN + " is no longer valid.");
+      return ExitCode.OK;
+    }
+    ConfigFile config = ConfigFile.read(console);
+    String name = config.selected(options.context(), console);
+    LoginAnswer login = name.isEmpty() ? null : config.tokens().get(config.require(name));
+    if (login == null) {
+      console.out().println("Not logged in.");
+      return ExitCode.OK;
+    }
+    Context context = config.require(name);
+    ConfigFile.update(console, (_, tokens) -> tokens.remove(context));
+    String stillValid = "was deleted but not revoked, and expires at " + TokenFile.expiry(login);
+    try {
+      revoke(ActiveContext.exactly(context, console), login.token(), options);
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.INVALID) {
+        console.notice("the token " + stillValid + ": " + e.getMessage());
+      } else if (login.expires().isAfter(Instant.now())) {
+        throw new CommandException(Failures.of(e, false).exitCode(),
+            "The token " + stillValid + ": " + e.getMessage() + ".");
+      }
+    } catch (CommandException e) {
+      throw new CommandException(e.exitCode(), "The token " + stillValid + ": " + e.getMessage());
+    }
+    console.out().println("Logged out of context '" + name + "'.");
+    return ExitCode.OK;
+  }
+
+  private static void revoke(ActiveContext active, String token, GlobalOptions options) throws CommandException {
+    try (SpikeClient client = TokenConnection.of(active, List.of()).open(token)) {
+      client.with(options.callOptions()).logout();
+    } catch (SpikeException e) {
+      if (!e.invalidToken())
+        throw e;
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.spike.cli.login;
+
+import io.spike.api.WhoAmIAnswer;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.wire.RawJson;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.Format;
+import io.spike.cli.Renderer;
+import io.spike.cli.Table;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/** {@code spike whoami}. */
+public final class WhoAmI extends ClusterVerb {
+
+  public WhoAmI() {
+    super(false);
+  }
+
+  @Override
+  protected Command declare() {
+    return Format.addTo(Command.named("whoami", "", "Show your SPIFFE ID, roles and credential, as Nexus sees them."
+        + "\n\nExample:" + "\n  spike whoami -f json"));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    Format format = Format.of(parsed);
+    return client -> {
+      WhoAmIAnswer caller = client.whoAmI();
+      new Renderer(console.out(), format).print(RawJson.of(AuthEndpoints.WHOAMI.responseCodec().encode(caller)),
+          () -> table(caller).print(console.out()));
+      return ExitCode.OK;
+    };
+  }
+
+  private static Table table(WhoAmIAnswer caller) {
+    Table table = new Table("Method", caller.method());
+    table.row("SPIFFE ID", caller.spiffeId());
+    table.row("Roles", caller.roles().isEmpty() ? "-" : String.join(", ", caller.roles()));
+    if (!caller.tenant().isEmpty())
+      table.row("Tenant", caller.tenant());
+    if (!caller.login().isEmpty())
+      table.row("Login", caller.login());
+    Instant expires = caller.expires();
+    if (expires != null)
+      table.row("Expires", expires.truncatedTo(ChronoUnit.SECONDS).toString());
+    return table;
+  }
+}
