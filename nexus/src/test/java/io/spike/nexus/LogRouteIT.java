@@ -139,6 +139,8 @@ class LogRouteIT {
 
   @Test
   void what_administrators_read_of_policies_and_of_the_log_is_on_record(TestCluster cluster) throws Exception {
+    // Otherwise this read of the log could be aggregated with those of the previous test.
+    awaitRecorded(cluster);
     long written = write("/v1/acl/policy", "{\"name\":\"looked-at\",\"spiffeidPattern\":\"^spiffe://a/b$\","
         + "\"pathPattern\":\"^looked/at$\",\"permissions\":[\"read\"]}");
     Map<String, String> bodies = Map.of(

@@ -4,7 +4,10 @@ import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Tls;
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.SocketTimeoutException;
@@ -18,12 +21,17 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP/1.1 by hand over mTLS, one connection for each exchange: what is sent and what comes back, byte for byte. */
+/** HTTP/1.1 by hand over mTLS, with requests sent byte for byte as given. */
 final class RawHttps {
+
+  /** A larger request may be rejected before all of it has arrived, and then the server closes the connection. */
+  private static final int MAX_POOLED_REQUEST = 4096;
 
   private final Supplier<SSLContext> tls;
   private final int port;
   private final String credential;
+  /** Null for a new connection for each request. */
+  private @Nullable ConnectionPool pool;
 
   /** Of servers whose ID satisfies {@code server}. */
   RawHttps(SvidSource identity, Predicate<SpiffeId> server, int port) {
@@ -35,6 +43,12 @@ final class RawHttps {
     this.tls = tls;
     this.port = port;
     this.credential = token.isEmpty() ? "" : "Authorization: Bearer " + token + "\r\n";
+  }
+
+  /** Sends small requests over the connections of this pool, which must be for the same identity and server. */
+  RawHttps using(ConnectionPool connections) {
+    pool = connections;
+    return this;
   }
 
   /** An answer: status, headers by lower-case name, body as text and as it came. */
@@ -90,8 +104,80 @@ final class RawHttps {
     for (String header : headers) {
       head.append(header).append("\r\n");
     }
-    head.append(credential).append("Connection: close\r\n\r\n");
-    return parse(raw(head.toString().getBytes(StandardCharsets.ISO_8859_1), body));
+    head.append(credential);
+    if (pool == null || head.length() + body.length > MAX_POOLED_REQUEST || head.indexOf("HEAD ") == 0) {
+      head.append("Connection: close\r\n\r\n");
+      return parse(raw(head.toString().getBytes(StandardCharsets.ISO_8859_1), body));
+    }
+    // One write, so that the server has the body even if it responds without reading it.
+    head.append("\r\n").append(new String(body, StandardCharsets.ISO_8859_1));
+    return pooled(pool, head.toString().getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  private Answer pooled(ConnectionPool pool, byte[] request) throws IOException {
+    SSLSocket idle = pool.take();
+    SSLSocket socket = idle == null ? sent() : idle;
+    boolean reusable = false;
+    try {
+      socket.getOutputStream().write(request);
+      Answer answer = read(socket.getInputStream());
+      reusable = !answer.header("Connection").equals("close");
+      return answer;
+    } finally {
+      if (reusable) {
+        pool.release(socket);
+      } else {
+        closeNow(socket);
+      }
+    }
+  }
+
+  /** Reads exactly one response. */
+  private static Answer read(InputStream in) throws IOException {
+    ByteArrayOutputStream response = new ByteArrayOutputStream();
+    String line;
+    do {
+      line = line(in);
+      response.writeBytes((line + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
+    } while (!line.isEmpty());
+    Answer head = parse(response.toByteArray());
+    if (head.header("Transfer-Encoding").equals("chunked")) {
+      int size;
+      do {
+        size = Integer.parseInt(line(in), 16);
+        response.writeBytes(in.readNBytes(size));
+        line(in);
+      } while (size > 0);
+    } else if (!head.header("Content-Length").isEmpty()) {
+      response.writeBytes(in.readNBytes(Integer.parseInt(head.header("Content-Length"))));
+    } else if (head.status() != 204) {
+      response.writeBytes(in.readAllBytes());
+    }
+    return parse(response.toByteArray());
+  }
+
+  private static String line(InputStream in) throws IOException {
+    StringBuilder line = new StringBuilder();
+    for (int next = in.read(); next != '\n'; next = in.read()) {
+      if (next < 0) {
+        throw new EOFException("the server closed the connection before the end of the response");
+      }
+      line.append((char) next);
+    }
+    return line.substring(0, line.length() - 1);
+  }
+
+  /** Closes without waiting for the server's close_notify, which it sends only with its next data. */
+  static void closeNow(SSLSocket socket) throws IOException {
+    if (socket.isClosed()) {
+      return;
+    }
+    socket.setSoTimeout(1);
+    try {
+      socket.close();
+    } catch (SocketTimeoutException _) {
+      return;
+    }
   }
 
   /** Sends exactly these bytes and reads until the server closes. */
@@ -129,15 +215,9 @@ final class RawHttps {
       return line;
     }
 
-    /** Does not wait for the server's farewell, which comes when it has something to send. */
     @Override
     public void close() throws IOException {
-      socket.setSoTimeout(1);
-      try {
-        socket.close();
-      } catch (SocketTimeoutException _) {
-        return;
-      }
+      closeNow(socket);
     }
   }
 
@@ -159,6 +239,7 @@ final class RawHttps {
         .createSocket(InetAddress.getLoopbackAddress(), port);
     socket.setSSLParameters(Tls.parameters());
     socket.setSoTimeout(60_000);
+    socket.setTcpNoDelay(true);
     for (byte[] part : parts) {
       socket.getOutputStream().write(part);
     }

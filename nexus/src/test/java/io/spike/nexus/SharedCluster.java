@@ -16,6 +16,7 @@ final class SharedCluster extends SharedFixture<TestCluster> {
     TestCluster cluster = TestCluster.ready(directory, 3);
     TestCluster.await("the newest feature level",
         () -> cluster.shown().state().initialized().featureLevel() == FeatureLevel.NEWEST);
+    cluster.reuseConnections();
     return cluster;
   }
 }

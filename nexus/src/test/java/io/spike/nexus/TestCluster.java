@@ -73,6 +73,9 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   final List<String> told = new CopyOnWriteArrayList<>();
   private final AuditStream audit = new AuditStream(
       written -> told.addAll(new String(written, UTF_8).lines().toList()), true);
+  /** By node index and SPIFFE ID. */
+  private final Map<String, ConnectionPool> pools = new ConcurrentHashMap<>();
+  private volatile boolean reusing;
   private final Map<Integer, String> halts = new ConcurrentHashMap<>();
   /** How far the clocks that stamp the log are ahead of this machine's. */
   private volatile long needed;
@@ -336,9 +339,15 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return leader.store();
   }
 
+  /** Makes {@link #client}s keep their connections open. Only for a cluster whose nodes keep running. */
+  void reuseConnections() {
+    reusing = true;
+  }
+
   /** A client of node {@code index} with the identity {@code id}. */
   RawHttps client(int index, String id) {
-    return new RawHttps(identity(id), roles::isNexus, port(index));
+    RawHttps client = new RawHttps(identity(id), roles::isNexus, port(index));
+    return reusing ? client.using(pools.computeIfAbsent(index + " " + id, _ -> new ConnectionPool())) : client;
   }
 
   /** A client of the token listener of node {@code index}, without a certificate; {@code token} may be empty. */
@@ -385,6 +394,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   @Override
   protected void shutDown(NexusNode node) {
+    pools.values().forEach(ConnectionPool::close);
     node.close();
   }
 
