@@ -24,6 +24,8 @@ import org.slf4j.LoggerFactory;
 public final class FeatureLevelTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(FeatureLevelTask.class);
+  /** Short, because writes that need a newer level wait for it in a new cluster. */
+  private static final Duration AWAIT_LEADERSHIP = Duration.ofMillis(200);
   private static final Duration TICK = Duration.ofSeconds(1);
   private static final Duration ASK_PEERS = Duration.ofSeconds(1);
   private static final Duration RECORD = Duration.ofSeconds(5);
@@ -38,15 +40,16 @@ public final class FeatureLevelTask implements AutoCloseable {
     this.store = store;
     this.raft = raft;
     this.self = new Caller(self, "every member knows this feature level", "");
-    this.running = PeriodicTask.every("feature-level", TICK, this::look)
+    this.running = PeriodicTask.of("feature-level", AWAIT_LEADERSHIP, this::look).afterFailure(TICK)
         .when(RunCondition.ofLeaderWithKeys(store, raft)).start();
   }
 
-  private void look() throws Exception {
+  private Duration look() throws Exception {
     int level = store.state().initialized().featureLevel();
     if (level < FeatureLevel.NEWEST && allKnow(level + 1)) {
       raise(Instant.now().plus(RECORD));
     }
+    return store.state().initialized().featureLevel() > level ? Duration.ZERO : TICK;
   }
 
   private boolean allKnow(int level) throws Exception {
