@@ -95,7 +95,9 @@ public final class SnapshotFetcher {
           throw new IOException("cancelled because the leader changed or this node is shutting down");
         }
       }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200L << attempt));
+      if (attempt + 1 < ATTEMPTS) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200L << attempt));
+      }
     }
     throw failure;
   }
