@@ -9,6 +9,9 @@
   <artifactId>spike-bench</artifactId>
   <name>spike-bench</name>
   <description>Benchmarks over mTLS HTTP from another process</description>
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
     <!-- Bare Ratis, to measure against; runtime libraries come with the distribution. -->

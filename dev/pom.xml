@@ -11,6 +11,7 @@
   <description>The local development cluster, and the assembly of the distribution</description>
   <properties>
     <spike.dist>${project.basedir}/../cli/target/dist</spike.dist>
+    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-cli</artifactId></dependency>
@@ -81,6 +82,8 @@
             <configuration>
               <executable>java</executable>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>--enable-native-access=ALL-UNNAMED</argument>
                 <argument>-cp</argument>
                 <argument>${spike.dist}/lib/*</argument>
                 <argument>io.spike.dev.FinishDistribution</argument>

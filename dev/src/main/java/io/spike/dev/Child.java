@@ -20,8 +20,8 @@ final class Child {
 
   private static final Duration GRACE = Duration.ofSeconds(15);
   private static final int TAIL_BYTES = 4096;
-  /** Keepers do too little work for full JIT compilation to pay off. */
-  private static final String QUICK = "-XX:TieredStopAtLevel=1";
+  /** Keepers and training runs do too little work for full JIT compilation to pay off. */
+  static final String QUICK = "-XX:TieredStopAtLevel=1";
   /**
    * A node's initial young generation, all of it touched before the first GC. The JVM's default is a share of the
    * machine's memory. It grows up to a third of the heap after the first full GC, which only busy nodes reach.
@@ -183,7 +183,7 @@ final class Child {
   private List<String> ahead(Path cache) {
     String notes = System.getProperty(ServerTraining.NOTES);
     if (notes != null) {
-      return plan.name.equals(ServerTraining.NODE) ? ServerTraining.record(notes) : List.of();
+      return plan.name.equals(ServerTraining.NODE) ? ServerTraining.record(notes) : List.of(QUICK);
     }
     return Files.exists(cache) ? List.of("-XX:AOTCache=" + cache) : List.of();
   }

@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -33,7 +35,7 @@ public final class FinishDistribution {
    *
    * @param args the distribution directory, with a complete {@code lib}; then {@code --no-caches} to skip the caches
    */
-  public static void main(String[] args) throws IOException, InterruptedException {
+  public static void main(String[] args) throws IOException, InterruptedException, ExecutionException {
     System.setProperty("logback.configurationFile", Spike.LOGGING);
     Logger log = LoggerFactory.getLogger(FinishDistribution.class);
     Path dist = Path.of(args[0]).toAbsolutePath().normalize();
@@ -48,16 +50,26 @@ public final class FinishDistribution {
     System.exit(0);
   }
 
-  private static void train(Path java, Path dist, String lean, Logger log) throws InterruptedException {
-    try {
-      AotTraining.run(java, dist.resolve("lean.flags"), lean, dist.resolve("spike.aot"));
-    } catch (IOException e) {
-      log.warn("commands will start without an AOT cache: {}", e.getMessage());
-    }
+  /** Trains both caches concurrently, because each run leaves a processor idle for much of its time. */
+  private static void train(Path java, Path dist, String lean, Logger log)
+      throws InterruptedException, ExecutionException {
+    FutureTask<Path> commands = new FutureTask<>(() -> {
+      Path cache = dist.resolve("spike.aot");
+      AotTraining.run(java, dist.resolve("lean.flags"), lean, cache);
+      return cache;
+    });
+    Thread.ofPlatform().start(commands);
     try {
       ServerTraining.run(java, dist);
     } catch (IOException e) {
       log.warn("servers will start without an AOT cache: {}", e.getMessage());
+    }
+    try {
+      commands.get();
+    } catch (ExecutionException e) {
+      if (!(e.getCause() instanceof IOException cause))
+        throw e;
+      log.warn("commands will start without an AOT cache: {}", cause.getMessage());
     }
   }
 
