@@ -12,7 +12,7 @@
 #   upgrade-half-way   Upgrade two nodes from an earlier release, wait $HOLD seconds (default 120), roll back, then upgrade all nodes
 #                      and Keepers. $RELEASED names a built checkout of that release; by default the script builds one.
 #
-# Exits with 1 if a request failed or an acknowledged write is missing.
+# Exits with 1 if a request or a scenario failed. A scenario whose prerequisite is missing is reported and skipped.
 set -euo pipefail
 
 self=$(cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)/${BASH_SOURCE[0]##*/}
@@ -267,17 +267,30 @@ if [ "${1-}" = --do ]; then
 fi
 
 [ $# -gt 0 ] || { sed -n '/^# Usage/,/^set/p' "$self" | grep '^#' >&2; exit 1; }
-[ "$1" != all ] || set -- leader-killed zone-lost disk-full clock-ahead power-gone backup-refused upgrade-half-way
+scenarios=(leader-killed zone-lost disk-full clock-ahead power-gone backup-refused upgrade-half-way)
+[ "$1" != all ] || set -- "${scenarios[@]}"
+for scenario in "$@"; do
+  [[ " ${scenarios[*]} " == *" $scenario "* ]] || { echo "unknown scenario '$scenario'; use 'all' or one of: ${scenarios[*]}" >&2; exit 1; }
+done
 export SPIKE_BUILD=${SPIKE_BUILD-}
 spike version > /dev/null
 failed=0
 for scenario in "$@"; do
+  if [ "$scenario" = disk-full ] && [ "$(id -u)" != 0 ]; then
+    echo "$scenario: skipped, because mounting a file system requires root"
+    continue
+  fi
+  if [ "$scenario" = clock-ahead ] && [ -z "$(faketime)" ]; then
+    echo "$scenario: skipped, because libfaketime is not installed and could not be downloaded"
+    continue
+  fi
   mkdir -p "$root/target"
   WORK=$(mktemp -d "$root/target/when-XXXXXX")
   export WORK
   trap clean EXIT
   prepare "$scenario"
-  echo "$scenario: $(spike bench during --patience 300 -- "$self" --do "$scenario" "$nodes")" || failed=1
+  result=$(spike bench during --patience 300 -- "$self" --do "$scenario" "$nodes") || failed=1
+  echo "$scenario: $result"
   clean
   trap - EXIT
 done

@@ -1,30 +1,52 @@
 #!/usr/bin/env bash
 # Runs the long forms of the fault tests, the benchmarks and the checks against third-party clients, and writes
 # target/nightly/report.md. With SPIRE_BIN set, it also runs scripts/spire.sh. Takes more than an hour on two cores.
-# Exits with 1 if a step failed. Benchmark figures are reported, not enforced.
+#
+# Usage: scripts/nightly.sh [STEP...]      Runs only the named steps, or else all; --help lists them.
+# Exits with 1 if a step failed, and with 2 for an unknown step. Throughput is reported, not enforced.
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 cd "$root"
 work=$root/target/nightly
 report=$work/report.md
+
+steps=(faults histories raft-files reads tenant-matrix write read cold-start vault-clients vault-import alert-rules image what-happens spire)
+for name in "$@"; do
+  if [ "$name" = --help ]; then
+    echo "Usage: scripts/nightly.sh [STEP...]"
+    echo "Steps: ${steps[*]}"
+    exit 0
+  elif ! printf '%s\n' "${steps[@]}" | grep -xF -- "$name" > /dev/null; then
+    echo "nightly: unknown step '$name'; use one of: ${steps[*]}" >&2
+    exit 2
+  fi
+done
+selected=" build ${*:-${steps[*]}} "
+
+# The report must not show the output of an earlier run.
+rm -rf "$work" chaos-tests/target/evidence.txt
 mkdir -p "$work"
-rm -f chaos-tests/target/evidence.txt
+ran=
 failed=
 
 # Runs a step with its output in a file of its name; a failure is noted, and the other steps still run.
 step() {
   local name=$1
   shift
+  [[ $selected == *" $name "* ]] || return 0
+  ran="$ran $name"
   echo "nightly: $name" >&2
   if "$@" > "$work/$name.txt" 2> "$work/$name.err"; then
     return 0
   fi
   failed="$failed $name"
-  echo "nightly: $name failed; $work/$name.txt and .err say why" >&2
+  echo "nightly: $name failed; see $work/$name.txt and $name.err" >&2
 }
 
+# Prints file $2 under the heading $1, unless the file is missing or empty.
 section() {
+  [ -s "$2" ] || return 0
   printf '\n## %s\n\n```\n' "$1"
   cat "$2"
   printf '```\n'
@@ -36,6 +58,10 @@ section() {
 # Runs the integration tests $2 of module $1; further arguments go to Maven.
 tests() {
   mvn -B -pl "$1" -am verify -Pfaults,packaging,clients -Dtier.default='none()' -Dit.test="$2" -Dfailsafe.failIfNoSpecifiedTests=false "${@:3}"
+}
+
+spire() {
+  if [ -n "${SPIRE_BIN-}" ]; then scripts/spire.sh; else echo 'SPIRE was not run: SPIRE_BIN is not set'; fi
 }
 
 step build ./spike version
@@ -54,10 +80,11 @@ step vault-import scripts/vault-import.sh
 step alert-rules scripts/alert-rules.sh
 step image scripts/image.sh
 step what-happens examples/what-happens-when.sh all
-[ -z "${SPIRE_BIN-}" ] || step spire scripts/spire.sh
+step spire spire
 
-grep -h -E '^\[(INFO|ERROR|WARNING)\].*Tests run:.*(in io\.spike\.(chaos|store|raft)|Time elapsed)' "$work/faults.txt" "$work/histories.txt" "$work/raft-files.txt" > "$work/tests.txt" || true
-touch chaos-tests/target/evidence.txt
+grep -s -h -E '^\[(INFO|ERROR|WARNING)\].*Tests run:.*Time elapsed' "$work"/{faults,histories,raft-files,reads,tenant-matrix}.txt > "$work/tests.txt" || true
+grep -s -h -E '^a (leader|replacement,) ' "$work/reads.txt" > "$work/stale.txt" || true
+grep -s -h -E 'was not (built|run): |: not installed and |^[a-z-]+: skipped' "$work"/{vault-clients,vault-import,image,what-happens,spire}.txt > "$work/skipped.txt" || true
 {
   echo '# The last nightly run'
   echo
@@ -65,9 +92,11 @@ touch chaos-tests/target/evidence.txt
   echo "$(nproc) CPUs ($(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -1)), $(awk '/MemTotal/ {printf "%.0f GB", $2 / 1e6}' /proc/meminfo), Linux $(uname -r),"
   echo "JDK $("$(cat cli/target/dist/java)" -version 2>&1 | sed -n '1s/.*"\(.*\)".*/\1/p')."
   echo
-  if [ -z "$failed" ]; then echo "All steps passed."; else echo "**Failed:$failed.**"; fi
+  echo "Steps:$ran."
+  echo
+  if [ -z "$failed" ]; then echo "No step failed."; else echo "**Failed:$failed.**"; fi
+  section 'Skipped' "$work/skipped.txt"
   section 'Faults, on real processes' chaos-tests/target/evidence.txt
-  grep -h -E '^a (leader|replacement,) ' "$work/reads.txt" > "$work/stale.txt" || true
   section '`examples/what-happens-when.sh all`' "$work/what-happens.txt"
   section 'Reads while leaders are lost' "$work/stale.txt"
   section 'Tests' "$work/tests.txt"
@@ -77,7 +106,9 @@ touch chaos-tests/target/evidence.txt
   section '`scripts/image.sh`' "$work/image.txt"
   section '`scripts/vault-clients.sh`' "$work/vault-clients.txt"
   section '`scripts/vault-import.sh`' "$work/vault-import.txt"
-  if [ -n "${SPIRE_BIN-}" ]; then section '`scripts/spire.sh`' "$work/spire.txt"; else printf '\nSPIRE was not run: SPIRE_BIN is not set.\n'; fi
+  section '`scripts/alert-rules.sh`' "$work/alert-rules.txt"
+  section '`scripts/spire.sh`' "$work/spire.txt"
 } > "$report"
+sed 's/^/nightly: /' "$work/skipped.txt" >&2
 echo "nightly: the report is in $report" >&2
 [ -z "$failed" ]
