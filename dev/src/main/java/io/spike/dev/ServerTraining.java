@@ -59,7 +59,8 @@ final class ServerTraining {
       Path notes = work.resolve("notes");
       List<String> server = List.of(java.toString(), "@" + dist.resolve("server.flags"), "-cp",
           dist.resolve("lib") + "/*");
-      rehearse(with(server, Child.QUICK, "-D" + NOTES + "=" + notes, "-Dspike.dist=" + dist, Spike.class.getName(), "dev", "--data",
+      rehearse(with(server, Child.QUICK, "-D" + NOTES + "=" + notes, "-Dspike.dist=" + dist, Spike.class.getName(),
+          "dev", "--data",
           work.resolve("data").toString(), "--keepers", "1", "--port", PORT), work);
       finish(with(server, "-XX:AOTMode=create", "-XX:AOTConfiguration=" + notes, "-XX:AOTCache=" + cache), work);
     } finally {
