@@ -350,7 +350,7 @@ def operation_of(kind, facts, path):
     if kind == 27:
         return "tenant hold-key" if facts[5] else "tenant return-key"
     if kind == 39:
-        return "tenant terms" if path == "secrets" else "secret terms" if path.startswith("secret/") else "token change"
+        return {"secrets": "tenant terms", "mounts": "mount change"}.get(path, "secret terms" if path.startswith("secret/") else "token change")
     return OPERATIONS.get(kind) or re.sub(r"\B([A-Z])", r" \1", KINDS[kind]).lower()
 
 def records_of(one):

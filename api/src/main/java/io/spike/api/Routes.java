@@ -30,6 +30,8 @@ public final class Routes {
   public static final String SECRETS_NAMES = "/v1/secrets/names";
   /** {@code POST}, extension: everything about a secret except its values. */
   public static final String SECRETS_DETAILS = "/v1/secrets/details";
+  /** Extension: put ({@link #ACTION_NONE}), list and delete the mount aliases of the Vault API. */
+  public static final String MOUNTS = "/v1/secrets/mounts";
   /** Put or replace ({@link #ACTION_NONE}), get, delete, list. */
   public static final String POLICIES = "/v1/acl/policy";
   /** {@code POST}, extension: explains whether an identity may perform an action. */

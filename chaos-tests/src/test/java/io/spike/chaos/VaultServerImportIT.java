@@ -12,6 +12,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -49,6 +51,9 @@ class VaultServerImportIT {
         for (int i = 1; i < SECRETS; i++) {
           write("secret/data/web/" + i, "{'data':{'v':'" + i + "'}}");
         }
+        write("sys/mounts/kv", "{'type':'kv','options':{'version':'2'}}");
+        await().atMost(Duration.ofSeconds(30))
+            .untilAsserted(() -> write("kv/data/shop", "{'data':{'v':'from-kv'}}"));
         Map<String, String> environment = new HashMap<>(cluster.environment());
         String ca = Files.readString(Path.of(Objects.requireNonNull(environment.get("VAULT_CACERT"))));
         write("sys/auth/cert", "{'type':'cert'}");
@@ -73,8 +78,30 @@ class VaultServerImportIT {
         assertThat(get(cluster, "web", "web/7").orFail().out()).contains("v: 7");
         assertThat(get(cluster, "app", "app/admin").status()).isEqualTo(3);
         assertThat(get(cluster, "pinned", "web/7").status()).isEqualTo(3);
+
+        assertThat(result.out().replaceAll("\\s", ""))
+            .contains("\"mounts\":{\"carried\":1,\"alreadyThere\":0,\"notCarried\":0,\"paths\":[\"kv/\"]}");
+        assertThat(vault(cluster, home, "kv", "get", "-field=v", "kv/shop")).isEqualTo("from-kv");
+        Spike.run(cluster.environment(), "mount", "put", "team/kv", "kv", "--tenant", "from-vault").orFail();
+        Spike.run(cluster.environment(), "mount", "delete", "kv", "--tenant", "from-vault").orFail();
+        assertThat(Spike.run(cluster.environment(), "mount", "list", "--tenant", "from-vault").orFail().out())
+            .isEqualTo("PATH      FOLDER\nteam/kv/  kv/\n");
+        vault(cluster, home, "kv", "put", "team/kv/cart", "v=new");
+        assertThat(vault(cluster, home, "kv", "list", "-mount=team/kv").lines()).containsExactly("Keys", "----", "cart",
+            "shop");
       }
     }
+  }
+
+  /** Runs Vault's CLI against the cluster, in the namespace of the import. */
+  private static String vault(ProcessCluster cluster, Path home, String... arguments) throws Exception {
+    ProcessBuilder command = new ProcessBuilder(Stream.concat(Stream.of("vault"), Stream.of(arguments)).toList());
+    command.environment().putAll(cluster.environment());
+    command.environment().putAll(Map.of("HOME", home.toString(), "VAULT_NAMESPACE", "from-vault"));
+    Process process = command.redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return output;
   }
 
   private static Spike.Result get(ProcessCluster cluster, String workload, String path) {

@@ -2,6 +2,7 @@ package io.spike.cli;
 
 import io.spike.cli.audit.AuditCommands;
 import io.spike.cli.cipher.CipherCommands;
+import io.spike.cli.mount.MountCommands;
 import io.spike.cli.operator.OperatorCommands;
 import io.spike.cli.policy.PolicyCommands;
 import io.spike.cli.secret.SecretCommands;
@@ -39,6 +40,7 @@ public final class CommandTree {
       .group("audit", () -> AuditCommands.table())
       .group("tenant", () -> TenantCommands.table())
       .group("tenancy", () -> TenancyCommands.table())
+      .group("mount", () -> MountCommands.table())
       .group("operator", () -> OperatorCommands.table())
       .group("context", () -> ContextCommands.table())
       .add("login", () -> new Login())
@@ -124,6 +126,8 @@ public final class CommandTree {
       case "role" -> "Manage the roles that map an issuer's JWTs to SPIFFE IDs.";
       case "context" -> "Manage contexts: named clusters with their credentials." + "\n\nExamples:"
           + "\n  spike context list" + "\n  spike context use prod";
+      case "mount" -> "Manage mount aliases for Vault clients." + "\n\nExamples:" + "\n  spike mount put kv"
+          + "\n  spike mount list --tenant acme";
       case "members" -> "Manage cluster membership.";
       case "rotate" -> "Rotate encryption keys.";
       case "raft" -> "Recover from a loss of quorum.";

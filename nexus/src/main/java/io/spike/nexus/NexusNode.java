@@ -54,6 +54,7 @@ import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
 import io.spike.nexus.metrics.Metrics;
+import io.spike.nexus.mount.MountResolver;
 import io.spike.nexus.seal.HoldersShards;
 import io.spike.nexus.seal.LeaderTask;
 import io.spike.nexus.seal.Restoration;
@@ -242,7 +243,7 @@ public final class NexusNode implements AutoCloseable {
       metrics.backups(backupTask::proven);
     }
     VaultKvApi vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
-        auth.chain(), spike.roots());
+        auth.chain(), new MountResolver(store, reader), spike.roots());
     Audit audit = new Audit(denials, new AccessJournal(store, journal, recording, modes));
     Router router = new Router(config.lite() ? List.of(spike) : List.of(vault, spike), auth.chain(), authorizer, audit,
         line -> {

@@ -240,12 +240,14 @@ class TenantMoveIT {
     TestCluster.await("the tenant is open under its own key",
         () -> target.state().tenants().values().stream().anyMatch(Tenant::isHeld)
             && target.tenantHolders().lacking().isEmpty());
+    post(to, "/v1/secrets/mounts", "{\"tenant\":\"retained\",\"path\":\"kv\",\"folder\":\"kv\"}");
     String back = line(from, "/v1/tenants/import-key");
     TenantExportAnswer last = part(to, "retained", back, "");
     while (!last.next().isEmpty()) {
       last = part(to, "retained", back, last.next());
     }
-    assertThat(last.notCarried()).extracting(Loss::what).containsExactly("tenant-held key", "cipher keys", "tokens",
+    assertThat(last.notCarried()).extracting(Loss::what).containsExactly("tenant-held key", "mount alias kv/",
+        "cipher keys", "tokens",
         "system policies");
     assertThat(losses(take(from, export(to, "retained", back), "", true))).containsExactly("tenant-held key");
   }

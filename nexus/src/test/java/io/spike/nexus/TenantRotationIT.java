@@ -8,6 +8,7 @@ import io.spike.nexus.RawHttps.Answer;
 import io.spike.nexus.log.Writer;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.codec.ProposalReader;
 import io.spike.store.entry.Part;
 import io.spike.store.proposal.Caller;
@@ -155,6 +156,10 @@ class TenantRotationIT {
       assertThat(cluster.client(0, TestCluster.STRANGER).post(ROTATE, "{\"key\":\"tenant\"}").status()).isEqualTo(401);
       assertThat(rotate(cluster, "nobody").status()).isEqualTo(404);
       assertThat(rotate(cluster, "No").status()).isEqualTo(400);
+      AuditCaller admin = new AuditCaller(cluster, TestCluster.SUPERUSER);
+      TestCluster.await("the newest feature level",
+          () -> cluster.shown().state().initialized().featureLevel() == FeatureLevel.NEWEST);
+      admin.ok("/v1/secrets/mounts", "{'path':'kv','folder':'kv'}");
       assertThat(rotate(cluster, "").body()).startsWith("{\"epoch\":2,");
       TestCluster.await("the system tenant's is done", () -> {
         Tenant system = system(cluster);
@@ -169,6 +174,7 @@ class TenantRotationIT {
       cluster.start(0);
       cluster.awaitServing();
       assertThat(get(cluster, 0, "db")).isEqualTo("{\"data\":{\"v\":\"1\"}}");
+      assertThat(admin.client().get("/v1/kv/config").status()).as("a mount alias is re-encrypted").isEqualTo(200);
     }
   }
 

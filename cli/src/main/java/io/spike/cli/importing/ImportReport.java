@@ -24,6 +24,9 @@ final class ImportReport {
   private final boolean dryRun;
   private final Count versions = new Count();
   private final Count policies = new Count();
+  private final Count mounts = new Count();
+  /** The paths of the mount aliases that were created or already present. */
+  private final List<String> aliases = new ArrayList<>();
   private final List<Loss> losses = new ArrayList<>();
   private boolean complete;
   private String endedBy = "";
@@ -62,6 +65,18 @@ final class ImportReport {
   /** Records that no policies could be read. */
   void lostPolicies(String why) {
     losses.add(new Loss("policies", why));
+  }
+
+  /** Counts a created or existing mount alias. */
+  void mount(String path, boolean created) {
+    note(mounts, created);
+    aliases.add(path);
+  }
+
+  /** Records a mount without an alias. */
+  void lostMount(String path, String why) {
+    mounts.lost++;
+    losses.add(new Loss("mount alias " + path, why));
   }
 
   private static void note(Count count, boolean carried) {
@@ -106,7 +121,7 @@ final class ImportReport {
 
   void print(PrintStream out, Format format) {
     Fields document = new Fields().add("dryRun", dryRun).add("complete", complete).add("versions", fields(versions))
-        .add("policies", fields(policies))
+        .add("policies", fields(policies)).add("mounts", fields(mounts).add("paths", aliases))
         .add("notCarried",
             losses.stream().map(loss -> new Fields().add("what", loss.what).add("why", loss.why)).toList())
         .add("endedBy", endedBy);
@@ -121,7 +136,14 @@ final class ImportReport {
     Table counts = new Table("", dryRun ? "TO IMPORT" : "IMPORTED", "ALREADY PRESENT", "NOT IMPORTED");
     row(counts, "versions", versions);
     row(counts, "policies", policies);
+    if (!aliases.isEmpty() || mounts.lost > 0) {
+      row(counts, "mount aliases", mounts);
+    }
     counts.print(out);
+    if (!aliases.isEmpty()) {
+      out.print('\n');
+      out.println("Mount aliases: " + String.join(" ", aliases));
+    }
     if (!losses.isEmpty()) {
       out.print('\n');
       Table table = new Table("NOT IMPORTED", "REASON");

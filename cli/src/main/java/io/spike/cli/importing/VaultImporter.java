@@ -108,6 +108,8 @@ final class VaultImporter {
       }
     }
     policies(mounts);
+    // Last, so that no client finds a mount whose secrets are still missing.
+    mounts.forEach(new MountImporter(here, tenant, dryRun, report)::createAlias);
     report.end();
   }
 

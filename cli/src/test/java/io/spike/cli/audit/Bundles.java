@@ -27,6 +27,8 @@ import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MountTable;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Mutation;
@@ -215,6 +217,8 @@ public final class Bundles implements AutoCloseable {
       }
     }
     append(pepsi, write("it's --node 'x"));
+    append(pepsi,
+        Mutation.of(MountTable.NAME, new MetadataCommand.WriteNote(0), MountTable.EMPTY.with("kv/", "kv/").encode()));
     for (int tenant : List.of(0, pepsi)) {
       append(tenant, new DenialMutation(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",
           new AuditEvent.AccessDenied("nexus-2", 1, clock, clock)));

@@ -45,6 +45,7 @@ class VaultImporterTest {
   private final Map<String, String> here = new HashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final List<String> written = new CopyOnWriteArrayList<>();
+  private final List<String> aliases = new CopyOnWriteArrayList<>();
   private final SvidSource identity = DevAuthority.create("spike.ist", Duration.ofHours(1))
       .svidSource(SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser"));
   /** What a list of secrets here says. */
@@ -62,6 +63,11 @@ class VaultImporterTest {
         boolean isKnown = exchange.getRequestMethod().equals("GET") && here.containsKey(asked);
         answer(exchange, isKnown ? 200 : exchange.getRequestMethod().equals("GET") ? 404 : 429,
             "{'data':" + here.get(asked) + "}");
+      } else if (asked.equals("secrets/mounts")) {
+        String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8).replace('"', '\'');
+        aliases.add(body);
+        answer(exchange, body.contains("taken") ? 409 : 200,
+            body.contains("taken") ? "{'err':'entity_exists'}" : "{'changed':true}");
       } else if (exchange.getRequestMethod().equals("POST")) {
         written.add(asked + " " + new String(exchange.getRequestBody().readAllBytes(), UTF_8).replace('"', '\''));
         answer(exchange, 200, asked.equals("secrets/names")
@@ -103,19 +109,23 @@ class VaultImporterTest {
 
   /** Imports to a tenant, and gives the report. */
   private String run(String... mounts) throws Exception {
+    return run(false, mounts);
+  }
+
+  private String run(boolean dryRun, String... mounts) throws Exception {
     URI address = URI.create("https://127.0.0.1:" + server.getAddress().getPort());
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
     Console console = new Console(InputStream.nullInputStream(), nowhere, nowhere, Map.of(), Path.of(""), false,
         (_, _) -> {
           throw new AssertionError("it is connected already");
         });
-    ImportReport report = new ImportReport(false);
+    ImportReport report = new ImportReport(dryRun);
     try (HttpClient http = HttpClient.newBuilder().sslContext(Tls.client(identity, _ -> true))
         .sslParameters(Tls.parameters()).build();
         SpikeClient client = SpikeClient.open(ClientSettings.of(List.of(address), identity.current(), _ -> true))) {
       new VaultImporter(new VaultApi(new VaultTransport(http, address, Map.of(), Duration.ZERO)),
           new VaultApi(new VaultTransport(http, address, Map.of(HERE, "true"), Duration.ZERO)),
-          client, "acme", false, report, console).run(List.of(mounts));
+          client, "acme", dryRun, report, console).run(List.of(mounts));
     }
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     report.print(new PrintStream(text, true, UTF_8), Format.HUMAN);
@@ -153,6 +163,19 @@ class VaultImporterTest {
     here.put("secret/metadata/db", "{'created_time':'2026-01-01T00:00:00Z'," + ours);
     run("secret");
     assertThat(written).as("a repeat").anyMatch(each -> each.contains("'version':2"));
+  }
+
+  @Test
+  void every_mount_but_secret_gets_an_alias_and_a_conflict_is_reported() throws Exception {
+    mount("team/kv", "x");
+    mount("taken", "y");
+    assertThat(run("secret", "team/kv", "taken")).contains("Mount aliases: team/kv/\n", "mount alias taken/",
+        "its secrets are at secret/taken/");
+    assertThat(aliases).hasSize(2).first()
+        .isEqualTo("{'tenant':'acme','path':'team/kv/','folder':'team/kv/','createOnly':true}");
+
+    assertThat(run(true, "team/kv")).contains("Mount aliases: team/kv/\n");
+    assertThat(aliases).last().asString().contains("'dryRun':true");
   }
 
   private void roleWithPolicy(String roleFields, String policyFields) {

@@ -28,8 +28,11 @@ final class EntryOperations {
     return switch (entry.kind()) {
       case TENANT_CHANGED -> ofSettings(entry.facts().position(4));
       case TENANT_KEYS_MOVED -> entry.facts().get(5) == 0 ? "tenant return-key" : "tenant hold-key";
-      case NOTE_WRITTEN ->
-        path.equals("secrets") ? "tenant terms" : path.startsWith("secret/") ? "secret terms" : "token change";
+      case NOTE_WRITTEN -> switch (path) {
+        case "secrets" -> "tenant terms";
+        case "mounts" -> "mount change";
+        default -> path.startsWith("secret/") ? "secret terms" : "token change";
+      };
       default -> BY_KIND.getOrDefault(entry.kind(),
           EntryKinds.names().getOrDefault(entry.kind(), "").replaceAll("\\B([A-Z])", " $1").toLowerCase(Locale.ROOT));
     };

@@ -45,6 +45,10 @@ public enum Operation {
   SECRET_TERMS("secret terms", policy(Permission.WRITE), PILOT, ONE_SECRET),
   /** Update the metadata defaults for all secrets of a tenant. */
   TENANT_TERMS("tenant terms", policy(Permission.WRITE), PILOT),
+  /** Create, change or delete a mount alias. It selects the values that Vault's clients read and write. */
+  MOUNT_CHANGE("mount change", role(Role.SUPERUSER), PILOT, VALUES),
+  /** List mount aliases with their folders. */
+  MOUNT_LIST("mount list", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR),
   /** Import a secret version from another deployment. */
   SECRET_IMPORT("secret import", role(Role.SUPERUSER), NOBODY, VALUES),
   /** Create a policy or replace its text. */

@@ -1,11 +1,13 @@
 package io.spike.nexus.feature;
 
+import io.spike.nexus.api.spike.MountAliasRoutes;
 import io.spike.nexus.api.spike.SecretEditRoutes;
 import io.spike.nexus.api.spike.SecretMetadataRoutes;
 import io.spike.nexus.api.spike.SecretNameRoutes;
 import io.spike.nexus.api.spike.SecretRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.api.spike.WatchRoutes;
+import io.spike.nexus.mount.MountAliases;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretImport;
 import io.spike.nexus.secret.SecretService;
@@ -20,6 +22,7 @@ public final class SecretFeature {
   final SecretImport imports;
   private final SecretService secrets;
   private final Watches watches;
+  private final MountAliases aliases;
   private final boolean lite;
 
   public SecretFeature(NodeContext node, AuditFeature audit) {
@@ -31,6 +34,7 @@ public final class SecretFeature {
     // Watches get a reader of their own, so that their scans do not evict the metadata that requests have cached.
     watches = new Watches(node.store(), node.reader(), new MetadataReader(node.store(), node.clock()),
         Watches.MAX_EXPIRING_SECRETS);
+    aliases = new MountAliases(node.store(), node.tenants(), node.reader(), node.writer());
     lite = node.config().lite();
   }
 
@@ -42,6 +46,7 @@ public final class SecretFeature {
       routes.addAll(SecretEditRoutes.of(secrets));
       routes.addAll(SecretNameRoutes.of(secrets));
       routes.addAll(SecretMetadataRoutes.of(secrets));
+      routes.addAll(MountAliasRoutes.of(aliases));
     }
     return routes;
   }

@@ -61,8 +61,31 @@ final class Pipeline {
 
   /** Never throws, unless an {@link Error} prevents any response. */
   <Q> HttpResponse run(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline, RequestContext notes) {
+    Match.Resolver resolver = match.resolver();
+    if (resolver != null) {
+      return resolved(api, match.route(), resolver, in, id, deadline, notes);
+    }
     HttpResponse answer = answer(api, match, in, id, deadline, notes);
     return notes.areForTheLog() ? recorded(api, match.route(), notes, answer, deadline) : answer;
+  }
+
+  /** Authenticates first, so that the response tells an unauthenticated caller nothing about the state that selects the route. */
+  private HttpResponse resolved(Api api, Route<?> provisional, Match.Resolver resolver, HttpRequest in, RequestId id,
+      Instant deadline, RequestContext notes) {
+    notes.asks(provisional.operation());
+    Match<?> match;
+    try {
+      Credential caller = authenticate(api, provisional, provisional.operation().word(), in);
+      match = authenticatedAs(caller, resolver.resolve(authorizer.principal(caller), deadline));
+    } catch (Throwable e) {
+      discardBody(in);
+      return rejected(api, provisional, e, in, id, deadline, notes);
+    }
+    return run(api, match, in, id, deadline, notes);
+  }
+
+  private static <Q> Match<Q> authenticatedAs(Credential caller, Match<Q> match) {
+    return new Match<>(match.route().authenticatedBy(_ -> Optional.of(caller)), match.variables());
   }
 
   /** A response that cannot be audited is not sent. */
@@ -97,18 +120,25 @@ final class Pipeline {
           holdsSecrets.close();
         }
       }
-    } catch (DeniedException e) {
+    } catch (Throwable e) {
+      // An Error, such as a stack overflow, fails only this request.
+      return rejected(api, route, e, in, id, deadline, notes);
+    }
+  }
+
+  private HttpResponse rejected(Api api, Route<?> route, Throwable thrown, HttpRequest in, RequestId id,
+      Instant deadline, RequestContext notes) {
+    if (thrown instanceof DeniedException e) {
       notes.deniedBecause(String.valueOf(e.getMessage()));
       return denied(api, route, e, e, id, deadline);
-    } catch (RejectedCredentialException e) {
+    }
+    if (thrown instanceof RejectedCredentialException e) {
       DeniedException denial = permissions(e.caller(), route, e.resource(), in, notes)
           .denial(String.valueOf(e.getMessage()));
       notes.deniedBecause(String.valueOf(denial.getMessage()));
       return denied(api, route, denial, e.response(), id, deadline);
-    } catch (Throwable e) {
-      // An Error, such as a stack overflow, fails only this request.
-      return failed(api, route, e);
     }
+    return failed(api, route, thrown);
   }
 
   private void authorizeBeforeBody(Api api, Route<?> route, HttpRequest in, Instant deadline, RequestContext notes)

@@ -49,6 +49,10 @@ final class RequestContext {
     operation = what;
   }
 
+  boolean maySkipResponse() {
+    return operation != null && operation.maySkipResponse();
+  }
+
   void about(String what) {
     subject = what;
   }

@@ -128,7 +128,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
       try (var _ = MDC.putCloseable(REQUEST, id.value())) {
         HttpResponse answer;
         try {
-          answer = admitted(match, pipeline.run(api, match, in, id, deadline, notes), ticket);
+          answer = admitted(pipeline.run(api, match, in, id, deadline, notes), ticket);
         } catch (Throwable e) {
           // Always complete the callback: the request holds its admission until then.
           callback.failed(e);
@@ -138,9 +138,9 @@ public final class Router extends Handler.Abstract.NonBlocking {
       }
     }
 
-    private HttpResponse admitted(Match<?> match, HttpResponse response, Admission.Ticket ticket) {
+    private HttpResponse admitted(HttpResponse response, Admission.Ticket ticket) {
       try {
-        if (match.route().operation().maySkipResponse()) {
+        if (notes.maySkipResponse()) {
           ticket.admitResponse(response.body().length);
         }
         return response;

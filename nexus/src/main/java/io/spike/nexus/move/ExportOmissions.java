@@ -1,6 +1,7 @@
 package io.spike.nexus.move;
 
 import io.spike.nexus.move.TenantImport.Loss;
+import io.spike.store.metadata.MountTable;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ final class ExportOmissions {
   }
 
   /** @param logTime nanoseconds since 1970 */
-  static List<Loss> of(Tenant tenant, long logTime, boolean hasIssuers) {
+  static List<Loss> of(Tenant tenant, long logTime, boolean hasIssuers, MountTable mounts) {
     List<Loss> losses = new ArrayList<>();
     if (tenant.isHeld()) {
       losses.add(HELD_KEY);
@@ -36,6 +37,8 @@ final class ExportOmissions {
     if (tenant.settings().get(TenantSetting.GRANTED_UNTIL) > logTime) {
       losses.add(new Loss("break-glass grant", "it applies to this cluster only"));
     }
+    mounts.folders().forEach((path, folder) -> losses.add(new Loss("mount alias " + path,
+        "create it in the new cluster with 'spike mount put', for the folder " + (folder.isEmpty() ? "/" : folder))));
     losses
         .add(new Loss("cipher keys",
             "decrypt data encrypted with 'spike cipher encrypt' before you erase the tenant from this cluster"));

@@ -24,6 +24,7 @@ import io.spike.store.move.MovedSecret.State;
 import io.spike.store.move.Origin;
 import io.spike.store.move.TenantPart;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.MountTable;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.projection.OpenedDescriptor;
 import io.spike.store.secret.Secret;
@@ -105,12 +106,14 @@ public final class TenantExport {
         next.isEmpty() ? PartLimits.limited(store.scopes().of(number)) : Collections.emptySortedMap(),
         growing.history, next.isEmpty() ? controls(record) : MovedControls.NONE)) {
       return new Result<>(new Part(store.tenantParts().encrypt(part, taker), next.map(Place::toString).orElse(""),
-          growing.begun, growing.versions,
-          next.isEmpty()
-              ? ExportOmissions.of(record, view.logTime(), !store.issuers().entries(number).isEmpty())
-              : List.of()),
+          growing.begun, growing.versions, next.isEmpty() ? omissions(record, view) : List.of()),
           view.position());
     }
+  }
+
+  private List<TenantImport.Loss> omissions(Tenant tenant, LogState view) {
+    return ExportOmissions.of(tenant, view.logTime(), !store.issuers().entries(tenant.number()).isEmpty(),
+        MountTable.decode(metadata(tenant.number(), MountTable.NAME)));
   }
 
   private Place first(Call call) throws Exception {

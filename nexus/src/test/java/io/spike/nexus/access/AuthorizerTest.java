@@ -52,7 +52,7 @@ class AuthorizerTest {
           MEMBERS_CHANGE, OPERATOR_TRANSFER,
           CLUSTER_READ, CHECKPOINT_READ, ENTRY_PROVE, LOG_READ, AUDIT_QUERY,
           BACKUP_SAVE, BACKUP_RESTORE, HEALTH_READ, SECRET_NAMES, OFFER_READ, WATCH, LOGIN, TOKEN_CHANGE,
-          LOGIN_OPTIONS, ISSUER_PUT, ISSUER_GET, ISSUER_LIST, ISSUER_DELETE,
+          LOGIN_OPTIONS, ISSUER_PUT, ISSUER_GET, ISSUER_LIST, ISSUER_DELETE, MOUNT_CHANGE, MOUNT_LIST,
           TENANT_CREATE, TENANT_GET, TENANT_LIST, TENANT_UPDATE, TENANT_SUSPEND, TENANT_RESUME,
           TENANT_CLOSE, TENANT_OPEN, TENANT_BREAK_GLASS, TENANT_GRANTS, TENANT_RESTORE,
           TENANT_PART_UPDATE, TENANT_PART_LIST,
@@ -109,7 +109,8 @@ class AuthorizerTest {
   /** Operations that see who did what, and those that show what there was. */
   private static boolean isAudit(Operation operation) {
     return EnumSet.of(Operation.LOG_READ, Operation.ENTRY_PROVE, Operation.AUDIT_QUERY, Operation.TENANT_GET,
-        Operation.TENANT_GRANTS, Operation.TENANT_PART_LIST, Operation.ISSUER_GET, Operation.ISSUER_LIST)
+        Operation.TENANT_GRANTS, Operation.TENANT_PART_LIST, Operation.ISSUER_GET, Operation.ISSUER_LIST,
+        Operation.MOUNT_LIST)
         .contains(operation);
   }
 
@@ -127,7 +128,7 @@ class AuthorizerTest {
     }
     if (EnumSet.of(Operation.TENANT_CLOSE, Operation.TENANT_OPEN, Operation.TENANT_SEAL, Operation.TENANT_HOLD_KEY,
         Operation.TENANT_RETURN_KEY, Operation.TENANT_SHARD, Operation.TENANT_RESTORE, Operation.TENANT_EXPORT,
-        Operation.TENANT_PART_UPDATE, Operation.ISSUER_PUT, Operation.ISSUER_DELETE)
+        Operation.TENANT_PART_UPDATE, Operation.ISSUER_PUT, Operation.ISSUER_DELETE, Operation.MOUNT_CHANGE)
         .contains(operation)) {
       return !scope.auditor();
     }

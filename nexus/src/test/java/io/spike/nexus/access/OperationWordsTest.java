@@ -6,6 +6,7 @@ import io.spike.store.entry.EntryKind;
 import io.spike.store.index.OperationWords;
 import io.spike.store.metadata.MetadataEvent;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.MountTable;
 import io.spike.store.metadata.TokenExpiry;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
@@ -54,6 +55,7 @@ class OperationWordsTest {
     assertThat(List.of(OperationWords.of(note, MetadataFields.name("a")), OperationWords.of(note, MetadataFields.ALL),
         OperationWords.of(note, TokenExpiry.name("a"))))
         .containsExactly(Operation.SECRET_TERMS.word(), Operation.TENANT_TERMS.word(), Operation.TOKEN_CHANGE.word());
+    assertThat(OperationWords.of(note, MountTable.NAME)).isEqualTo(Operation.MOUNT_CHANGE.word());
     assertThat(List.of(OperationWords.of(moved(2), "acme"), OperationWords.of(moved(0), "acme")))
         .containsExactly(Operation.TENANT_HOLD_KEY.word(), Operation.TENANT_RETURN_KEY.word());
   }

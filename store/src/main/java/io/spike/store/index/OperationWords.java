@@ -5,6 +5,7 @@ import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Subject;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.MountTable;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -33,7 +34,8 @@ public final class OperationWords {
 
   public static Set<String> all() {
     Set<String> words = new TreeSet<>(List.of("tenant return-key", "tenant suspend", "tenant resume", "tenant seal",
-        "tenant unseal", "tenant close", "tenant open", "tenant break-glass", "tenant terms", "token change"));
+        "tenant unseal", "tenant close", "tenant open", "tenant break-glass", "tenant terms", "token change",
+        "mount change"));
     Stream.of(EntryKind.values()).filter(kind -> kind.subject() != Subject.LOG && kind.subject() != Subject.NODE
         && kind != EntryKind.ACCESS_RECORDED && !RetentionHead.Records.DENIALS.areIn(kind))
         .forEach(kind -> words.add(of(kind)));
@@ -56,9 +58,11 @@ public final class OperationWords {
   }
 
   private static String ofNote(String name) {
-    return name.equals(MetadataFields.ALL)
-        ? "tenant terms"
-        : MetadataFields.path(name).isPresent() ? of(EntryKind.NOTE_WRITTEN) : "token change";
+    return switch (name) {
+      case MetadataFields.ALL -> "tenant terms";
+      case MountTable.NAME -> "mount change";
+      default -> MetadataFields.path(name).isPresent() ? of(EntryKind.NOTE_WRITTEN) : "token change";
+    };
   }
 
   /** The usual operation name for a kind. Entries that nodes write automatically are named after their kind. */

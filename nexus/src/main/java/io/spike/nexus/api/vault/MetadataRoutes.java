@@ -189,6 +189,12 @@ final class MetadataRoutes {
   }
 
   private HttpResponse writeConfig(Call call, VaultRequest asked) throws Exception {
+    // The path is the folder of a mount alias.
+    if (!asked.path().isEmpty()) {
+      throw Failure
+          .badRequest("this mount is an alias for a folder and has no settings of its own: write secret/config "
+              + "to change them for the whole namespace, or set them in each secret's metadata");
+    }
     requireNoVersions(asked);
     OptionalLong most = versions(asked, false);
     Optional<Boolean> cas = asked.truth("cas_required");

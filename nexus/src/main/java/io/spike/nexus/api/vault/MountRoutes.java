@@ -6,10 +6,16 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.mount.MountResolver;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
 
-/** Mount routes. There is one fixed mount: KV version 2 at {@code secret/}. */
+/** Mount routes. Every mount is KV version 2: {@code secret/}, and the aliases of the namespace. */
 final class MountRoutes {
 
   static final String MOUNT = "secret/";
@@ -18,11 +24,16 @@ final class MountRoutes {
   /** Values that mean "not set". */
   private static final Set<String> EMPTY = Set.of("", "false", "null", "[]", "{}");
 
-  private MountRoutes() {}
+  private final MountResolver aliases;
 
-  static Map<String, Map<String, Route<?>>> of() {
+  private MountRoutes(MountResolver aliases) {
+    this.aliases = aliases;
+  }
+
+  static Map<String, Map<String, Route<?>>> of(MountResolver aliases) {
+    MountRoutes routes = new MountRoutes(aliases);
     Route<?> mounts = VaultRequest.anybody(Operation.OFFER_READ,
-        (Call call, VaultRequest asked) -> Envelope.twice(call, asked, out -> mount(out.name(MOUNT))));
+        (call, request) -> Envelope.twice(call, request, routes.all(call, request)));
     Route<?> methods = VaultRequest.anybody(Operation.OFFER_READ,
         (Call call, VaultRequest asked) -> Envelope.twice(call, asked, out -> {
           for (String method : new String[]{"cert", "jwt", "token"}) {
@@ -34,54 +45,84 @@ final class MountRoutes {
         }));
     return Map.of(
         "sys/internal/ui/mounts/{path...}",
-        Map.of("GET", VaultRequest.anybody(Operation.OFFER_READ, MountRoutes::preflight)),
-        "sys/internal/ui/mounts", Map.of("GET", VaultRequest.anybody(Operation.OFFER_READ,
-            (call, asked) -> Envelope.data(call, asked, null, out -> mount(out.name("secret").beginObject().name(MOUNT))
-                .endObject().name("auth").beginObject().endObject()))),
+        Map.of("GET", VaultRequest.anybody(Operation.OFFER_READ, routes::preflight)),
+        "sys/internal/ui/mounts", Map.of("GET", VaultRequest.anybody(Operation.OFFER_READ, routes::listForUi)),
         "sys/mounts", Map.of("GET", mounts),
         "sys/auth", Map.of("GET", methods),
         "sys/mounts/{path...}", Map.of(
-            "GET", VaultRequest.anybody(Operation.OFFER_READ, MountRoutes::read),
-            "POST", VaultRequest.anybody(Operation.OFFER_READ, MountRoutes::create),
-            "DELETE", VaultRequest.anybody(Operation.OFFER_READ, (_, asked) -> isMount(asked.path())
-                ? VaultFailures.told(400, "api_bad_request",
-                    "secret/ is the only secrets engine and cannot be disabled")
-                : Envelope.nothing(null))));
+            "GET", VaultRequest.anybody(Operation.OFFER_READ, routes::read),
+            "POST", VaultRequest.anybody(Operation.OFFER_READ, routes::create),
+            "DELETE", VaultRequest.anybody(Operation.OFFER_READ, routes::disable)));
+  }
+
+  private Envelope.Members all(Call call, VaultRequest request) throws Exception {
+    List<String> visible = aliases.visible(call.principal(), request.namespace(), call.deadline());
+    return out -> Stream.concat(Stream.of(MOUNT), visible.stream())
+        .forEach(mount -> members(out.name(mount).beginObject(), mount).endObject());
+  }
+
+  private HttpResponse listForUi(Call call, VaultRequest request) throws Exception {
+    Envelope.Members all = all(call, request);
+    return Envelope.data(call, request, null, out -> {
+      all.accept(out.name("secret").beginObject());
+      out.endObject().name("auth").beginObject().endObject();
+    });
+  }
+
+  /** The mount that contains the request's path. */
+  private Optional<String> containing(Call call, VaultRequest request) throws Exception {
+    String path = request.path() + "/";
+    return path.startsWith(MOUNT)
+        ? Optional.of(MOUNT)
+        : aliases.table(call.principal(), request.namespace(), call.deadline()).find(path).map(Map.Entry::getKey);
   }
 
   /** Clients assume KV version 1 if this returns 404. */
-  private static HttpResponse preflight(Call call, VaultRequest asked) {
-    return asked.path().equals("secret") || asked.path().startsWith(MOUNT)
-        ? Envelope.data(call, asked, null, out -> members(out.name("path").string(MOUNT)))
-        : VaultFailures.told(403, "access_unauthorized",
+  private HttpResponse preflight(Call call, VaultRequest request) throws Exception {
+    return containing(call, request)
+        .map(mount -> Envelope.data(call, request, null, out -> members(out.name("path").string(mount), mount)))
+        .orElseGet(() -> VaultFailures.told(403, "access_unauthorized",
             "preflight capability check returned 403, please ensure client's policies grant access to path \""
-                + asked.path() + "/\"");
+                + request.path() + "/\""));
   }
 
-  private static HttpResponse read(Call call, VaultRequest asked) {
-    if (isMount(asked.path())) {
-      return Envelope.twice(call, asked, MountRoutes::members);
+  private HttpResponse read(Call call, VaultRequest request) throws Exception {
+    Optional<String> mount = containing(call, request);
+    if (mount.isPresent() && isMount(request, mount.get())) {
+      return Envelope.twice(call, request, out -> members(out, mount.get()));
     }
-    return asked.path().equals("secret/tune")
-        ? Envelope.twice(call, asked,
+    return mount.isPresent() && isTune(request, mount.get())
+        ? Envelope.twice(call, request,
             out -> out.name("default_lease_ttl").number(LEASE).name("max_lease_ttl").number(LEASE)
                 .name("force_no_cache").bool(false).name("description").string("").name("options").beginObject()
                 .name("version").string("2").endObject())
-        : VaultFailures.told(400, "api_bad_request",
-            "No secret engine mount at " + asked.path().replaceFirst("/tune$", "") + "/");
+        : badRequest("No secret engine mount at " + request.path().replaceFirst("/tune$", "") + "/");
   }
 
-  private static HttpResponse create(Call call, VaultRequest asked) {
-    if (asked.path().equals("secret/tune")) {
-      return isVersionTwo(asked)
-          ? Envelope.nothing(null)
-          : VaultFailures.told(400, "api_bad_request",
-              "secret/ cannot be tuned: write its settings to secret/config");
+  private HttpResponse create(Call call, VaultRequest request) throws Exception {
+    Optional<String> mount = containing(call, request);
+    if (mount.isEmpty()) {
+      return badRequest("cannot mount another secrets engine: only KV version 2 is supported, at secret/ and at "
+          + "aliases created with 'spike mount put'");
     }
-    return VaultFailures.told(400, "api_bad_request",
-        isMount(asked.path())
-            ? "path is already in use at " + MOUNT
-            : "cannot mount another secrets engine: only KV version 2 at secret/ is supported");
+    if (!isTune(request, mount.get())) {
+      return badRequest("path is already in use at " + mount.get());
+    }
+    return isVersionTwo(request)
+        ? Envelope.nothing(null)
+        : badRequest(mount.get() + " cannot be tuned: write its settings to secret/config");
+  }
+
+  private HttpResponse disable(Call call, VaultRequest request) throws Exception {
+    return containing(call, request).filter(mount -> isMount(request, mount))
+        .map(mount -> badRequest(mount.equals(MOUNT)
+            ? "secret/ is the only secrets engine and cannot be disabled"
+            : mount + " is a mount alias: delete it with 'spike mount delete'"))
+        .orElseGet(() -> Envelope.nothing(null));
+  }
+
+  private static HttpResponse badRequest(String message) {
+    return VaultFailures.told(400, "api_bad_request", message);
   }
 
   /** Whether the request only selects version 2, as the commands that enable it do. They also send empty fields. */
@@ -93,20 +134,25 @@ final class MountRoutes {
             .allMatch(field -> field.getKey().equals("options") || EMPTY.contains(field.getValue().text()));
   }
 
-  private static boolean isMount(String path) {
-    return path.equals("secret") || path.equals(MOUNT);
+  private static boolean isMount(VaultRequest request, String mount) {
+    return mount.equals(request.path()) || mount.equals(request.path() + "/");
   }
 
-  private static JsonOutput mount(JsonOutput out) {
-    return members(out.beginObject()).endObject();
+  private static boolean isTune(VaultRequest request, String mount) {
+    return request.path().equals(mount + "tune");
   }
 
   /** The version is a string and the type is {@code kv}; clients compare both. */
-  private static JsonOutput members(JsonOutput out) {
+  private static JsonOutput members(JsonOutput out, String mount) {
+    boolean isAlias = !mount.equals(MOUNT);
+    String uuid = isAlias
+        ? UUID.nameUUIDFromBytes(mount.getBytes(StandardCharsets.UTF_8)).toString()
+        : "5b1ce000-0000-4000-8000-000000000001";
     return out.name("type").string("kv").name("options").beginObject().name("version").string("2").endObject()
-        .name("accessor").string("kv_spike").name("description").string("SPIKE secrets").name("local").bool(false)
+        .name("accessor").string(isAlias ? "kv_" + uuid.substring(0, 8) : "kv_spike").name("description")
+        .string(isAlias ? "SPIKE mount alias" : "SPIKE secrets").name("local").bool(false)
         .name("seal_wrap").bool(false).name("external_entropy_access").bool(false).name("uuid")
-        .string("5b1ce000-0000-4000-8000-000000000001").name("plugin_version").string("")
+        .string(uuid).name("plugin_version").string("")
         .name("running_plugin_version").string("v0.20.0+builtin").name("running_sha256").string("")
         .name("deprecation_status").string("supported").name("config").beginObject().name("default_lease_ttl")
         .number(LEASE).name("max_lease_ttl").number(LEASE).name("force_no_cache").bool(false).endObject();

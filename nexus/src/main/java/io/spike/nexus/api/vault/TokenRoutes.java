@@ -8,7 +8,9 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.mount.MountResolver;
 import io.spike.store.log.LogState;
+import io.spike.store.metadata.MountTable;
 import io.spike.store.policy.ReservedPaths;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,18 +23,20 @@ import java.util.stream.Stream;
 final class TokenRoutes {
 
   private final NodeState node;
+  private final MountResolver aliases;
 
-  private TokenRoutes(NodeState node) {
+  private TokenRoutes(NodeState node, MountResolver aliases) {
     this.node = node;
+    this.aliases = aliases;
   }
 
-  static Map<String, Map<String, Route<?>>> of(NodeState node) {
-    TokenRoutes routes = new TokenRoutes(node);
+  static Map<String, Map<String, Route<?>>> of(NodeState node, MountResolver aliases) {
+    TokenRoutes routes = new TokenRoutes(node, aliases);
     return Map.of(
         "sys/capabilities-self", Map.of("POST", VaultRequest.anybody(Operation.OFFER_READ, routes::capabilities)));
   }
 
-  private HttpResponse capabilities(Call call, VaultRequest asked) throws Failure {
+  private HttpResponse capabilities(Call call, VaultRequest asked) throws Exception {
     RawJson sent = asked.field("paths").or(() -> asked.field("path")).orElse(RawJson.NULL);
     List<String> paths = sent.isArray()
         ? sent.elements().stream().map(RawJson::text).toList()
@@ -41,7 +45,12 @@ final class TokenRoutes {
       throw Failure.badRequest("paths must be supplied");
     }
     SequencedMap<String, List<String>> found = new LinkedHashMap<>();
-    paths.forEach(path -> found.put(path, capabilities(call, asked.namespace(), path)));
+    String namespace = asked.namespace();
+    MountTable table = paths.stream().allMatch(path -> path.startsWith(MountRoutes.MOUNT))
+        ? MountTable.EMPTY
+        : aliases.table(call.principal(), namespace, call.deadline());
+    paths.forEach(
+        path -> found.put(path, capabilities(call, namespace, AliasPaths.belowSecret(table, namespace, path))));
     return Envelope.twice(call, asked, out -> {
       found.forEach((path, can) -> {
         out.name(path).beginArray();

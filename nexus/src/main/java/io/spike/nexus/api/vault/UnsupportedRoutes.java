@@ -31,7 +31,7 @@ enum UnsupportedRoutes {
   /** Cluster management. */
   SYSTEM("sys", "manage the cluster with the 'spike' command"),
   /** Other secrets engines. */
-  ENGINES("", "the only secrets engine is KV version 2 at secret/");
+  ENGINES("", "the only secrets engine is KV version 2 at secret/, and at the aliases that 'spike mount list' shows");
 
   static final String LOGIN_HELP = "log in with a certificate at auth/cert/login, with a JWT-SVID at auth/jwt/login, or at"
       + " auth/NAME/login with a JWT of an issuer that 'spike auth issuer list' shows";

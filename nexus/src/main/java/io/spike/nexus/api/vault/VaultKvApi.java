@@ -1,5 +1,6 @@
 package io.spike.nexus.api.vault;
 
+import io.spike.api.Consistency;
 import io.spike.api.Headers;
 import io.spike.api.Position;
 import io.spike.nexus.access.Operation;
@@ -16,6 +17,8 @@ import io.spike.nexus.http.Match;
 import io.spike.nexus.http.Origin;
 import io.spike.nexus.http.PathTable;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.mount.MountResolver;
+import io.spike.nexus.mount.MountRules;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.token.Tokens;
 import io.spike.store.tenant.TenantPath;
@@ -29,7 +32,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 
 /**
- * Vault's KV version 2 API, for unmodified clients. A namespace is a tenant, and {@code secret/} is the only mount.
+ * Vault's KV version 2 API, for unmodified clients. A namespace is a tenant, and every mount but {@code secret/} is an alias.
  * Order of checks: node readiness, namespace, path, method, and then the caller, as in every API.
  */
 public final class VaultKvApi implements Api {
@@ -37,7 +40,6 @@ public final class VaultKvApi implements Api {
   private static final String ROOT = "/v1/";
   /** SPIKE's SDK uses this path and expects SPIKE's unknown-route response. */
   private static final String SPIKES = "/v1/auth/initialization";
-  private static final Set<String> MOUNTS = Set.of("secret", "sys", "auth");
   private static final Set<String> OPEN = Set.of("sys/health", "sys/seal-status", "sys/leader", "sys/init");
   private static final String NAMESPACE = "X-Vault-Namespace";
   private static final String WRAP = "X-Vault-Wrap-TTL";
@@ -48,23 +50,25 @@ public final class VaultKvApi implements Api {
   private final AuthenticatorChain authenticator;
   private final IssuerLoginRoute issuerLogin;
   private final Webhook webhook;
+  private final MountResolver aliases;
   private final Set<String> others;
 
   public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
-      AuthenticatorChain authenticator, Set<String> others) {
+      AuthenticatorChain authenticator, MountResolver aliases, Set<String> others) {
     Index index = new Index(node);
     Map<String, Map<String, Route<?>>> all = new HashMap<>();
     SecretRoutes.of(secrets, index).forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
     MetadataRoutes.of(secrets, index)
         .forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
-    all.putAll(MountRoutes.of());
+    all.putAll(MountRoutes.of(aliases));
     all.putAll(StatusRoutes.of(node));
-    all.putAll(TokenRoutes.of(node));
+    all.putAll(TokenRoutes.of(node, aliases));
     all.putAll(LoginRoutes.of(tokens, svids));
     this.authenticator = authenticator;
     this.issuerLogin = new IssuerLoginRoute(logins, svids, tokens);
     this.routes = new PathTable<>(all);
     this.webhook = new Webhook(secrets, index);
+    this.aliases = aliases;
     this.others = Set.copyOf(others);
   }
 
@@ -103,6 +107,32 @@ public final class VaultKvApi implements Api {
     if (login.isPresent()) {
       return login.get();
     }
+    if (needsAlias(request, address)) {
+      notReadyFirst(notReady);
+      return belowAlias(request, path);
+    }
+    return match(request, address, notReady);
+  }
+
+  private static boolean needsAlias(HttpRequest request, Address address) {
+    return !Webhook.takes(request.path()) && !MountRules.BUILT_IN.contains(first(address.path));
+  }
+
+  private Match<?> belowAlias(HttpRequest request, String path) {
+    Route<?> unknown = UnsupportedRoutes.route(path);
+    return new Match<>(unknown, Map.of(), (caller, deadline) -> {
+      Optional<MountResolver.Resolved> found = aliases.resolve(caller, namespace(request), path, deadline);
+      if (found.isEmpty()) {
+        return new Match<>(unknown);
+      }
+      MountResolver.Resolved alias = found.get();
+      return AliasPaths.inFolder(
+          match(request, new Address(alias.tenant(), MountRoutes.MOUNT + alias.rest()), Optional.empty()), alias);
+    });
+  }
+
+  private Match<?> match(HttpRequest request, Address address, Optional<Failure> notReady) throws Failure {
+    String path = address.path;
     Optional<PathTable.Found<Map<String, Route<?>>>> there = isFolder(path) && method(request).equals("GET")
         ? Optional.empty()
         : routes.find(path);
@@ -118,7 +148,7 @@ public final class VaultKvApi implements Api {
       return address.match(none, Map.of());
     }
     Map<String, String> variables = new HashMap<>(there.get().variables());
-    variables.put(VaultRequest.NAMESPACE, namespace);
+    variables.put(VaultRequest.NAMESPACE, address.namespace);
     return address.match(route, variables);
   }
 
@@ -145,10 +175,10 @@ public final class VaultKvApi implements Api {
   private Address address(HttpRequest request, boolean readable) throws Failure {
     boolean isWebhook = Webhook.takes(request.path());
     String path = request.path().startsWith(ROOT) ? request.path().substring(ROOT.length()) : request.path();
-    String namespace = isWebhook ? Webhook.tenant(request) : trimmed(request.header(NAMESPACE).orElse(""));
+    String namespace = isWebhook ? Webhook.tenant(request) : namespace(request);
     String first = first(path);
-    if (!isWebhook && !MOUNTS.contains(first)
-        && MOUNTS.contains(first(path.substring(Math.min(path.length(), first.length() + 1))))) {
+    if (!isWebhook && !MountRules.BUILT_IN.contains(first)
+        && MountRules.BUILT_IN.contains(first(path.substring(Math.min(path.length(), first.length() + 1))))) {
       path = path.substring(first.length() + 1);
       namespace = namespace.isEmpty() ? first : namespace + "/" + first;
     }
@@ -178,8 +208,9 @@ public final class VaultKvApi implements Api {
     return slash < 0 ? path : path.substring(0, slash);
   }
 
-  private static String trimmed(String namespace) {
-    String name = namespace.strip().replaceAll("^/+|/+$", "");
+  /** The namespace in the header; empty for none. */
+  private static String namespace(HttpRequest request) {
+    String name = request.header(NAMESPACE).orElse("").strip().replaceAll("^/+|/+$", "");
     return name.equals("root") ? "" : name;
   }
 
@@ -209,10 +240,13 @@ public final class VaultKvApi implements Api {
     return TRUE.contains(sent);
   }
 
-  /** Reads are always current, regardless of another API's headers; see {@link Index}. */
+  /**
+   * Reads are always current, regardless of another API's headers; see {@link Index}. Resolving an alias has already
+   * caught this node up, so such a read needs no second round trip.
+   */
   @Override
-  public ReadMode mode(Operation operation, HttpRequest request) {
-    return ReadMode.DEFAULT;
+  public ReadMode mode(Operation operation, HttpRequest request) throws Failure {
+    return needsAlias(request, address(request, false)) ? new ReadMode(Consistency.LOCAL, null) : ReadMode.DEFAULT;
   }
 
   @Override

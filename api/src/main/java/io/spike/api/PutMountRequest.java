@@ -1,0 +1,15 @@
+package io.spike.api;
+
+/**
+ * Creates a mount alias or changes its folder.
+ *
+ * @param tenant the tenant that owns it; empty for the caller's own tenant if the caller is a tenant's pilot, and otherwise for the
+ *     system tenant
+ * @param path the mount path, such as {@code kv} or {@code team/kv}
+ * @param folder the folder within the tenant; empty for the whole tenant
+ * @param createOnly fail with a conflict if the alias exists with another folder
+ * @param dryRun only validate the request
+ */
+@Json
+public record PutMountRequest(@OmitEmpty String tenant, String path, String folder, @OmitEmpty boolean createOnly,
+    @OmitEmpty boolean dryRun) {}

@@ -1,0 +1,28 @@
+package io.spike.cli.importing;
+
+import io.spike.api.PutMountRequest;
+import io.spike.api.endpoint.MountEndpoints;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+
+/** Creates the aliases that keep imported mounts at their Vault paths, without changing existing ones. */
+record MountImporter(SpikeClient client, String tenant, boolean dryRun, ImportReport report) {
+
+  /** Throws {@link SpikeException} for errors that affect all mounts. */
+  void createAlias(VaultMount mount) {
+    String folder = mount.placeOf("");
+    if (folder.isEmpty()) {
+      return;
+    }
+    try {
+      report.mount(mount.path(), client
+          .call(MountEndpoints.PUT_MOUNT, new PutMountRequest(tenant, mount.path(), folder, true, dryRun)).changed());
+    } catch (SpikeException e) {
+      switch (e.kind()) {
+        case INVALID, CONFLICT, NOT_FOUND, CLOSED -> report.lostMount(mount.path(),
+            "rejected by this cluster: " + e.getMessage() + "; its secrets are at secret/" + folder);
+        case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
+      }
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package io.spike.cli.mount;
+
+import io.spike.cli.CommandTable;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+
+/** The {@code spike mount} commands. */
+public final class MountCommands {
+
+  private static final String TENANT = "--tenant";
+
+  private MountCommands() {}
+
+  /** Returns the commands in the order that help lists them. */
+  public static CommandTable table() {
+    return new CommandTable()
+        .add("put", () -> new MountPut())
+        .add("list", () -> new MountList())
+        .add("delete", () -> new MountDelete());
+  }
+
+  static Command withTenant(Command command) {
+    return command.with(Flag.value("NAME",
+        "tenant, which is the Vault namespace (default: a tenant pilot's own, otherwise the system tenant)", TENANT));
+  }
+
+  static String tenant(Parsed parsed) {
+    return parsed.value(TENANT, "");
+  }
+}

@@ -1,0 +1,34 @@
+package io.spike.cli.mount;
+
+import io.spike.api.MountRequest;
+import io.spike.api.endpoint.MountEndpoints;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+
+/** {@code spike mount delete}. */
+final class MountDelete extends ClusterVerb {
+
+  MountDelete() {
+    super(true);
+  }
+
+  @Override
+  protected Command declare() {
+    return MountCommands.withTenant(
+        Command.named("delete", "<path>", "Delete a mount alias.", "The secrets in its folder are kept."));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    MountRequest request = new MountRequest(MountCommands.tenant(parsed), parsed.arguments(1, 1).getFirst());
+    return client -> {
+      client.call(MountEndpoints.DELETE_MOUNT, request);
+      console.out().println("OK");
+      return ExitCode.OK;
+    };
+  }
+}

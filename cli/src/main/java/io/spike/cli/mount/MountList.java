@@ -1,0 +1,47 @@
+package io.spike.cli.mount;
+
+import io.spike.api.Mount;
+import io.spike.api.MountRequest;
+import io.spike.api.endpoint.MountEndpoints;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.Fields;
+import io.spike.cli.Format;
+import io.spike.cli.Renderer;
+import io.spike.cli.Table;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+import java.util.List;
+
+/** {@code spike mount list}. */
+final class MountList extends ClusterVerb {
+
+  MountList() {
+    super(false);
+  }
+
+  @Override
+  protected Command declare() {
+    return Format.addTo(MountCommands.withTenant(Command.named("list", "", "List a tenant's mount aliases.")));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    parsed.arguments(0, 0);
+    MountRequest request = new MountRequest(MountCommands.tenant(parsed), "");
+    Format format = Format.of(parsed);
+    return client -> {
+      List<Mount> mounts = client.call(MountEndpoints.LIST_MOUNTS, request).mounts();
+      List<Fields> document = mounts.stream()
+          .map(mount -> new Fields().add("path", mount.path()).add("folder", mount.folder())).toList();
+      new Renderer(console.out(), format).print(document, () -> {
+        Table table = new Table("PATH", "FOLDER");
+        mounts.forEach(mount -> table.row(mount.path(), mount.folder().isEmpty() ? "/" : mount.folder()));
+        table.print(console.out());
+      });
+      return ExitCode.OK;
+    };
+  }
+}

@@ -1,0 +1,5 @@
+/** The {@code spike mount} commands. */
+@NullMarked
+package io.spike.cli.mount;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,51 @@
+package io.spike.nexus.api.spike;
+
+import static io.spike.nexus.api.spike.SpikeRoute.route;
+
+import io.spike.api.EmptyAnswer;
+import io.spike.api.Mount;
+import io.spike.api.MountsAnswer;
+import io.spike.api.PutMountAnswer;
+import io.spike.api.endpoint.MountEndpoints;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.mount.MountAliases;
+import io.spike.store.metadata.MountTable;
+import io.spike.store.tenant.TenantPath;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Native routes for managing mount aliases. */
+public final class MountAliasRoutes {
+
+  private MountAliasRoutes() {}
+
+  public static List<SpikeRoute<?>> of(MountAliases aliases) {
+    return List.of(
+        route(MountEndpoints.PUT_MOUNT,
+            (call, request) -> aliases
+                .put(call, request.tenant(), request.path(), request.folder(), request.createOnly(), request.dryRun())
+                .map(changed -> new PutMountAnswer(changed, null)))
+            .on(request -> resource(request.tenant())).checked(request -> fault(request.tenant())),
+        route(MountEndpoints.LIST_MOUNTS,
+            (call, request) -> aliases.list(call, request.tenant()).map(MountAliasRoutes::response))
+            .on(request -> resource(request.tenant()))
+            .checked(request -> request.path().isEmpty() ? fault(request.tenant()) : "a list request has no path"),
+        route(MountEndpoints.DELETE_MOUNT,
+            (call, request) -> new Result<>(new EmptyAnswer(null),
+                aliases.delete(call, request.tenant(), request.path())))
+            .on(request -> resource(request.tenant())).checked(request -> fault(request.tenant())));
+  }
+
+  private static String resource(String tenant) {
+    return new TenantPath(tenant, MountTable.NAME).full();
+  }
+
+  private static @Nullable String fault(String tenant) {
+    return tenant.isEmpty() || TenantPath.NAME.matcher(tenant).matches() ? null : "invalid tenant name";
+  }
+
+  private static MountsAnswer response(MountTable table) {
+    return new MountsAnswer(
+        table.folders().entrySet().stream().map(alias -> new Mount(alias.getKey(), alias.getValue())).toList(), null);
+  }
+}

@@ -1,0 +1,141 @@
+package io.spike.nexus.mount;
+
+import io.spike.api.ErrorCode;
+import io.spike.api.Reason;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.access.TenantClosedException;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.log.Await;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.RefusedException;
+import io.spike.nexus.log.Writer;
+import io.spike.nexus.tenant.Tenants;
+import io.spike.store.EventStore;
+import io.spike.store.log.LogPosition;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MountTable;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Refusal;
+import io.spike.store.tenant.Tenant;
+import java.util.Optional;
+
+/** Creates, lists and deletes mount aliases. An empty tenant name means a scoped caller's own tenant. Thread-safe. */
+public final class MountAliases {
+
+  private final EventStore store;
+  private final Tenants tenants;
+  private final Reader reader;
+  private final Writer writer;
+
+  public MountAliases(EventStore store, Tenants tenants, Reader reader, Writer writer) {
+    this.store = store;
+    this.tenants = tenants;
+    this.reader = reader;
+    this.writer = writer;
+  }
+
+  /** Computes the next table, or rejects the change. */
+  @FunctionalInterface
+  private interface Edit {
+    MountTable of(MountTable current) throws Failure;
+  }
+
+  public Result<MountTable> list(Call call, String tenant) throws Exception {
+    return reader.read(call, _ -> StoredMounts.of(store, withKeys(tenants.known(name(call, tenant)))).table());
+  }
+
+  /**
+   * Creates an alias or changes its folder.
+   *
+   * @param createOnly whether to reject a change of the folder
+   * @return whether that changed anything, or would
+   */
+  public Result<Boolean> put(Call call, String tenant, String sentPath, String sentFolder, boolean createOnly,
+      boolean dryRun) throws Exception {
+    String name = name(call, tenant);
+    String path = MountRules.path(sentPath);
+    String folder = MountRules.folder(name, sentFolder);
+    Edit edit = table -> {
+      String old = table.folders().get(path);
+      if (old == null) {
+        MountRules.requireRoom(table, path);
+        requireNoNamespace(name, path);
+      } else if (createOnly && !old.equals(folder)) {
+        throw Failure.of(ErrorCode.ENTITY_EXISTS, "the mount alias already exists with another folder");
+      }
+      return table.with(path, folder);
+    };
+    catchUp(call);
+    if (dryRun) {
+      Optional<Integer> number = tenants.possible(name);
+      MountTable table = number.isEmpty() ? MountTable.EMPTY : StoredMounts.of(store, withKeys(number.get())).table();
+      return new Result<>(!edit.of(table).equals(table), store.state().position());
+    }
+    return change(call, tenants.existingOrNew(call, name), "put " + path + " -> /" + folder, edit);
+  }
+
+  public LogPosition delete(Call call, String tenant, String sentPath) throws Exception {
+    String path = MountRules.path(sentPath);
+    catchUp(call);
+    int number = tenants.known(name(call, tenant));
+    return change(call, number, "delete " + path, table -> {
+      // A retry does not find the alias that its first attempt deleted.
+      if (!table.folders().containsKey(path)
+          && store.firstEntryOf(number, call.principal().toString(), call.requestId()).isEmpty()) {
+        throw Failure.notFound("there is no such mount alias");
+      }
+      return table.without(path);
+    }).position();
+  }
+
+  /** A request that changes nothing writes no entry, so it must be decided on the current state. */
+  private void catchUp(Call call) throws Exception {
+    reader.confirm(call.deadline());
+    call.permissions().on(store.state());
+    if (store.state().initialized().featureLevel() < MountTable.SINCE) {
+      throw Failure.notReady(Reason.LAGGING,
+          "mount aliases require feature level " + MountTable.SINCE
+              + ": all nodes must be upgraded and reachable first");
+    }
+  }
+
+  /** @param description what the entry records, since it holds the whole table */
+  private Result<Boolean> change(Call call, int tenant, String description, Edit edit) throws Exception {
+    while (true) {
+      StoredMounts current = StoredMounts.of(store, withKeys(tenant));
+      MountTable next = edit.of(current.table());
+      if (next.equals(current.table())) {
+        return new Result<>(false, store.state().position());
+      }
+      try {
+        return writer.write(call, tenant, Mutation.because(description, MountTable.NAME,
+            new MetadataCommand.WriteNote(current.sequence()), next.encode())).map(_ -> true);
+      } catch (RefusedException e) {
+        if (!(e.refusal() instanceof Refusal.VersionConflict)) {
+          throw e;
+        }
+        Await.on(store.await(e.sequence()), call.deadline());
+      }
+    }
+  }
+
+  /** A system alias takes precedence over a namespace in the path, so it would capture that tenant's requests. */
+  private void requireNoNamespace(String tenant, String path) throws Failure {
+    String first = path.substring(0, path.indexOf('/'));
+    if (tenant.isEmpty() && store.tenant(first).map(store.state().tenants()::get)
+        .filter(other -> other.state() != Tenant.State.ERASED).isPresent()) {
+      throw Failure.badRequest("/v1/" + first + "/ is the namespace of a tenant: choose another mount path");
+    }
+  }
+
+  private int withKeys(int tenant) throws TenantClosedException {
+    TenantClosedException.requireKeys(StoredMounts.state(store, tenant));
+    return tenant;
+  }
+
+  private static String name(Call call, String tenant) {
+    return tenant.isEmpty() ? call.principal().scope().map(Scope::tenant).orElse("") : tenant;
+  }
+}

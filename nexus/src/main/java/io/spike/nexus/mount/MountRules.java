@@ -1,0 +1,104 @@
+package io.spike.nexus.mount;
+
+import io.spike.api.Validation;
+import io.spike.nexus.call.Failure;
+import io.spike.store.metadata.MountTable;
+import io.spike.store.tenant.TenantPath;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Validates mount aliases. */
+public final class MountRules {
+
+  /** Vault's built-in mounts. A segment in front of one of them is always a namespace. */
+  public static final Set<String> BUILT_IN = Set.of("secret", "sys", "auth");
+
+  static final int MAX_ALIASES = 256;
+  static final int MAX_PATH = 128;
+  static final int MAX_FOLDER = 256;
+
+  /** The first segments of the native API's routes, which take precedence over the Vault API. */
+  private static final Set<String> NATIVE = Set.of("acl", "audit", "bootstrap", "cipher", "cluster", "keys", "operator",
+      "secrets", "store", "tenants", "watch");
+  /** Characters that no client percent-encodes, so that a request's path can be matched as sent. */
+  private static final Pattern SEGMENT = Pattern.compile("[A-Za-z0-9_.-]+");
+
+  private MountRules() {}
+
+  /** Validates a mount path and returns it with a trailing slash. */
+  static String path(String sent) throws Failure {
+    String path = sent.endsWith("/") ? sent : sent + "/";
+    if (path.length() > MAX_PATH + 1) {
+      throw Failure.badRequest("a mount path can have at most " + MAX_PATH + " characters");
+    }
+    List<String> segments = segments(path);
+    if (!segments.stream().allMatch(segment -> SEGMENT.matcher(segment).matches() && isAddressable(segment))) {
+      throw Failure.badRequest("a mount path such as kv or team/kv has only letters, digits, '_', '-' and '.', "
+          + "and no empty, '.' or '..' segment");
+    }
+    String first = segments.getFirst();
+    if (BUILT_IN.contains(first) || NATIVE.contains(first)) {
+      throw Failure.badRequest("/v1/" + first + "/ is reserved: choose another mount path");
+    }
+    if (segments.size() > 1 && BUILT_IN.contains(segments.get(1))) {
+      throw Failure.badRequest("/v1/" + first + "/" + segments.get(1) + "/ is reserved for namespace " + first
+          + ": choose another mount path");
+    }
+    return path;
+  }
+
+  /** Validates a folder of {@code tenant} and returns it with a trailing slash, or empty for the whole tenant. */
+  static String folder(String tenant, String sent) throws Failure {
+    if (sent.isEmpty() || sent.equals("/")) {
+      return "";
+    }
+    String folder = sent.endsWith("/") ? sent : sent + "/";
+    if (folder.getBytes(StandardCharsets.UTF_8).length > MAX_FOLDER + 1) {
+      throw Failure.badRequest("a mount's folder can have at most " + MAX_FOLDER + " bytes");
+    }
+    String fault = Validation.secretPath(folder);
+    if (fault != null) {
+      throw Failure.badRequest("invalid folder: " + fault);
+    }
+    if (!segments(folder).stream().allMatch(MountRules::isAddressable)) {
+      throw Failure.badRequest("a mount's folder has no leading slash, and no empty, '.' or '..' segment");
+    }
+    requireInside(tenant, folder);
+    return folder;
+  }
+
+  /** Whether a path within {@code tenant} stays there: the system tenant's paths can name other tenants. */
+  public static boolean isInside(String tenant, String path) {
+    return !tenant.isEmpty() || path.isEmpty()
+        || TenantPath.find(path).filter(place -> place.tenant().isEmpty()).isPresent();
+  }
+
+  public static void requireInside(String tenant, String path) throws Failure {
+    if (!isInside(tenant, path)) {
+      throw Failure.badRequest("a mount alias cannot lead into another tenant: use an alias of that tenant");
+    }
+  }
+
+  /** Throws unless a new alias fits into the table. As in Vault, mounts cannot contain each other. */
+  static void requireRoom(MountTable table, String path) throws Failure {
+    Optional<String> overlapping = table.folders().keySet().stream()
+        .filter(other -> other.startsWith(path) || path.startsWith(other)).findFirst();
+    if (overlapping.isPresent()) {
+      throw Failure.badRequest(path + " overlaps the mount alias " + overlapping.get() + ": delete that one first");
+    }
+    if (table.folders().size() >= MAX_ALIASES) {
+      throw Failure.badRequest("a tenant can have at most " + MAX_ALIASES + " mount aliases: delete one first");
+    }
+  }
+
+  private static List<String> segments(String withSlash) {
+    return List.of(withSlash.substring(0, withSlash.length() - 1).split("/", -1));
+  }
+
+  private static boolean isAddressable(String segment) {
+    return !segment.isEmpty() && !segment.equals(".") && !segment.equals("..");
+  }
+}
