@@ -22,8 +22,8 @@ public final class Failures {
           + "; run 'spike login', or replace SPIKE_TOKEN if it is set.");
     return switch (e.kind()) {
       case INVALID -> new CommandException(ExitCode.USAGE, "Invalid request" + detail);
-      case DENIED -> new CommandException(ExitCode.DENIED, String.valueOf(e.getMessage()).startsWith(EXPLAINED)
-          ? "Unauthorized access: " + detail.substring(2 + EXPLAINED.length())
+      case DENIED -> new CommandException(ExitCode.DENIED, detail.contains(EXPLAINED)
+          ? "Unauthorized access: " + detail.substring(detail.indexOf(EXPLAINED) + EXPLAINED.length())
           : "Unauthorized access. For the reason, an administrator can run: spike why " + ShellWord.of(e.requestId()));
       case NOT_FOUND -> new CommandException(ExitCode.NOT_FOUND, e.neighbour() == null
           ? "Resource not found."
