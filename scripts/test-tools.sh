@@ -14,7 +14,7 @@ install_debian_packages() {
   DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "${missing[@]}"
 }
 
-# Installs program $1 from package $2. Debian has neither Vault nor MinIO, and its etcd package starts a service.
+# Installs program $1 from package $2. Debian has no Vault, MinIO or Kubernetes server, and its etcd package starts a service.
 install_conda_package() {
   ! command -v "$1" > /dev/null || return 0
   if ! command -v micromamba > /dev/null; then
@@ -34,6 +34,7 @@ command -v npm > /dev/null || install_debian_packages nodejs npm
 install_conda_package vault vault=2.0.1
 install_conda_package minio minio-server
 install_conda_package etcd etcd
+install_conda_package kube-apiserver kubernetes-server=1.34.3
 [ -d "$PYTHONPATH/dotenv" ] || python3 -m pip install -q --target "$PYTHONPATH" hvac==2.4.0 python-dotenv==1.2.4
 [ -d "$NODE_PATH/dotenv" ] || npm install --silent --ignore-scripts --prefix "$tools/node" dotenv@18.0.10
 # Version 9 needs a newer Node.js than Debian 12 has.

@@ -5,6 +5,9 @@ import static io.spike.nexus.VaultCalls.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.nimbusds.jose.util.JSONObjectUtils;
+import io.spike.api.Headers;
+import io.spike.api.Routes;
 import io.spike.identity.Identity;
 import io.spike.testkit.Prerequisites;
 import java.io.IOException;
@@ -74,12 +77,17 @@ class VaultAgentIT {
   }
 
   private Process vault(String... arguments) throws IOException {
+    return vault(Map.of("VAULT_CLIENT_CERT", "svid.pem", "VAULT_CLIENT_KEY", "key.pem"), arguments);
+  }
+
+  private Process vault(Map<String, String> variables, String... arguments) throws IOException {
     ProcessBuilder command = new ProcessBuilder("vault").directory(directory.toFile()).redirectErrorStream(true)
         .redirectOutput(directory.resolve("output").toFile());
     command.command().addAll(List.of(arguments));
     command.environment().keySet().removeIf(name -> name.startsWith("VAULT_"));
     command.environment().putAll(Map.of("HOME", directory.toString(), "VAULT_ADDR", cluster.vaultAddress(0).toString(),
-        "VAULT_CACERT", "ca.pem", "VAULT_CLIENT_CERT", "svid.pem", "VAULT_CLIENT_KEY", "key.pem"));
+        "VAULT_CACERT", "ca.pem"));
+    command.environment().putAll(variables);
     return Prerequisites.start(command);
   }
 
@@ -106,6 +114,45 @@ class VaultAgentIT {
 
       awaitRendered("second");
       await().atMost(TIMEOUT).until(() -> !read("token").equals(token));
+    } finally {
+      agent.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  void the_agent_logs_in_with_a_service_account_token_of_a_real_api_server() throws Exception {
+    call(admin, 200, "POST", "pods/" + SECRET, "{\"data\":{\"password\":\"for-pods\"}}");
+    call(admin, 200, "POST", "acl/policy", """
+        {"name":"pods","spiffeidPattern":"^spiffe://spike[.]ist/tenant/pods/workload/web/shop$",
+         "pathPattern":"^tenants/pods/agent/db$","permissions":["read"]}""");
+    try (KubeApiServer kubernetes = new KubeApiServer(directory)) {
+      kubernetes.start();
+      String issuer = JSONObjectUtils.toJSONString(Map.of("issuer", Map.of("name", "kubernetes", "tenant", "pods",
+          "issuer", kubernetes.url(), "audiences", List.of("spike"), "discoveryUrl", kubernetes.url(),
+          "caBundle", kubernetes.caBundle(), "boundClaims", Map.of("/kubernetes.io/namespace", List.of("web")),
+          "roles", List.of(Map.of("name", "default", "spiffeId",
+              "/tenant/pods/workload/{/kubernetes.io/namespace}/{/kubernetes.io/serviceaccount/name}")))));
+      assertThat(admin.post(Routes.ISSUERS, issuer).header(Headers.MESSAGE)).contains("allow unauthenticated requests");
+      kubernetes.create("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", """
+          {"metadata":{"name":"discovery"},"subjects":[{"kind":"Group","name":"system:unauthenticated"}],
+           "roleRef":{"kind":"ClusterRole","name":"system:service-account-issuer-discovery"}}""");
+      await().atMost(TIMEOUT).until(() -> admin.post(Routes.ISSUERS, issuer).status() == 200);
+
+      assertThat(TestIssuer.login(cluster.tokenClient(0, ""), "pods", "kubernetes", "",
+          kubernetes.serviceAccountToken("other", "shop", "spike")).header(Headers.MESSAGE))
+          .contains("'/kubernetes.io/namespace' does not match");
+      Files.writeString(directory.resolve("jwt"), kubernetes.serviceAccountToken("web", "shop", "spike"));
+    }
+
+    // The API server is down now, and the node still has its keys.
+    Files.writeString(directory.resolve("agent.hcl"), CONFIG.replace("method \"cert\" {}", """
+        method "kubernetes" {
+          namespace = "pods"
+          config = { role = "default", token_path = "jwt" }
+        }"""));
+    Process agent = vault(Map.of(), "agent", "-config=agent.hcl");
+    try {
+      awaitRendered("for-pods");
     } finally {
       agent.destroyForcibly().waitFor();
     }
