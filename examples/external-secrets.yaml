@@ -1,5 +1,19 @@
 # SecretStores for External Secrets Operator. Use one of them. See "External Secrets Operator" in docs/vault.md.
 
+# Vault provider with a service account. See "Kubernetes" in docs/login.md.
+apiVersion: external-secrets.io/v1
+kind: SecretStore
+metadata:
+  name: spike-kubernetes
+spec:
+  provider:
+    vault:
+      server: https://spike.example.org:8200
+      path: secret
+      version: v2
+      caProvider: {type: ConfigMap, name: spire-bundle, key: bundle.crt}
+      auth: {kubernetes: {mountPath: kubernetes, role: default, serviceAccountRef: {name: shop, audiences: [spike]}}}
+---
 # Vault provider with a token.
 apiVersion: external-secrets.io/v1
 kind: SecretStore
