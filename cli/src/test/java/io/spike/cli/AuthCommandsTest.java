@@ -60,9 +60,6 @@ class AuthCommandsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = ';', textBlock = """
-      create x --preset github --audience a;                                  --bound-claim repository_owner=NAME
-      create x --preset gitlab --audience a --bound-claim ref=main;           --bound-claim namespace_path=NAME
-      create x --preset github --audience a --bound-claim sub=*;              could log in
       create x --preset kubernetes --audience a --tenant acme;                every pod
       create x --preset other;                                                preset
       create x --audience a;                                                  --issuer or --preset is required

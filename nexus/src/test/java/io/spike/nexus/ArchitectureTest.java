@@ -63,6 +63,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule ONLY_THE_PIPELINE_RUNS_HANDLERS = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
+      .and().doNotBelongToAnyOf(Route.class)
       .should().callMethod(Route.Handler.class, "handle", Call.class, Object.class)
       .orShould().callMethod(Route.class, "handler");
 

@@ -15,6 +15,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.spike.api.AuditRecord;
 import io.spike.api.Headers;
 import io.spike.api.Routes;
+import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.api.wire.AuditQueryCodecs;
 import io.spike.nexus.RawHttps.Answer;
 import io.spike.store.entry.EntryKind;
@@ -107,6 +108,8 @@ class IssuerLoginIT {
     assertThat(read.headers()).doesNotContainKeys("x-spike-leader", "x-spike-members");
     assertThat(expect(200, shop.get(Routes.WHOAMI)).body()).contains("/tenant/login-both/workload/shop",
         "\"login\":\"tenants/login-both/k8s/prod:shop\"", "\"tenant\":\"login-both\"");
+    call(shop, 200, "GET", "secret/config", "");
+    call(shop, 403, "GET", "elsewhere/secret/config", "");
     RawHttps child = with(text(call(shop, 200, "POST", "auth/token/create", ""), "auth", "client_token"));
 
     try (RawHttps.Lines watch = shop.lines("/v1/watch")) {
@@ -135,6 +138,14 @@ class IssuerLoginIT {
     expect(200, with(token).post(Routes.LOGOUT, "{}"));
     assertThat(message(401, with(token).get(Routes.WHOAMI))).isEqualTo("invalid token");
     expect(400, admin.post(Routes.LOGOUT, "{}"));
+  }
+
+  @Test
+  void a_token_cannot_fetch_recovery_shards() throws Exception {
+    RawHttps recover = cluster.client(0, "spiffe://spike.ist/spike/pilot/role/recover");
+    String token = text(call(recover, 200, "POST", "auth/cert/login", ""), "auth", "client_token");
+
+    expect(401, with(token).post(Routes.OPERATOR_RECOVER, "{}"));
   }
 
   @Test
@@ -233,6 +244,8 @@ class IssuerLoginIT {
     RawHttps alice = with(token(anonymous, "login-pilot", "sso", "admins",
         issuer.sign(claims("alice").claim("groups", List.of("dev", "ops")))));
     assertThat(expect(200, alice.post(Routes.ISSUERS + "?action=list", "{}")).body()).contains("\"name\":\"sso\"");
+    assertThat(message(400, alice.post(TenantEndpoints.RETURN_TENANT_KEY.target(), "{\"name\":\"login-pilot\"}")))
+        .contains("needs the pilot's SVID");
   }
 
   @Test

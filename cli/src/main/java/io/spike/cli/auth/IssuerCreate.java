@@ -60,7 +60,7 @@ final class IssuerCreate extends ClusterVerb {
       Issuer wanted = flags
           .apply(new Issuer(name, tenant, url, List.of(), url, "", "", "", Map.of(), "", "", List.of(), roles, 0));
       if (preset != null)
-        preset.requireOwner(tenant, wanted.boundClaims());
+        preset.requireNamespace(tenant, wanted.boundClaims());
       IssuerCalls.put(client, wanted, 0);
       console.out().println("Issuer '" + name + "' created. " + (roles.isEmpty()
           ? "Nobody can log in until you add a role with 'spike auth role put'."

@@ -19,7 +19,8 @@ final class IssuerUpdate extends ClusterVerb {
   @Override
   protected Command declare() {
     return IssuerFlags.addTo(Command.named("update", "<name>", "Change the settings of an issuer.", """
-        Each flag replaces its setting, and the others stay. To clear a setting, use 'spike auth issuer apply'.
+        Each flag replaces its whole setting, so repeat the bound claims that you want to keep. To clear a setting,
+        use 'spike auth issuer apply'.
         New keys keep existing tokens valid. Changing --issuer or --bound-claim, or removing an audience, revokes them.
 
         Example:

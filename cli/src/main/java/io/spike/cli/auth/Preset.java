@@ -10,23 +10,18 @@ import java.util.Map;
 enum Preset {
   /** Projected service account tokens. */
   KUBERNETES("https://kubernetes.default.svc.cluster.local",
-      "/ns/{/kubernetes.io/namespace}/sa/{/kubernetes.io/serviceaccount/name}", "/kubernetes.io/namespace"),
+      "/ns/{/kubernetes.io/namespace}/sa/{/kubernetes.io/serviceaccount/name}"),
   /** GitHub Actions. */
-  GITHUB("https://token.actions.githubusercontent.com", "/{repository_owner}/{repository|basename}",
-      "repository_owner", "repository_owner_id", "repository", "repository_id"),
+  GITHUB("https://token.actions.githubusercontent.com", "/{repository_owner}/{repository|basename}"),
   /** GitLab CI. A project's path has any number of segments, so its ID identifies it. */
-  GITLAB("https://gitlab.com", "/project/{project_id}", "namespace_path", "namespace_id", "project_path",
-      "project_id");
+  GITLAB("https://gitlab.com", "/project/{project_id}");
 
   private final String issuer;
   private final String path;
-  @SuppressWarnings("ImmutableEnumChecker") // List.of
-  private final List<String> ownerClaims;
 
-  Preset(String issuer, String path, String... ownerClaims) {
+  Preset(String issuer, String path) {
     this.issuer = issuer;
     this.path = path;
-    this.ownerClaims = List.of(ownerClaims);
   }
 
   static String[] names() {
@@ -47,16 +42,11 @@ enum Preset {
     return (tenant.isEmpty() ? "" : "/tenant/" + tenant) + "/workload/" + name + path;
   }
 
-  /** Throws if strangers could log in: anyone can get a JWT from a public CI service, and a tenant is not a whole cluster. */
-  void requireOwner(String tenant, Map<String, List<String>> claims) throws CommandException {
-    boolean bound = claims.entrySet().stream()
-        .anyMatch(claim -> (ownerClaims.contains(claim.getKey()) || claim.getKey().equals("sub"))
-            && claim.getValue().stream().noneMatch(value -> value.startsWith("*")));
-    if (!bound && (this != KUBERNETES || !tenant.isEmpty()))
-      throw CommandException.usage((this == KUBERNETES
-          ? "every pod of the cluster could log in to the tenant"
-          : "every project on " + issuer + " could log in") + "; add " + IssuerFlags.BOUND_CLAIM + " "
-          + ownerClaims.getFirst() + "=NAME.");
+  /** Policy templates grant access to all of a tenant's workloads, which should not include every pod by accident. */
+  void requireNamespace(String tenant, Map<String, List<String>> claims) throws CommandException {
+    if (this == KUBERNETES && !tenant.isEmpty() && claims.isEmpty())
+      throw CommandException.usage("every pod of the cluster could log in to the tenant; add " + IssuerFlags.BOUND_CLAIM
+          + " /kubernetes.io/namespace=NAME, or use * as the name to allow that.");
   }
 
   @Override

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Authorizer {
 
+  static final String OTHER_TENANT = "the token is confined to another tenant";
+
   private static final AuthorizationDecision ANYBODY = new AuthorizationDecision.Allowed("any identity");
   private static final AuthorizationDecision[] BY_ROLE = Arrays.stream(Role.values())
       .map(role -> new AuthorizationDecision.Allowed("role " + role.path())).toArray(AuthorizationDecision[]::new);
@@ -98,7 +100,7 @@ public final class Authorizer {
       return byIdentity(access);
     }
     if (!isWithinRestriction(access)) {
-      return new AuthorizationDecision.Denied("the token is confined to another tenant", true);
+      return new AuthorizationDecision.Denied(OTHER_TENANT, true);
     }
     AuthorizationDecision decision = byIdentity(access);
     // The permission to list all secrets still covers the names in the one tenant.
@@ -133,6 +135,9 @@ public final class Authorizer {
     RequiredPermissions needs = operation.needs();
     for (Role role : needs.roles()) {
       if (principal.has(role)) {
+        if (!Credential.TOKEN_ROLES.contains(role) && principal.credential().method() != Credential.Method.CERTIFICATE) {
+          return new AuthorizationDecision.Denied("role " + role.path() + " needs a client certificate", true);
+        }
         return operation.isOfValues() ? operator(access.resource()) : allowed(role);
       }
     }

@@ -1,7 +1,9 @@
 package io.spike.nexus.access;
 
+import io.spike.identity.Role;
 import io.spike.identity.SpiffeId;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,9 @@ public record Credential(SpiffeId id, Method method, String tenant, @Nullable Lo
   /** A caller without any credential, on a route that needs none. */
   public static final Credential ANONYMOUS = new Credential(new SpiffeId("nobody.invalid", "/without/certificate"),
       Method.NONE, "", null);
+
+  /** The built-in roles that a token can exercise. The others lead to the root key, and need a certificate. */
+  public static final Set<Role> TOKEN_ROLES = Set.of(Role.SUPERUSER, Role.AUDITOR, Role.LITE);
 
   /** What the caller presented. */
   public enum Method {

@@ -85,6 +85,14 @@ public final class Permissions {
         state) instanceof AuthorizationDecision.Denied);
   }
 
+  /** Throws if the caller's credential is restricted to a tenant other than the named one. */
+  public void requireTenant(String name) throws DeniedException {
+    String restriction = access.principal().restriction();
+    if (!restriction.isEmpty() && !restriction.equals(name)) {
+      throw denial(Authorizer.OTHER_TENANT);
+    }
+  }
+
   /** Throws if the secret at {@code path} is outside the caller's scope. */
   public void requireWithin(String path) throws DeniedException, TenantClosedException {
     Optional<Scope> outside = access.principal().scope().filter(scope -> !scope.covers(path));

@@ -67,7 +67,7 @@ public final class Logins {
    * Verifies a JWT and maps it to an identity. May block while it fetches the issuer's keys.
    *
    * @param role empty for the default role
-   * @throws RejectedCredentialException if the JWT is rejected and that must be recorded
+   * @throws RejectedCredentialException if the JWT is rejected
    */
   public Verified verify(HttpRequest request, TrustedIssuer issuer, String role, String jwt) throws Exception {
     Issuer definition = issuer.definition();
@@ -84,21 +84,18 @@ public final class Logins {
     }
   }
 
-  private Exception rejection(HttpRequest request, Issuer issuer, InvalidJwtException cause) {
-    Failure response = Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED + cause.getMessage());
+  private RejectedCredentialException rejection(HttpRequest request, Issuer issuer, InvalidJwtException cause) {
     String resource = IssuerNames.resource(issuer.tenant(), issuer.name());
     OptionalLong skipped = budget.take(resource, cause.isSigned());
-    if (skipped.isEmpty()) {
-      return response;
-    }
     Credential presenter = Authenticator.certificate(request).orElse(Credential.ANONYMOUS);
-    return new RejectedCredentialException(
+    RejectedCredentialException rejection = new RejectedCredentialException(
         new Credential(presenter.id(), presenter.method(), issuer.tenant(),
             new Credential.Login(issuer.name(), 0, cause.subject())),
         resource,
         cause.getMessage()
-            + (skipped.getAsLong() == 0 ? "" : "; " + skipped.getAsLong() + " earlier rejections were not recorded"),
-        response);
+            + (skipped.orElse(0) == 0 ? "" : "; " + skipped.getAsLong() + " earlier rejections were not recorded"),
+        Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED + cause.getMessage()));
+    return skipped.isPresent() ? rejection : rejection.unrecorded();
   }
 
   /** Issues the token; {@code type} applies if the role sets none. */

@@ -133,10 +133,11 @@ final class Pipeline {
       return denied(api, route, e, e, id, deadline);
     }
     if (thrown instanceof RejectedCredentialException e) {
+      notes.aboutUnlessKnown(e.resource());
       DeniedException denial = permissions(e.caller(), route, e.resource(), in, notes)
           .denial(String.valueOf(e.getMessage()));
       notes.deniedBecause(String.valueOf(denial.getMessage()));
-      return denied(api, route, denial, e.response(), id, deadline);
+      return e.isRecorded() ? denied(api, route, denial, e.response(), id, deadline) : failed(api, route, e.response());
     }
     return failed(api, route, thrown);
   }

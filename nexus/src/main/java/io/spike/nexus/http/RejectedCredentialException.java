@@ -14,6 +14,7 @@ public final class RejectedCredentialException extends Exception {
   private final transient Credential caller;
   private final String resource;
   private final Failure response;
+  private final boolean recorded;
 
   /**
    * @param caller who the denial is attributed to
@@ -21,10 +22,16 @@ public final class RejectedCredentialException extends Exception {
    * @param response what the client is told
    */
   public RejectedCredentialException(Credential caller, String resource, String reason, Failure response) {
+    this(caller, resource, reason, response, true);
+  }
+
+  private RejectedCredentialException(Credential caller, String resource, String reason, Failure response,
+      boolean recorded) {
     super(reason, null, false, false);
     this.caller = caller;
     this.resource = resource;
     this.response = response;
+    this.recorded = recorded;
   }
 
   /** The token is valid for no request: the client should log in again. */
@@ -33,7 +40,16 @@ public final class RejectedCredentialException extends Exception {
   }
 
   RejectedCredentialException on(String requested) {
-    return new RejectedCredentialException(caller, requested, String.valueOf(getMessage()), response);
+    return new RejectedCredentialException(caller, requested, String.valueOf(getMessage()), response, recorded);
+  }
+
+  /** Returns a copy that appears only in the audit stream, not in the log. */
+  public RejectedCredentialException unrecorded() {
+    return new RejectedCredentialException(caller, resource, String.valueOf(getMessage()), response, false);
+  }
+
+  boolean isRecorded() {
+    return recorded;
   }
 
   Credential caller() {

@@ -57,6 +57,11 @@ final class RequestContext {
     subject = what;
   }
 
+  /** For a request that was rejected before it had a subject. */
+  void aboutUnlessKnown(String what) {
+    subject = subject.isEmpty() ? what : subject;
+  }
+
   /** Records that the request was allowed, and by which role or policy. */
   void allowed(Permissions asked, Caller authorized) {
     rule = authorized.policy();

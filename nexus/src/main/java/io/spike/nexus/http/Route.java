@@ -83,6 +83,14 @@ public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String
         streamed, verified);
   }
 
+  /** For an operation that needs no permission: returns a copy that still enforces a credential's tenant restriction. */
+  public Route<Q> inTenant(Function<Q, String> tenant) {
+    return new Route<>(operation, source, resource, subject, validator, (call, request) -> {
+      call.permissions().requireTenant(tenant.apply(request));
+      return handler.handle(call, request);
+    }, failed, always, authorizedFirst, streamed, credential);
+  }
+
   /** Returns a copy that needs no authentication. */
   public Route<Q> open() {
     return authenticatedBy(_ -> Optional.empty());

@@ -4,6 +4,7 @@ import io.spike.api.IssuerRole;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import java.util.List;
@@ -14,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** An issuer's role with its parsed template. It decides which identities the role may yield. Immutable. */
 final class Binding {
-
-  private static final Set<Role> GRANTABLE = Set.of(Role.SUPERUSER, Role.AUDITOR, Role.LITE);
 
   private final IssuerRole role;
   private final IdentityTemplate template;
@@ -61,13 +60,13 @@ final class Binding {
    * template alone can guarantee that.
    */
   boolean allows(SpiffeId id) {
-    return GRANTABLE.containsAll(privileges.roles) && Privileges.of(trustRoots, id).equals(privileges);
+    return Credential.TOKEN_ROLES.containsAll(privileges.roles) && Privileges.of(trustRoots, id).equals(privileges);
   }
 
   /** Why an issuer of {@code tenant} with these bound claims cannot have the role; null if it can. */
   @Nullable
   String fault(String tenant, Map<String, List<String>> issuerClaims) {
-    if (!GRANTABLE.containsAll(privileges.roles)) {
+    if (!Credential.TOKEN_ROLES.containsAll(privileges.roles)) {
       return "a login can never have the Nexus, Keeper, bootstrap, recover or restore role";
     }
     if (!allows(template.example())) {

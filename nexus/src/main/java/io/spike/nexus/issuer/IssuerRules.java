@@ -92,6 +92,11 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     parse(where + "spiffeId", role.spiffeId(), _ -> new Binding(role, trustRoots));
     String fault = new Binding(role, trustRoots).fault(issuer.tenant(), issuer.boundClaims());
     require(fault == null, where + fault);
+    PublicService service = PublicService.of(issuer.issuer()).orElse(null);
+    if (service != null && !service.isOwnerBound(issuer.boundClaims(), role.boundClaims())) {
+      throw Failure.badRequest(where + "anyone can get a JWT from " + service.issuer() + "; bind a claim that names your"
+          + " organization without a wildcard, such as " + service.ownerClaims().getFirst() + "=NAME");
+    }
     require(TOKEN_TYPES.contains(role.tokenType()), where + "tokenType must be batch, service or periodic");
     require(role.ttlSeconds() >= 0 && role.ttlSeconds() <= maxTtl.toSeconds(),
         where + "the TTL must be at most " + maxTtl.toSeconds() + " seconds; SPIKE_NEXUS_TOKEN_TTL sets this limit");

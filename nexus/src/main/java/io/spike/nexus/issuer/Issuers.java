@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -63,6 +64,7 @@ public final class Issuers {
     rules.validate(draft);
     reader.confirm(call.deadline());
     int tenant = withKeys(draft.tenant());
+    call.asks(Objects.requireNonNull(store.state().tenants().get(tenant)));
     while (true) {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.at(head.last()).definition() : null;

@@ -58,6 +58,9 @@ public final class AccessJournal implements Audit.Responses {
   private static String tenant(Answer answer) {
     String resource = answer.permissions().access().resource();
     Principal principal = answer.permissions().access().principal();
+    if (!principal.restriction().isEmpty()) {
+      return principal.restriction();
+    }
     return resource.equals(ReservedPaths.CIPHER)
         ? principal.tenant()
         : principal.scope().map(Scope::tenant)

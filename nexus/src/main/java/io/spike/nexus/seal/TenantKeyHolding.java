@@ -164,6 +164,10 @@ public final class TenantKeyHolding {
           .badRequest("only the tenant's pilot can change who holds its key, because whoever generates the key sees "
               + "all its shards");
     }
+    if (call.principal().credential().login() != null) {
+      throw Failure.badRequest("changing who holds a tenant's key needs the pilot's SVID, not a login: superusers can"
+          + " grant logins, and logins fail while the tenant is sealed");
+    }
     return number;
   }
 

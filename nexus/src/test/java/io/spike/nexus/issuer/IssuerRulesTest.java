@@ -77,6 +77,20 @@ class IssuerRulesTest {
     assertInvalid(withRole(tenant, template, group), reason);
   }
 
+  @ParameterizedTest
+  @CsvSource({"repository_owner, acme, true", "repository, acme/*, true", "sub, repo:acme/shop:*, true",
+      "repository_owner, acme*, false", "sub, repo:*, false", "ref, refs/heads/main, false"})
+  void a_public_ci_service_needs_an_owner(String claim, String value, boolean valid) throws Failure {
+    String github = "https://token.actions.githubusercontent.com";
+    Issuer issuer = new Issuer("ci", "", github, List.of("spike"), github, "", "", "", Map.of(claim, List.of(value)),
+        "", "", List.of(), List.of(new IssuerRole("r", "/ci/deploy", Map.of(), "", 0, 0, 0)), 0);
+    if (valid) {
+      RULES.validate(issuer);
+    } else {
+      assertInvalid(issuer, "repository_owner=NAME");
+    }
+  }
+
   @Test
   void invalid_issuers() {
     assertInvalid(issuer("token", "", URL, List.of("spike")), "name");

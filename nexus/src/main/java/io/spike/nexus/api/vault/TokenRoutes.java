@@ -67,7 +67,7 @@ final class TokenRoutes {
 
   /** Maps SPIKE permissions to Vault's capability names. */
   private List<String> capabilities(Call call, String namespace, String path) {
-    if (call.principal().has(Role.SUPERUSER) && isWithin(call.principal().restriction(), namespace)) {
+    if (call.principal().has(Role.SUPERUSER)) {
       return List.of("root");
     }
     String[] parts = path.startsWith(MountRoutes.MOUNT)
@@ -101,10 +101,6 @@ final class TokenRoutes {
       }
     }
     return can.isEmpty() ? List.of("deny") : can.stream().sorted().toList();
-  }
-
-  private static boolean isWithin(String restriction, String namespace) {
-    return restriction.isEmpty() || restriction.equals(namespace);
   }
 
   private static void add(List<String> can, boolean reads, boolean writes, String... words) {

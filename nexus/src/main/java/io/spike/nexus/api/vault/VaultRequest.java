@@ -78,9 +78,10 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     return new Route<>(operation, VaultRequest::read, VaultRequest::reserved, handler);
   }
 
-  /** A route open to any caller. */
+  /** A route open to any caller, except from a credential that is restricted to another namespace. */
   static Route<VaultRequest> anybody(Operation operation, Route.Handler<VaultRequest> handler) {
-    return new Route<>(operation, VaultRequest::read, _ -> operation.word(), handler);
+    return new Route<>(operation, VaultRequest::read, _ -> operation.word(), handler)
+        .inTenant(VaultRequest::namespace);
   }
 
   /** The SPIKE path of the secret. */
