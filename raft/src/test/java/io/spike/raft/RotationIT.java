@@ -2,6 +2,7 @@ package io.spike.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevAuthority;
@@ -58,6 +59,27 @@ class RotationIT {
         cluster.identityOf(name).replaceBundles(
             Map.of("spike.ist", DevAuthority.create("spike.ist", Duration.ofHours(1)).x509Bundle()));
         assertThatThrownBy(() -> askNewest(channel)).hasMessageContaining("UNAUTHENTICATED");
+      }
+    }
+  }
+
+  @Test
+  void removingTheAuthorityOfOpenConnectionsDoesNotCostTheQuorum(@TempDir Path directory) throws Exception {
+    try (TestCluster cluster = TestCluster.started(directory)) {
+      for (String through : cluster.names()) {
+        cluster.write(through, "before-" + through);
+        cluster.read(through);
+      }
+
+      cluster.authority().prepareAuthority();
+      cluster.authority().rotateAuthority();
+      cluster.authority().retireOldAuthorities();
+
+      for (String through : cluster.names()) {
+        await().atMost(TestCluster.TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+          cluster.write(through, "after-" + through);
+          assertThat(cluster.read(through)).isGreaterThan(cluster.names().size());
+        });
       }
     }
   }

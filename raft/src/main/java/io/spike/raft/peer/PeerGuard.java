@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Authenticates the caller on every call and every message on the Raft port, including Ratis' own, since a stream may
- * outlive the certificate and the trust that its connection began with. Thread-safe.
+ * outlive the certificate and the trust that its connection began with. A rejected connection is closed, so that the
+ * peer reconnects with its current certificate. Thread-safe.
  */
 final class PeerGuard implements ServerInterceptor {
 
@@ -26,11 +27,13 @@ final class PeerGuard implements ServerInterceptor {
 
   private final PeerVerifier verifier;
   private final Predicate<SpiffeId> peers;
+  private final InboundConnections connections;
 
   /** @param peers which SPIFFE IDs are nodes of this cluster */
-  PeerGuard(PeerVerifier verifier, Predicate<SpiffeId> peers) {
+  PeerGuard(PeerVerifier verifier, Predicate<SpiffeId> peers, InboundConnections connections) {
     this.verifier = verifier;
     this.peers = peers;
+    this.connections = connections;
   }
 
   @Override
@@ -73,8 +76,9 @@ final class PeerGuard implements ServerInterceptor {
     }
   }
 
-  private static void refuse(ServerCall<?, ?> call) {
+  private void refuse(ServerCall<?, ?> call) {
     call.close(Status.UNAUTHENTICATED.withDescription("the caller is not, or no longer, a node of this cluster"),
         new Metadata());
+    connections.disconnect(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
   }
 }

@@ -66,9 +66,10 @@ public final class Transport {
     GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, _) -> {
       services.forEach(service -> builder.addService(
           ServerInterceptors.intercept(service, Grpc.onlyFor(settings.groupId(), settings.self()))));
+      InboundConnections connections = new InboundConnections(server);
       return builder.intercept(new AddresseeGuard(self, alone))
-          .intercept(new PeerGuard(new PeerVerifier(identity), peers))
-          .sslContext(server)
+          .intercept(new PeerGuard(new PeerVerifier(identity), peers, connections))
+          .protocolNegotiator(connections)
           .maxConnectionAge(age, TimeUnit.NANOSECONDS)
           .maxConnectionAgeGrace(age / 2, TimeUnit.NANOSECONDS).permitKeepAliveTime(5, TimeUnit.SECONDS)
           .permitKeepAliveWithoutCalls(true);
