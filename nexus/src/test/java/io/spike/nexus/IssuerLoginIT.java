@@ -121,7 +121,10 @@ class IssuerLoginIT {
       }
     }
     expect(200, pilot.post(Routes.ISSUERS, definition));
-    assertThat(message(401, shop.post(GET, path("tenants/login-both/db")))).isEqualTo("invalid token");
+    Answer denied = shop.post(GET, path("tenants/login-both/db"));
+    assertThat(message(401, denied)).isEqualTo("invalid token");
+    assertThat(expect(200, admin.post("/v1/audit/why", "{\"reference\":\"" + denied.header(Headers.REQUEST_ID) + "\"}"))
+        .body()).contains("issuer or role was removed").doesNotContain("\"allowedNow\":true");
     assertThat(call(child, 403, "GET", "secret/data/db", "").body()).contains("invalid token");
     assertThat(records("tenants/login-both/db")).extracting(AuditRecord::policy)
         .contains("the token's issuer or role was removed or changed");

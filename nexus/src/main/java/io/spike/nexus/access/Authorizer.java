@@ -24,6 +24,7 @@ public final class Authorizer {
 
   static final String OTHER_TENANT = "the token is confined to another tenant";
 
+  private static final String SYSTEM_ISSUER = "the tenant is closed to operators, and so to system issuers";
   private static final AuthorizationDecision ANYBODY = new AuthorizationDecision.Allowed("any identity");
   private static final AuthorizationDecision[] BY_ROLE = Arrays.stream(Role.values())
       .map(role -> new AuthorizationDecision.Allowed("role " + role.path())).toArray(AuthorizationDecision[]::new);
@@ -59,6 +60,11 @@ public final class Authorizer {
     this.trustRoots = trustRoots;
     this.policies = policies;
     this.tenants = tenants;
+  }
+
+  /** Whether a recorded denial was due to the caller's token, so that its SPIFFE ID's permissions do not explain it. */
+  public static boolean isDueToToken(String reason) {
+    return reason.startsWith("the token") || reason.equals(SYSTEM_ISSUER);
   }
 
   public Principal principal(SpiffeId id) {
@@ -209,7 +215,7 @@ public final class Authorizer {
     // Otherwise a superuser could enter a closed tenant by issuing itself the ID of one of its workloads.
     if (principal.isFromSystemIssuer()
         && tenants.isClosedToOperators(cipher ? TENANTS + principal.tenant() + "/" + path : path)) {
-      return new AuthorizationDecision.Denied("the tenant is closed to operators, and so to system issuers", false);
+      return new AuthorizationDecision.Denied(SYSTEM_ISSUER, false);
     }
     return byPolicies(principal, path, wanted, inForce);
   }

@@ -74,7 +74,7 @@ public final class Reasons {
     WhyAnswer.@Nullable Lost lost = null;
     boolean allowedNow = false;
     Optional<AuditGap> closed = store.tenant(denial.target()).flatMap(new Coverage(store)::ifClosed);
-    if (wanted.isPresent() && closed.isEmpty()) {
+    if (wanted.isPresent() && closed.isEmpty() && !Authorizer.isDueToToken(what.policy())) {
       store.asOf(sequence).explain(what.actor(), what.path(), wanted.get()).near().stream()
           .filter(each -> mayKnow(call, each.policy().sequence())).map(this::near).forEach(near::add);
       lost = store.lost(what.actor(), what.path(), wanted.get(), sequence)
