@@ -109,6 +109,7 @@ class IssuerLoginIT {
     assertThat(expect(200, shop.get(Routes.WHOAMI)).body()).contains("/tenant/login-both/workload/shop",
         "\"login\":\"tenants/login-both/k8s/prod:shop\"", "\"tenant\":\"login-both\"");
     call(shop, 200, "GET", "secret/config", "");
+    call(shop, 404, "GET", "secret/data/folder/", "");
     call(shop, 403, "GET", "elsewhere/secret/config", "");
     RawHttps child = with(text(call(shop, 200, "POST", "auth/token/create", ""), "auth", "client_token"));
 

@@ -19,6 +19,7 @@ class OperationTest {
   void everyAnswerIsRecordedButThoseThatTellNothingOfWhatTheStoreHolds() {
     assertThat(Arrays.stream(Operation.values()).filter(operation -> !operation.recorded())).containsExactlyInAnyOrder(
         Operation.HEALTH_READ, Operation.CLUSTER_READ, Operation.CHECKPOINT_READ, Operation.OFFER_READ,
+        Operation.LOGIN_OPTIONS,
         // These are recorded where names were opened, so that who follows the log does not read of his own reading for ever.
         Operation.LOG_READ, Operation.ENTRY_PROVE);
   }

@@ -145,7 +145,7 @@ public final class VaultKvApi implements Api {
       Route<?> none = path.startsWith(MountRoutes.MOUNT)
           ? InvalidPaths.route(request, path)
           : UnsupportedRoutes.route(path);
-      return address.match(none, Map.of());
+      return address.match(none, Map.of(VaultRequest.NAMESPACE, namespace));
     }
     Map<String, String> variables = new HashMap<>(there.get().variables());
     variables.put(VaultRequest.NAMESPACE, address.namespace);
