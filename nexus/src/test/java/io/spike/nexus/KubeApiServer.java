@@ -93,7 +93,8 @@ final class KubeApiServer implements AutoCloseable {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url() + path)).timeout(Duration.ofSeconds(30))
         .header("Authorization", "Bearer " + adminToken).header("Content-Type", "application/json");
     try (HttpClient client = HttpClient.newBuilder().sslContext(ExternalTls.trusting(caBundle())).build()) {
-      return client.send(json.isEmpty() ? request.build() : request.POST(HttpRequest.BodyPublishers.ofString(json)).build(),
+      return client.send(
+          json.isEmpty() ? request.build() : request.POST(HttpRequest.BodyPublishers.ofString(json)).build(),
           HttpResponse.BodyHandlers.ofString());
     }
   }

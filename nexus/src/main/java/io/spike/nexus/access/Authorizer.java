@@ -141,7 +141,8 @@ public final class Authorizer {
     RequiredPermissions needs = operation.needs();
     for (Role role : needs.roles()) {
       if (principal.has(role)) {
-        if (!Credential.TOKEN_ROLES.contains(role) && principal.credential().method() != Credential.Method.CERTIFICATE) {
+        if (!Credential.TOKEN_ROLES.contains(role)
+            && principal.credential().method() != Credential.Method.CERTIFICATE) {
           return new AuthorizationDecision.Denied("role " + role.path() + " needs a client certificate", true);
         }
         return operation.isOfValues() ? operator(access.resource()) : allowed(role);

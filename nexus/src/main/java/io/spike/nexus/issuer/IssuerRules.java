@@ -94,8 +94,9 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     require(fault == null, where + fault);
     PublicService service = PublicService.of(issuer.issuer()).orElse(null);
     if (service != null && !service.isOwnerBound(issuer.boundClaims(), role.boundClaims())) {
-      throw Failure.badRequest(where + "anyone can get a JWT from " + service.issuer() + "; bind a claim that names your"
-          + " organization without a wildcard, such as " + service.ownerClaims().getFirst() + "=NAME");
+      throw Failure
+          .badRequest(where + "anyone can get a JWT from " + service.issuer() + "; bind a claim that names your"
+              + " organization without a wildcard, such as " + service.ownerClaims().getFirst() + "=NAME");
     }
     require(TOKEN_TYPES.contains(role.tokenType()), where + "tokenType must be batch, service or periodic");
     require(role.ttlSeconds() >= 0 && role.ttlSeconds() <= maxTtl.toSeconds(),

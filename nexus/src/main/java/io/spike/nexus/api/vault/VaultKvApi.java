@@ -123,7 +123,7 @@ public final class VaultKvApi implements Api {
     return new Match<>(unknown, Map.of(), (caller, deadline) -> {
       Optional<MountResolver.Resolved> found = aliases.resolve(caller, namespace(request), path, deadline);
       if (found.isEmpty()) {
-        return new Match<>(unknown);
+        return new Match<>(unknown, Map.of(VaultRequest.NAMESPACE, caller.restriction()));
       }
       MountResolver.Resolved alias = found.get();
       return AliasPaths.inFolder(
@@ -145,7 +145,7 @@ public final class VaultKvApi implements Api {
       Route<?> none = path.startsWith(MountRoutes.MOUNT)
           ? InvalidPaths.route(request, path)
           : UnsupportedRoutes.route(path);
-      return address.match(none, Map.of(VaultRequest.NAMESPACE, namespace));
+      return address.match(none, Map.of(VaultRequest.NAMESPACE, address.namespace));
     }
     Map<String, String> variables = new HashMap<>(there.get().variables());
     variables.put(VaultRequest.NAMESPACE, address.namespace);
