@@ -225,8 +225,10 @@ final class RawHttps {
   Lines lines(String target) throws IOException {
     SSLSocket socket = sent(
         ("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n" + credential + "\r\n").getBytes(StandardCharsets.UTF_8));
-    return new Lines(socket,
-        new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8)));
+    BufferedReader reader = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+    // The status line. Until it arrives, a write could overtake the request and precede the watch's start.
+    reader.readLine();
+    return new Lines(socket, reader);
   }
 
   /** Sends exactly these bytes and is gone. */
