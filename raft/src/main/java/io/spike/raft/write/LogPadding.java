@@ -38,12 +38,16 @@ public final class LogPadding {
   public void fill() {
     int bytes = (int) Math.min(MAX_FILLER_BYTES, segmentBytes / 2);
     long large = segmentBytes / bytes + 2;
+    // One at a time, because writes and heartbeats queue behind them on the same connections.
+    for (long i = 0; i < large; i++) {
+      append.apply(BatchFrame.filler(stamp.get(), bytes)).join();
+    }
     Deque<CompletableFuture<byte[]>> underWay = new ArrayDeque<>();
-    for (long i = 0; i < large + keptEntries + 1; i++) {
+    for (long i = 0; i < keptEntries + 1; i++) {
       if (underWay.size() == IN_FLIGHT) {
         underWay.remove().join();
       }
-      underWay.add(append.apply(BatchFrame.filler(stamp.get(), i < large ? bytes : 0)));
+      underWay.add(append.apply(BatchFrame.filler(stamp.get(), 0)));
     }
     underWay.forEach(CompletableFuture::join);
   }
