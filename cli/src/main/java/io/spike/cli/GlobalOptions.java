@@ -44,7 +44,7 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
         .with(Flag.value("ID", "idempotency key: a write retried with the same ID is applied only once", REQUEST_ID));
   }
 
-  static Command addAddresses(Command command) {
+  public static Command addAddresses(Command command) {
     return command
         .with(Flag.value("URL", "address of any Nexus node; repeatable (env: SPIKE_ADDR, SPIKE_NEXUS_API_URL)", ADDR)
             .repeatable());

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.Headers;
 import io.spike.api.Routes;
 import io.spike.cli.Shell.Result;
+import io.spike.cli.context.ActiveContext;
+import io.spike.cli.context.ConfigFile;
+import io.spike.cli.context.Context;
 import io.spike.identity.Identity;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
@@ -164,6 +167,18 @@ class ContextsTest {
   }
 
   @Test
+  void aContextThatIsSelectedForAChildWinsOverItsInheritedVariables() throws CommandException {
+    login(nexus, "");
+    Context context = ConfigFile.read(shell.console()).require("default");
+    shell.environment.putAll(Map.of("SPIKE_ADDR", other.address().toString(), "SPIKE_TOKEN", "inherited"));
+
+    ActiveContext.select(context, shell.environment);
+
+    assertThat(receiver("whoami")).isSameAs(nexus);
+    assertThat(nexus.authorizations).last().isEqualTo("Bearer t0k3n");
+  }
+
+  @Test
   void aPipelineNeedsNoConfigurationFile() {
     shell.environment.clear();
     shell.environment.putAll(Map.of("SPIKE_ADDR", nexus.address().toString(), "SPIKE_CA_BUNDLE", "ca.pem"));
@@ -174,6 +189,9 @@ class ContextsTest {
     assertThat(shell.run("whoami -f json").out()).contains("\"method\": \"token\"");
     assertThat(shell.run("logout").exitCode()).isZero();
     assertThat(nexus.authorizations).containsExactly("null", "Bearer t0k3n", "Bearer t0k3n");
+
+    other.answer(Routes.LOGOUT, 401, "{'err':'access_unauthorized'}", "X-Spike-Message", "invalid token");
+    assertThat(shell.run("logout --addr " + other.address()).err()).contains("Nothing was revoked", "another cluster");
 
     shell.environment.put("SPIKE_TOKEN", "t0k3n and more");
     assertThat(shell.run("whoami").err()).contains("check SPIKE_TOKEN").doesNotContain("t0k3n");

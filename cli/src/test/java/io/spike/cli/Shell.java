@@ -98,6 +98,13 @@ final class Shell {
     }
   }
 
+  /** A console with this shell's environment, and no input or output. */
+  Console console() {
+    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+    return new Console(new ByteArrayInputStream(new byte[0]), nowhere, nowhere, environment, directory, false,
+        connector);
+  }
+
   /** Runs one command; words are separated by single spaces. */
   Result run(String command) {
     return run(command.isEmpty() ? new String[0] : command.split(" "));

@@ -59,13 +59,19 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
   /** Applies {@code context} in place of the environment's address, credential and trust settings. */
   public static ActiveContext exactly(Context context, Console console) {
     Map<String, String> environment = new HashMap<>(console.environment());
+    select(context, environment);
+    return applied(context, console.withEnvironment(environment));
+  }
+
+  /** Changes an environment so that commands in it use {@code context}, as they would with {@code --context}. */
+  public static void select(Context context, Map<String, String> environment) {
     environment.keySet().removeAll(ADDRESSES);
     environment.keySet().removeAll(CREDENTIALS);
     environment.remove(CA_BUNDLE);
     environment.remove(SvidConfig.FEDERATED_BUNDLES);
     if (context.has(Setting.TRUST_ROOT))
       environment.keySet().removeIf(name -> name.startsWith(Roles.TRUST_ROOT));
-    return applied(context, console.withEnvironment(environment));
+    environment.put(VARIABLE, context.name());
   }
 
   private static ActiveContext applied(Context context, Console console) {

@@ -17,17 +17,16 @@ import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Instant;
-import java.util.List;
 
 /** {@code spike logout}. */
 public final class Logout implements Verb {
 
   @Override
   public Command command() {
-    return GlobalOptions.addTimeout(GlobalOptions.addContext(Command.named("logout", "",
+    return GlobalOptions.addTimeout(GlobalOptions.addContext(GlobalOptions.addAddresses(Command.named("logout", "",
         "Revoke and delete the token of the current context.",
         "If SPIKE_TOKEN is set and --context is not given, revokes that token instead. A stored token is deleted even if",
-        "it cannot be revoked.")), "15s");
+        "it cannot be revoked."))), "15s");
   }
 
   @Override
@@ -36,13 +35,19 @@ public final class Logout implements Verb {
     String token = console.variable(ActiveContext.TOKEN);
     if (options.context().isEmpty() && !token.isEmpty()) {
       try {
-        revoke(ActiveContext.of(console, "", List.of()), token, options);
+        revoke(ActiveContext.of(console, "", options.addresses()), token, options);
       } catch (SpikeException e) {
-        throw Failures.of(e, false);
+        throw e.invalidToken()
+            ? new CommandException(ExitCode.DENIED, "Nothing was revoked: " + e.getMessage()
+                + ". The token has expired, was already revoked, or belongs to another cluster.")
+            : Failures.of(e, false);
       }
       console.out().println("The token in " + ActiveContext.TOKEN + " is no longer valid.");
       return ExitCode.OK;
     }
+    if (!options.addresses().isEmpty())
+      throw CommandException.usage("--addr applies only to the token in " + ActiveContext.TOKEN
+          + "; a stored token is revoked at the addresses of its context.");
     ConfigFile config = ConfigFile.read(console);
     String name = config.selected(options.context(), console);
     LoginAnswer login = name.isEmpty() ? null : config.tokens().get(config.require(name));
@@ -58,7 +63,7 @@ public final class Logout implements Verb {
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.INVALID) {
         console.notice("the token " + stillValid + ": " + e.getMessage());
-      } else if (login.expires().isAfter(Instant.now())) {
+      } else if (!e.invalidToken() && login.expires().isAfter(Instant.now())) {
         throw new CommandException(Failures.of(e, false).exitCode(),
             "The token " + stillValid + ": " + e.getMessage() + ".");
       }
@@ -70,11 +75,8 @@ public final class Logout implements Verb {
   }
 
   private static void revoke(ActiveContext active, String token, GlobalOptions options) throws CommandException {
-    try (SpikeClient client = TokenConnection.of(active, List.of()).open(token)) {
+    try (SpikeClient client = TokenConnection.of(active, options.addresses()).open(token)) {
       client.with(options.callOptions()).logout();
-    } catch (SpikeException e) {
-      if (!e.invalidToken())
-        throw e;
     }
   }
 }

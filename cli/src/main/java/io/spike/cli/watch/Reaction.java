@@ -3,8 +3,10 @@ package io.spike.cli.watch;
 import io.spike.cli.CallersEnvironment;
 import io.spike.cli.Console;
 import io.spike.cli.context.ActiveContext;
+import io.spike.cli.context.Context;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a command after changes, one run at a time; changes during a run trigger one more. Its output goes to standard
@@ -13,13 +15,13 @@ import java.util.concurrent.Semaphore;
 final class Reaction implements AutoCloseable {
 
   private final String command;
-  private final String context;
+  private final @Nullable Context context;
   private final Console console;
   private final Semaphore due = new Semaphore(0);
   private final Thread thread;
 
-  /** @param context from {@code --context}; empty if not given */
-  Reaction(String command, String context, Console console) {
+  /** @param context from {@code --context}; null if not given */
+  Reaction(String command, @Nullable Context context, Console console) {
     this.context = context;
     this.command = command;
     this.console = console;
@@ -45,9 +47,9 @@ final class Reaction implements AutoCloseable {
   private void run() throws InterruptedException {
     ProcessBuilder program = new ProcessBuilder("/bin/sh", "-c", "exec 1>&2\n" + command).inheritIO();
     CallersEnvironment.giveBack(program.environment());
-    // The command usually reads the changed secret, so it keeps SPIKE_TOKEN and uses the same context.
-    if (!context.isEmpty())
-      program.environment().put(ActiveContext.VARIABLE, context);
+    // The command usually reads the changed secret, so it uses the same cluster and credential.
+    if (context != null)
+      ActiveContext.select(context, program.environment());
     try {
       int exit = program.start().waitFor();
       if (exit != 0)

@@ -12,6 +12,8 @@ import io.spike.cli.Format;
 import io.spike.cli.GlobalOptions;
 import io.spike.cli.Renderer;
 import io.spike.cli.ShellWord;
+import io.spike.cli.context.ConfigFile;
+import io.spike.cli.context.Context;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
@@ -69,11 +71,13 @@ public final class WatchChanges extends ClusterVerb {
     String command = parsed.value(EXEC, "");
     if (parsed.has(EXEC) && command.isBlank())
       throw CommandException.usage(EXEC + ": the command is empty.");
+    String name = parsed.value(GlobalOptions.CONTEXT, "");
+    Context context = name.isEmpty() ? null : ConfigFile.read(console).require(name);
     return client -> {
       try (Watch watch = client.changes().watch(arguments.isEmpty() ? "" : arguments.getFirst(), from, include);
           Reaction reaction = command.isEmpty()
               ? null
-              : new Reaction(command, parsed.value(GlobalOptions.CONTEXT, ""), console)) {
+              : new Reaction(command, context, console)) {
         for (Change change; (change = watch.next()) != null;) {
           print(console.out(), format, change);
           console.flush();
