@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -47,6 +48,7 @@ final class FakeNexus implements AutoCloseable {
   /** Stored forms by path, where it keeps secrets. */
   private final Map<String, byte[]> kept = new ConcurrentHashMap<>();
   private volatile boolean keeping;
+  private volatile Consumer<String> observer = _ -> {};
   private final SvidSource source = AUTHORITY.svidSource(NEXUS);
   private final MtlsServer server;
 
@@ -86,7 +88,13 @@ final class FakeNexus implements AutoCloseable {
     return SecretCodecs.encodeGetAnswer(Objects.requireNonNull(kept.get(path)));
   }
 
+  /** Calls {@code listener} with each request, before the response is chosen. */
+  void onRequest(Consumer<String> listener) {
+    observer = listener;
+  }
+
   void reset() {
+    observer = _ -> {};
     answers.clear();
     requests.clear();
     requestIds.clear();
@@ -117,6 +125,7 @@ final class FakeNexus implements AutoCloseable {
       }
       String body = new String(bytes, StandardCharsets.UTF_8);
       requests.add(body.isEmpty() ? target : target + " " + body.replace('"', '\''));
+      observer.accept(requests.getLast());
       requestIds.add(String.valueOf(request.getHeaders().get("X-Spike-Request-Id")));
       authorizations.add(String.valueOf(request.getHeaders().get("Authorization")));
       types.add(String.valueOf(request.getHeaders().get("Content-Type")));

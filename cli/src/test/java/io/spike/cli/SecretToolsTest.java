@@ -126,6 +126,26 @@ class SecretToolsTest {
   }
 
   @Test
+  void copyingAVersionThatVaultClientsCannotReadIsPointedOut() {
+    nexus.answer(READ_METADATA + " {'path':'a/x'}", 200, "{'currentVersion':3,'newestVersion':4}");
+
+    assertThat(shell.run("secret copy -r a b --dry-run").err())
+        .contains("the newest version of a/x is deleted, so version 3 is used").doesNotContain("a/y");
+  }
+
+  @Test
+  void aMoveKeepsItsSourceIfTheIdenticalDestinationHasChangedSinceThePlan() {
+    secret("b/x", 1, "{'n':1.10}", "{}");
+    nexus.onRequest(request -> {
+      if (request.startsWith(READ + " {'path':'b/x'"))
+        nexus.answer(READ_METADATA + " {'path':'b/x'}", 200, "{'currentVersion':0}");
+    });
+
+    assertThat(shell.run("secret move a/x b/x").exitCode()).isEqualTo(ExitCode.CONFLICT);
+    assertThat(writes()).isEmpty();
+  }
+
+  @Test
   void aSourceThatChangedDuringAMoveIsReported() {
     nexus.answer(DELETE, 409, "{'err':'entity_exists'}", "X-Spike-Current-Version", "4");
 

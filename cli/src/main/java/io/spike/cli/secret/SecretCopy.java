@@ -111,6 +111,9 @@ public final class SecretCopy extends ClusterVerb {
       throw new CommandException(ExitCode.CONFLICT,
           "Nothing was changed: these destinations exist and differ. Use " + OVERWRITE + " to replace them.",
           conflicts);
+    transfers.stream().filter(transfer -> transfer.from().newestVersion() > transfer.from().currentVersion())
+        .forEach(transfer -> console.notice("the newest version of " + transfer.source() + " is deleted, so version "
+            + transfer.from().currentVersion() + " is used; Vault clients will be able to read it at the destination"));
     boolean dryRun = parsed.has(Folders.DRY_RUN);
     for (int done = 0; done < transfers.size(); done++) {
       Transfer transfer = transfers.get(done);

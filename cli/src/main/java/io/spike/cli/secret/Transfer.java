@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 record Transfer(String source, String destination, ReadMetadataResponse from, ReadMetadataResponse to,
     boolean identical) {
 
-  private static final ReadMetadataResponse ABSENT = new ReadMetadataResponse(0, SecretSettings.NONE, null);
+  private static final ReadMetadataResponse ABSENT = new ReadMetadataResponse(0, 0, SecretSettings.NONE, null);
 
   /** Changes nothing, and reads values only if the destination has some. */
   static Transfer plan(SpikeClient client, String source, String destination, boolean withMetadata)
@@ -32,7 +32,7 @@ record Transfer(String source, String destination, ReadMetadataResponse from, Re
           "Resource not found: " + source + " has no current version. For a folder, use " + Folders.RECURSIVE + ".");
     ReadMetadataResponse to = metadata(client, destination);
     if (!withMetadata)
-      from = new ReadMetadataResponse(from.currentVersion(), to.settings(), null);
+      from = new ReadMetadataResponse(from.currentVersion(), from.newestVersion(), to.settings(), null);
     boolean identical = false;
     if (to.currentVersion() != 0 && to.settings().equals(from.settings())) {
       try (TypedSecret ours = TypedSecret.read(client, source, from.currentVersion());
@@ -64,6 +64,9 @@ record Transfer(String source, String destination, ReadMetadataResponse from, Re
 
   /** Writes the metadata first, because a lifetime applies only to versions that are written after it is set. */
   void copy(SpikeClient client) throws CommandException {
+    // Neither of these has a check-and-set, and the plan for a large folder can be minutes old.
+    if ((identical || changesMetadata()) && !metadata(client, destination).equals(to))
+      throw new CommandException(ExitCode.CONFLICT, destination + " has just changed, and was left as it is.");
     if (identical)
       return;
     try (TypedSecret values = TypedSecret.read(client, source, from.currentVersion())) {

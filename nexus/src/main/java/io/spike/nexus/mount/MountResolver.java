@@ -91,7 +91,7 @@ public final class MountResolver {
     }
     String prefix = new TenantPath(tenant, folder).full();
     if (caller.isAuthorizedByPolicies()) {
-      return Stream.of(Permission.READ, Permission.WRITE, Permission.LIST)
+      return Stream.of(Permission.READ, Permission.PUT, Permission.LIST)
           .anyMatch(wanted -> store.allowsWithin(caller.toString(), prefix, wanted));
     }
     return caller.scope()

@@ -51,8 +51,10 @@ public final class SecretMetadataRoutes {
     return secrets.describe(call, TenantPath.parse(request.path()), VersionSelection.CURRENT, 0).map(described -> {
       MetadataFields own = described.secret().metadata();
       long lifetime = own.lifetime(Long.MAX_VALUE);
-      return new ReadMetadataResponse(described.secret().current(), new SecretSettings(own.maxVersions(),
-          own.casRequired(), lifetime == 0 ? "" : format(lifetime), own.customMetadata()), null);
+      return new ReadMetadataResponse(described.secret().current(), described.secret().head(VersionSelection.NEWEST),
+          new SecretSettings(own.maxVersions(),
+              own.casRequired(), lifetime == 0 ? "" : format(lifetime), own.customMetadata()),
+          null);
     });
   }
 
