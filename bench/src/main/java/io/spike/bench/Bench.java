@@ -68,8 +68,11 @@ public final class Bench {
   /** Runs the command that the arguments name; returns the exit code. */
   static int run(List<BenchVerb> verbs, List<String> args, PrintWriter out, PrintWriter err) {
     Command bench = withHelp(Command.named("spike bench", "",
-        "Benchmark a cluster over HTTP with mTLS, or its components in isolation." + "\n\nExample:"
-            + "\n  spike bench read --concurrency 64 --seconds 5"));
+        "Benchmark a cluster over HTTP with mTLS, or its components in isolation.",
+        "The commands write, read, mix, connect, list and cipher put load on a running cluster, even a production one,",
+        "and can leave test secrets under bench/; pass --own to start a temporary cluster instead.",
+        "'during' always uses a running cluster. No other command uses the one configured in your environment.",
+        "\nExample:\n  spike bench read --own --concurrency 64 --seconds 5"));
     Map<Command, BenchVerb> byCommand = new HashMap<>();
     for (BenchVerb verb : verbs) {
       Command command = withHelp(verb.command());

@@ -58,7 +58,10 @@ final class BenchCommand extends ReportingVerb {
 
   @Override
   public Command command() {
-    return BaselineOptions.addTo(Command.named(scenario.command(), "", scenario.description())
+    return BaselineOptions.addTo(Command.named(scenario.command(), "", scenario.description(),
+        "Without --own, uses the cluster at --addr or SPIKE_ADDR if SPIFFE_ENDPOINT_SOCKET or SVID files are set,",
+        "or else the 'spike dev' cluster of this directory, or else a temporary cluster. Contexts are ignored.",
+        "Test secrets under bench/ are not deleted from a running cluster.")
         .with(Flag
             .value("N", "comma-separated numbers of operations in flight; each is measured separately", "--concurrency")
             .commaSeparated()
@@ -73,7 +76,7 @@ final class BenchCommand extends ReportingVerb {
         .with(Flag.value("N", "rounds per concurrency level; the median is reported", "--rounds").withDefault(1))
         .with(Flag.value("N",
             "start N operations per second, at most --concurrency at once, and measure latency from the "
-                + "scheduled start; 0 runs a closed loop",
+                + "scheduled start; 0 starts an operation as soon as another finishes",
             "--rate").withDefault(0))
         .with(Flag.toggle(
             "also measure a local three-node etcd with client TLS, alternating with the cluster; requires "
@@ -82,7 +85,7 @@ final class BenchCommand extends ReportingVerb {
         .with(Flag.toggle(
             "also measure a no-op server on the same HTTP stack, alternating with the cluster", "--bare"))
         .with(Flag.value("NODES", "nodes to send requests to: leader, followers or all", "--to").withDefault("leader"))
-        .with(Flag.value("NODES", "also measure these nodes, alternating with those of --to: leader, followers or all",
+        .with(Flag.value("NODES", "other nodes to compare with --to, in alternating rounds: leader, followers or all",
             "--also").commaSeparated())
         .with(Flag.toggle("use one connection per in-flight request instead of one shared connection per node",
             "--connection-each"))

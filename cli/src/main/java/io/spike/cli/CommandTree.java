@@ -99,7 +99,10 @@ public final class CommandTree {
         Command
             .named("spike", "",
                 "SPIKE v" + BuildVersion.CURRENT
-                    + ", a replicated secret store that authenticates clients by SPIFFE ID.")
+                    + ", a replicated secret store that authenticates clients by SPIFFE ID.",
+                "Nexus nodes store the secrets, and unseal automatically with root key shards that Keepers hold.",
+                "Every change is an entry in a log, identified by a position such as 1.42 (epoch 1, entry 42).",
+                "Administrators are called pilots. Their role is part of their SPIFFE ID: /spike/pilot/role/superuser.")
             .with(Flag.toggle("print the version", VERSION)));
   }
 
@@ -126,7 +129,7 @@ public final class CommandTree {
       case "role" -> "Manage the roles that map an issuer's JWTs to SPIFFE IDs.";
       case "context" -> "Manage contexts: named clusters with their credentials." + "\n\nExamples:"
           + "\n  spike context list" + "\n  spike context use prod";
-      case "mount" -> "Manage mount aliases for Vault clients." + "\n\nExamples:" + "\n  spike mount put kv"
+      case "mount" -> "Manage mount aliases, which show a folder to Vault clients as a KV mount." + "\n\nExamples:" + "\n  spike mount put kv"
           + "\n  spike mount list --tenant acme";
       case "members" -> "Manage cluster membership.";
       case "rotate" -> "Rotate encryption keys.";

@@ -26,7 +26,8 @@ public final class ReadArguments {
             Flag.value("MOMENT",
                 "read the state as of a log position (1.42), a timestamp, a date or a time ago (2h)", AS_OF))
         .with(Flag
-            .value("MODE", "read consistency: linearizable, at-least=POSITION or local (default: linearizable)",
+            .value("MODE", "read consistency: linearizable (the default; never stale), "
+                + "at-least=POSITION (no older than that log position) or local (may be stale)",
                 CONSISTENCY)
             .withChoices("linearizable", "at-least=", "local"));
   }

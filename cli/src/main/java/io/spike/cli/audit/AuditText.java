@@ -27,7 +27,7 @@ public final class AuditText extends ClusterVerb {
   }
 
   public static AuditText checkpoint() {
-    return new AuditText("checkpoint", "Print the latest signed checkpoint of the log (C2SP tlog-checkpoint).", true,
+    return new AuditText("checkpoint", "Print the latest checkpoint: the log's signed size and root hash (C2SP tlog-checkpoint).", true,
         SpikeClient::checkpoint);
   }
 

@@ -24,7 +24,7 @@ public final class AuditWhoCan extends ClusterVerb {
   @Override
   protected Command declare() {
     return ReadArguments.addTo(Rows.addTo(Command.named("who-can", "<path>",
-        "Show who can access a secret: known identities, and patterns that match others.",
+        "Show who can access a secret: the allowed SPIFFE ID patterns, and known identities that match.",
         "The GRANT column is the log position at which the policy was written. Superusers do not need a policy."
             + "\n\nExample:"
             + "\n  spike audit who-can tenants/acme/db/creds --action write")

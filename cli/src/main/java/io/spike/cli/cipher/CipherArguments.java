@@ -9,7 +9,7 @@ import java.util.Base64;
 final class CipherArguments {
 
   static final Flag ALGORITHM_FLAG = Flag
-      .value("NAME", "ignored, for compatibility with SPIKE; the algorithm is always AES-256-GCM",
+      .value("NAME", "ignored, for compatibility with SPIKE (Go); the algorithm is always AES-256-GCM",
           "--algorithm")
       .orEmpty();
 

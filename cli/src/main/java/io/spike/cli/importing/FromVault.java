@@ -33,7 +33,7 @@ final class FromVault {
   static final Flag MOUNT = Flag.value("PATH", "Vault KV mount to import; repeatable (default: all)", "--mount")
       .repeatable();
   static final Flag TENANT = Flag
-      .value("NAME", "destination tenant; '' for the system tenant (default: the name of the Vault namespace)",
+      .value("NAME", "destination tenant; '' to import outside tenants/ (default: the name of the Vault namespace)",
           "--to-tenant")
       .orEmpty();
 

@@ -41,7 +41,8 @@ public final class OperatorImport extends ClusterVerb {
             + "\n  spike operator import --from-vault https://vault:8200 --mount secret")
         .with(Flag.value("URL", "address of a Nexus node in the source deployment; repeatable", FROM).repeatable())
         .with(Flag
-            .value("ROOT", "comma-separated trust roots of the source Nexus (default: this cluster's)",
+            .value("ROOT", "comma-separated trust domains of the source Nexus, each with an optional path "
+            + "(default: this cluster's)",
                 SOURCE_TRUST_ROOT)
             .commaSeparated())
         .with(FromVault.URL).with(FromVault.MOUNT).with(FromVault.TENANT)

@@ -22,7 +22,8 @@ public final class MountCommands {
 
   static Command withTenant(Command command) {
     return command.with(Flag.value("NAME",
-        "tenant, which is the Vault namespace (default: a tenant pilot's own, otherwise the system tenant)", TENANT));
+        "the tenant (Vault namespace) of the alias; omit it for the root namespace. For a tenant's administrator, "
+            + "it defaults to that tenant", TENANT));
   }
 
   static String tenant(Parsed parsed) {

@@ -21,7 +21,7 @@ final class MountPut extends ClusterVerb {
   protected Command declare() {
     return MountCommands.withTenant(Command.named("put", "<path> [folder]",
         "Create a mount alias or change its folder.",
-        "Vault clients then find the folder as a KV version 2 engine at the mount path. The folder is relative to the "
+        "Vault clients then see the folder as a KV version 2 engine mounted at <path>.\nThe folder is relative to the "
             + "tenant and defaults to the mount path; use / for the whole tenant."
             + "\n\nExamples:\n  spike mount put kv\n  spike mount put team/kv apps --tenant acme"));
   }

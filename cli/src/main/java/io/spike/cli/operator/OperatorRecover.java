@@ -31,10 +31,10 @@ public final class OperatorRecover extends ClusterVerb {
         "different people: a threshold of shards decrypts all data. Without the shards, data is permanently\n"
             + "lost if all Keepers and nodes go down." + "\n\nExample:" + "\n  spike operator recover --dir shards")
         .with(Flag.value("DIR",
-            "output directory; must be empty or new (default: $SPIKE_PILOT_RECOVERY_DIR/recover or "
-                + "~/.spike/recover)",
+            "output directory, created if missing; must be empty unless --force is given "
+                + "(default: $SPIKE_PILOT_RECOVERY_DIR/recover or ~/.spike/recover)",
             DIRECTORY))
-        .with(Flag.toggle("overwrite existing recovery files", FORCE));
+        .with(Flag.toggle("use a directory that is not empty, and replace all recovery files in it", FORCE));
   }
 
   @Override

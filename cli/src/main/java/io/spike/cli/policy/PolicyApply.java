@@ -57,8 +57,9 @@ public final class PolicyApply extends ClusterVerb {
   protected Command declare() {
     return Confirmation.addTo(PolicyArguments.addTo(Command.named("apply", "",
         "Create or update policies.",
-        "Define one policy with the four policy flags, or several in YAML or JSON files: one per document, with",
-        "the fields name, spiffeidPattern, pathPattern and permissions. Unchanged policies are not rewritten.",
+        "Define one policy with --name, --spiffeid-pattern, --path-pattern and --permissions, or several in YAML or",
+        "JSON files, with the fields name, spiffeidPattern, pathPattern and permissions for each policy.",
+        "Unchanged policies are not rewritten.",
         "The JSON and YAML output of 'policy get' and 'policy list' is valid input; -f - reads standard input."
             + "\n\nExamples:" + "\n  spike policy apply -f shop-db.yaml"
             + "\n  spike policy apply -f policies/ --prune --dry-run")

@@ -32,7 +32,8 @@ final class PolicyArguments {
             SPIFFE_ID_PATTERN))
         .with(Flag.value("RE", "RE2 pattern for paths, such as ^tenants/acme/.*$", PATH_PATTERN))
         .with(Flag
-            .value("LIST", "comma-separated permissions: read, write, list, execute, super, put (write without delete)",
+            .value("LIST", "comma-separated permissions: read, write, list, put (write without delete), "
+            + "execute (encrypt and decrypt with 'spike cipher'), super (all permissions)",
                 PERMISSIONS)
             .commaSeparated());
   }

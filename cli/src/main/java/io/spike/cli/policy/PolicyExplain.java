@@ -33,12 +33,12 @@ public final class PolicyExplain extends ClusterVerb {
   protected Command declare() {
     return ReadArguments.addTo(Format.addTo(Command.named("explain", "",
         "Check whether an identity has a permission, and show the policy that grants it.",
-        "Exits with 0 if allowed and 3 if denied. A denial also lists the policies that fail only one "
-            + "condition." + "\n\nExample:"
+        "Exits with 0 if allowed and 3 if denied. A denial also lists the policies that almost match." + "\n\nExample:"
             + "\n  spike policy explain --spiffeid spiffe://example.org/workload/shop --path app/db --action read")
         .with(Flag.value("ID", "SPIFFE ID to check; required", SPIFFE_ID))
         .with(Flag.value("PATH",
-            "a secret path, spike/system/acl, spike/system/secret or spike/system/cipher/exec; required", PATH))
+            "a secret path, spike/system/acl (manage policies), spike/system/secret (list all secrets) or "
+            + "spike/system/cipher/exec (encrypt and decrypt); required", PATH))
         .with(Flag.value("WORD", "permission to check: read, write, list, execute, super or put; required", ACTION))));
   }
 

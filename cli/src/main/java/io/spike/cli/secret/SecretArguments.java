@@ -28,7 +28,7 @@ final class SecretArguments {
 
   static Command addVersions(Command command) {
     return command.with(
-        Flag.value("N,...", "comma-separated version numbers; 0 is the current version (default: 0)", "-v", VERSIONS)
+        Flag.value("N,...", "comma-separated version numbers; 0 is the current version", "-v", VERSIONS)
             .commaSeparated());
   }
 

@@ -46,10 +46,10 @@ public final class SecretDiff extends ClusterVerb {
             "removed (-) or changed (~). Exits with 0 if nothing differs, and with 10 otherwise.",
             "\nExamples:\n  spike secret diff app/db --from 2 --to 5\n  spike secret diff app/db --as-of 2h"
                 + "\n  spike secret diff staging/db prod/db --show-values")
-        .with(Flag.value("N", "version of the first side", FROM))
-        .with(Flag.value("N", "version of the second side (default: the current version)", TO))
+        .with(Flag.value("N", "version of <path> to compare from", FROM))
+        .with(Flag.value("N", "version to compare to, of [other-path] if given (default: the current version)", TO))
         .with(Flag.value("MOMENT",
-            "read the first side as of a log position (1.42), a timestamp, a date or a time ago (2h)", AS_OF))
+            "compare from <path> as of a log position (1.42), a timestamp, a date or a time ago (2h)", AS_OF))
         .with(Flag.toggle("also print the values that differ, as JSON", SHOW_VALUES)));
   }
 

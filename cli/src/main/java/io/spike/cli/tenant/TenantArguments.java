@@ -25,11 +25,11 @@ final class TenantArguments {
 
   static Command addTo(Command command) {
     return command
-        .with(Flag.value("WORD", "tenant class, such as enterprise; '' for none", CLASS).orEmpty())
+        .with(Flag.value("WORD", "descriptive category, such as enterprise, with no effect on behavior; '' for none", CLASS).orEmpty())
         .with(Flag.value("NAME=TEXT", "set a label; repeatable; replaces all existing labels", LABEL).repeatable())
         .with(Flag.value("NAME=N", "set a quota on one of: "
             + Arrays.stream(TenantLimit.values()).map(TenantLimit::wire).collect(Collectors.joining(", "))
-            + "; 0 for unlimited; repeatable", LIMIT).repeatable())
+            + " (per second on each node); 0 for unlimited; repeatable", LIMIT).repeatable())
         .with(Flag.value("BOOL", "require a break-glass grant before superusers can read the tenant's values", CLOSED)
             .withChoices("true", "false"));
   }

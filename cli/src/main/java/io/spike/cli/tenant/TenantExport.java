@@ -27,7 +27,7 @@ public final class TenantExport extends ClusterVerb {
     return Command.named("export", "<name>", "Export a tenant to a file that only the destination cluster can decrypt.",
         "The file contains all secret versions, policies, limits, labels and audit retention settings. It does",
         "not contain keys or tokens; the command lists what is left out. Load it with 'spike tenant import'.",
-        "The tenant's pilot can also run this. Suspend the tenant first, so that no later writes are missed."
+        "The tenant's administrator can also run this. Suspend the tenant first, so that no later writes are missed."
             + "\n\nExample:" + "\n  spike tenant export acme --for @destination.key -o acme.tenant")
         .with(
             Flag.value("KEY", "the destination cluster's key from 'spike tenant import-key', or @FILE; required", FOR))

@@ -29,7 +29,7 @@ public final class TenantGrants extends ClusterVerb {
   protected Command declare() {
     return Format
         .addTo(Command.named("grants", "<name>", "List the break-glass grants of a closed tenant.",
-            "Shows the latest 100, newest first. The tenant's pilot and auditor can also run this."));
+            "Shows the latest 100, newest first. The tenant's administrator and auditor can also run this."));
   }
 
   @Override

@@ -35,7 +35,7 @@ public final class TenantHoldKey extends ClusterVerb {
   @Override
   protected Command declare() {
     return Command.named("hold-key", "<name>",
-        "Switch to a tenant-held key and print its shards once. Requires the tenant's administrator (pilot) role.",
+        "Protect a tenant with a key that operators do not hold, and print its shards once. Requires the tenant's administrator (pilot) role.",
         "After a full cluster outage or 'spike tenant seal', only a threshold of these shards can unseal the",
         "tenant; the operator's shards cannot. Running this again creates new shards and invalidates "
             + "the old ones." + "\n\nExample:" + "\n  spike tenant hold-key acme --shards 5 --threshold 3")

@@ -35,12 +35,12 @@ public final class TenantSpireEntries implements Verb {
   @Override
   public Command command() {
     return Command.named("spire-entries", "<name>", "Print the SPIRE registration entries for a tenant's identities.",
-        "By default, prints entries for a dedicated deployment with the trust root tenant/NAME. With --shared,",
-        "prints entries for the tenant's pilot, auditor and workloads in a shared deployment. Works offline.")
+        "By default, prints entries for a cluster dedicated to the tenant, with SPIFFE IDs under /tenant/<name>. With",
+        "--shared, prints entries for its administrator, auditor and workloads in a shared cluster. Works offline.")
         .with(Flag.toggle("print entries for a shared deployment", SHARED))
-        .with(Flag.value("PATH", "with --shared: print entries for the pilot and auditor of this scope, such as team-a",
+        .with(Flag.value("PATH", "with --shared: print entries for the administrator and auditor of this folder, such as team-a",
             PART))
-        .with(Flag.value("NAME", "the Kubernetes namespace (default: NAME-secrets)", NAMESPACE))
+        .with(Flag.value("NAME", "the Kubernetes namespace (default: <tenant name>-secrets)", NAMESPACE))
         .with(Flag.value("SPIFFE-ID",
             "SPIFFE ID of the SPIRE agent (default: /spire/agent/k8s/NAMESPACE in the trust domain)", PARENT))
         .with(Flag.value("FORM", "output: commands for spire-server, or yaml for the SPIRE Controller Manager", FORMAT)

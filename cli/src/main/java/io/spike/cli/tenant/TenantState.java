@@ -36,7 +36,7 @@ public final class TenantState extends ClusterVerb {
     return new TenantState(Tenants::close, "close", "Block superusers from accessing a tenant's secret values.",
         "They still see names, versions and counts; 'spike tenant break-glass' grants temporary, "
             + "audited access.",
-        "Only the tenant's own policies apply, not system policies. Only the tenant's pilot can reopen it.");
+        "Cluster-wide policies no longer apply to the tenant. Only the tenant's administrator can reopen it.");
   }
 
   public static TenantState open() {
