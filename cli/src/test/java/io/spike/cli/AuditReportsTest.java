@@ -95,7 +95,7 @@ class AuditReportsTest {
     nexus.answer("/v1/audit/why", 404, "{'err':'api_not_found'}").answer("/v1/audit/query", 200, "{}");
     assertThat(shell.run("why x"))
         .isEqualTo(new Result(ExitCode.NOT_FOUND, "",
-            "Error: No denial with the reference 'x' was found. Above ten denials per second from one caller, most are recorded without their request ID.\n"));
+            "Error: No denial with the reference 'x' was found. When a caller is denied more than ten times per second, most of its denials are recorded without their request ID.\n"));
   }
 
   @Test
@@ -152,9 +152,9 @@ class AuditReportsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      audit diff               | --from is required.
+      audit diff               | --from is required; give a log position (1.42), a timestamp, a date or a time ago (2h).
       audit diff --from 1 -f y | this command does not support YAML; use -f json for one object per line.
-      audit replay             | --to is required.
+      audit replay             | --to is required; give a log position (1.42), a timestamp, a date or a time ago (2h).
       audit replay --to 1.7 ls | put the program after --, for example: spike audit replay --to 2h -- spike policy list
       """)
   void aMistakeIsOneSentence(String command, String message) {

@@ -246,7 +246,7 @@ class MountAliasIT {
       assertRejected(alias("alias-rules", path, "x"), "is reserved");
     }
     for (String path : List.of("", "/", "/kv", "a//b", "a/..", "a b", "a%2Fb")) {
-      assertRejected(alias("alias-rules", path, "x"), "has only letters");
+      assertRejected(alias("alias-rules", path, "x"), "must have only letters");
     }
     for (String folder : List.of("/x", "a//b", "../x")) {
       assertRejected(alias("alias-rules", "kv", folder), "no leading slash");

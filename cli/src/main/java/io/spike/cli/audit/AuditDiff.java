@@ -53,7 +53,8 @@ public final class AuditDiff extends ClusterVerb {
     if (format == Format.YAML)
       throw CommandException.usage("this command does not support YAML; use -f json for one object per line.");
     if (!parsed.has(FROM))
-      throw CommandException.usage(FROM + " is required.");
+      throw CommandException.usage(FROM + " is required; give a log position (1.42), a timestamp, a date or a time "
+          + "ago (2h).");
     AsOf from = ReadArguments.beginning(parsed, FROM);
     String to = parsed.has(TO) ? ReadArguments.moment(parsed, TO).toString() : "";
     return client -> {

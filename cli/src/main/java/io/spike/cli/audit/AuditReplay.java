@@ -36,7 +36,8 @@ public final class AuditReplay implements Verb {
       throw CommandException
           .usage("put the program after --, for example: spike audit replay --to 2h -- spike policy list");
     if (!parsed.has(TO))
-      throw CommandException.usage(TO + " is required.");
+      throw CommandException.usage(TO + " is required; give a log position (1.42), a timestamp, a date or a time ago "
+          + "(2h).");
     AsOf moment = ReadArguments.moment(parsed, TO);
     String shell = console.variable("SHELL");
     List<String> words = !program.isEmpty() ? program : List.of(shell.isEmpty() ? "/bin/sh" : shell);

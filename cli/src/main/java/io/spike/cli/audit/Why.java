@@ -65,7 +65,8 @@ public final class Why extends ClusterVerb {
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         throw new CommandException(ExitCode.NOT_FOUND, "No denial with the reference '" + reference
-            + "' was found. Above ten denials per second from one caller, most are recorded without their request ID.");
+            + "' was found. When a caller is denied more than ten times per second, most of its denials are recorded "
+                + "without their request ID.");
       throw e;
     }
   }

@@ -56,7 +56,8 @@ final class IssuerApply extends ClusterVerb {
   private static Issuer read(String file, Console console) throws CommandException {
     List<YamlFile.Mapping> documents = YamlFile.mappings(file, TextFile.read(file, console), "an issuer");
     if (documents.size() > 1)
-      throw CommandException.usage(documents.get(1).place() + ": a second issuer; put each in a file of its own.");
+      throw CommandException.usage(documents.get(1).place() + ": the file contains more than one issuer, but "
+          + "this command applies only one; put each issuer in a separate file.");
     try {
       return Codecs.of(Issuer.class).decode(Renderer.json(documents.getFirst().fields()));
     } catch (BadMessageException e) {

@@ -46,7 +46,7 @@ enum Preset {
   void requireNamespace(String tenant, Map<String, List<String>> claims) throws CommandException {
     if (this == KUBERNETES && !tenant.isEmpty() && claims.isEmpty())
       throw CommandException.usage("every pod of the cluster could log in to the tenant; add " + IssuerFlags.BOUND_CLAIM
-          + " /kubernetes.io/namespace=NAME, or use * as the name to allow that.");
+          + " /kubernetes.io/namespace=NAME to allow one namespace, or use * as NAME to allow all.");
   }
 
   @Override

@@ -50,7 +50,8 @@ public final class AuditExport extends ClusterVerb {
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     if (parsed.value(STATE, "").isEmpty())
-      throw CommandException.usage(STATE + " is required.");
+      throw CommandException.usage(STATE + " is required; give the file in which to record the last exported "
+          + "position.");
     Path state = console.directory().resolve(parsed.value(STATE, ""));
     boolean once = parsed.has(ONCE);
     Sink sink = new RetryingSink(new SinkOptions(parsed, console).sink(name),

@@ -52,7 +52,8 @@ final class FromVault {
     String tenant = parsed.value("--to-tenant", namespace);
     if (!tenant.isEmpty() && !tenant.matches("[a-z0-9][a-z0-9-]{0,62}")) {
       throw CommandException
-          .usage("'" + tenant + "' is not a valid tenant name; choose the destination with --to-tenant.");
+          .usage("'" + tenant + "' is not a valid tenant name (1 to 63 lowercase letters, digits and hyphens, "
+              + "starting with a letter or digit); choose the destination with --to-tenant.");
     }
     HttpClient client = client(console, from);
     List<String> mounts = parsed.values("--mount");

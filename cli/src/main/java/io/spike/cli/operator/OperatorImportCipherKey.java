@@ -105,7 +105,7 @@ public final class OperatorImportCipherKey extends ClusterVerb {
     if (!parsed.has(CHECK)) {
       if (text.combined()) {
         throw CommandException.usage("a key combined from shards must be verified; use " + CHECK
-            + " with a file that their deployment encrypted.");
+            + " with a file encrypted by the deployment that the shards came from.");
       }
       return;
     }

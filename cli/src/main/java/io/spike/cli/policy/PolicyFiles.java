@@ -116,7 +116,7 @@ public final class PolicyFiles {
         throw CommandException.usage(file + ": unknown field '" + entry.getKey()
             + "'; a policy has name, spiffeidPattern, pathPattern and permissions.");
       if (fields.put(field, entry.getValue()) != null)
-        throw CommandException.usage(file + ": " + field + " is given twice, in different spellings.");
+        throw CommandException.usage(file + ": " + field + " is given twice, in different spellings; keep only one.");
     }
     return PolicyArguments.checked(text(file, fields, "name"), text(file, fields, "spiffeidPattern"),
         text(file, fields, "pathPattern"), permissions(file, fields), file + ": ");

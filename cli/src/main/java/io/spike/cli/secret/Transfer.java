@@ -66,7 +66,8 @@ record Transfer(String source, String destination, ReadMetadataResponse from, Re
   void copy(SpikeClient client) throws CommandException {
     // Neither of these has a check-and-set, and the plan for a large folder can be minutes old.
     if ((identical || changesMetadata()) && !metadata(client, destination).equals(to))
-      throw new CommandException(ExitCode.CONFLICT, destination + " has just changed, and was left as it is.");
+      throw new CommandException(ExitCode.CONFLICT, destination + " was changed by another client while this command "
+          + "was running, and was not overwritten; check it, then run the command again.");
     if (identical)
       return;
     try (TypedSecret values = TypedSecret.read(client, source, from.currentVersion())) {

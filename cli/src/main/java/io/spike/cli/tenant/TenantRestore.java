@@ -50,7 +50,8 @@ public final class TenantRestore extends ClusterVerb {
     String name = TenantArguments.name(parsed);
     String path = name.indexOf('/') < 0 ? "tenants/" + name + "/" : name;
     if (!parsed.has(AS_OF))
-      throw CommandException.usage(AS_OF + " is required.");
+      throw CommandException.usage(AS_OF + " is required; give a log position (1.42), a timestamp, a date or a time "
+          + "ago (2h).");
     AsOf moment = ReadArguments.moment(parsed, AS_OF);
     return client -> {
       Found found = differences(client, path, moment.toString());

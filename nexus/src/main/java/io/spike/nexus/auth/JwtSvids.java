@@ -29,7 +29,8 @@ public record JwtSvids(SvidSource source, String audience, String tenant) {
   /** Validates a JWT-SVID. May block. */
   public Credential verify(String svid) throws Failure {
     if (!isEnabled()) {
-      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "JWT login is not enabled");
+      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "JWT login is not enabled: to accept JWT-SVIDs, an operator "
+          + "must set SPIKE_NEXUS_JWT_AUDIENCE and SPIKE_NEXUS_JWT_TENANT");
     }
     try {
       return new Credential(source.jwtPeer(svid, audience), Credential.Method.JWT_SVID, tenant, null);

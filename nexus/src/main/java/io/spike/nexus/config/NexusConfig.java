@@ -111,7 +111,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
           + " JWT-SVIDs are validated by the Workload API; unset it, or use a Workload API socket");
     }
     if (!tenant.isEmpty() && !TenantPath.NAME.matcher(tenant).matches()) {
-      throw new ConfigException(Setting.JWT_TENANT.variable() + " '" + tenant + "' is not a valid tenant name");
+      throw new ConfigException(Setting.JWT_TENANT.variable() + " '" + tenant + "' is not a valid tenant name; use 1 "
+          + "to 63 lowercase letters, digits and hyphens, starting with a letter or digit");
     }
     return new Logins(
         sources.get(Setting.VAULT_PORT) == null ? null : ServerSettings.address(sources, Setting.VAULT_PORT),
@@ -162,7 +163,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     List<String> each = keepers.isEmpty() ? List.of() : elements(Setting.KEEPER_ZONES, keepers);
     if (!each.isEmpty() && each.size() != shares) {
       throw new ConfigException(Setting.KEEPER_ZONES.variable() + " has " + each.size() + " zones for " + shares
-          + " Keepers");
+          + " Keepers; list one zone for each Keeper");
     }
     for (String zone : each) {
       zone(Setting.KEEPER_ZONES, zone);

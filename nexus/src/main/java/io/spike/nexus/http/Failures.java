@@ -114,7 +114,8 @@ final class Failures {
     return switch (refusal) {
       case Refusal.SecretUnknown _ -> Failure.notFound("there is no such secret");
       case Refusal.NothingRestored _ ->
-        Failure.notFound("none of the requested versions can be undeleted");
+        Failure.notFound("none of the requested versions can be undeleted: each one is not deleted, was destroyed or "
+            + "does not exist");
       case Refusal.PolicyUnknown _ -> Failure.notFound("there is no such policy");
       case Refusal.TenantUnknown _ -> Tenants.UNKNOWN;
       case Refusal.TenantSuspended _ -> closed(Tenant.State.SUSPENDED);
@@ -123,7 +124,7 @@ final class Failures {
       case Refusal.LimitReached e -> Failure.of(ErrorCode.TENANT_LIMIT_REACHED, message(e, part));
       case Refusal.VersionConflict(long actual) -> Failure.conflict(actual);
       case Refusal.RequestReused _ ->
-        Failure.of(ErrorCode.ENTITY_EXISTS, "the request ID was already used for a different request");
+        Failure.of(ErrorCode.ENTITY_EXISTS, "the request ID was already used for a different request; use a new ID");
       case Refusal.ClusterSealed _ ->
         Failure.notReady(Reason.SEALED, "the cluster was sealed by an operator; run 'spike operator unseal'");
       case Refusal.NotReady _ -> Failure.notReady(Reason.UNINITIALIZED, "the cluster is being initialized");
@@ -134,7 +135,8 @@ final class Failures {
 
   private static Failure refusedPeer(PeerRefusedException e) {
     LOG.warn("client authentication failed: {}", e.getMessage());
-    return Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "the client certificate was rejected");
+    return Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "the client certificate was rejected; this node's log has the "
+        + "cause");
   }
 
   /** A local disk or connection error: another node may succeed, and a write may have taken effect. */

@@ -76,7 +76,7 @@ public final class Differences {
       long first = sequence(view.state(), from);
       long last = to.isEmpty() ? view.state().sequence() : sequence(view.state(), to.get());
       if (first > last) {
-        throw Failure.badRequest("from must not be after to");
+        throw Failure.badRequest("'from' must not be later than 'to'");
       }
       return new Page(first, last, OwnEntries.of(call.principal(), store)).fill(next);
     });

@@ -63,7 +63,7 @@ public final class MountAliases {
         MountRules.requireRoom(table, path);
         requireNoNamespace(name, path);
       } else if (createOnly && !old.equals(folder)) {
-        throw Failure.of(ErrorCode.ENTITY_EXISTS, "the mount alias already exists with another folder");
+        throw Failure.of(ErrorCode.ENTITY_EXISTS, "the mount alias already exists and points to a different folder");
       }
       return table.with(path, folder);
     };

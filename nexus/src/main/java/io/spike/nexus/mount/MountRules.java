@@ -36,7 +36,7 @@ public final class MountRules {
     }
     List<String> segments = segments(path);
     if (!segments.stream().allMatch(segment -> SEGMENT.matcher(segment).matches() && isAddressable(segment))) {
-      throw Failure.badRequest("a mount path such as kv or team/kv has only letters, digits, '_', '-' and '.', "
+      throw Failure.badRequest("a mount path such as kv or team/kv must have only letters, digits, '_', '-' and '.', "
           + "and no empty, '.' or '..' segment");
     }
     String first = segments.getFirst();
@@ -64,7 +64,7 @@ public final class MountRules {
       throw Failure.badRequest("invalid folder: " + fault);
     }
     if (!segments(folder).stream().allMatch(MountRules::isAddressable)) {
-      throw Failure.badRequest("a mount's folder has no leading slash, and no empty, '.' or '..' segment");
+      throw Failure.badRequest("a mount's folder must have no leading slash, and no empty, '.' or '..' segment");
     }
     requireInside(tenant, folder);
     return folder;

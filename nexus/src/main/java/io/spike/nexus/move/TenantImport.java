@@ -235,7 +235,7 @@ public final class TenantImport {
         throws Exception {
       byte[] json = version.value().orElse(NO_VALUES);
       if (json.length > Limits.MAX_VALUE_BYTES || !isValues.test(json)) {
-        throw Failure.badRequest("its values are invalid");
+        throw Failure.badRequest("the secret's values are malformed or exceed the size limit");
       }
       Origin origin = part.origin();
       ImportedVersion wanted = new ImportedVersion(TenantPath.parse(full), version.number(), json,
@@ -253,7 +253,8 @@ public final class TenantImport {
       } catch (RefusedException e) {
         if (e.refusal() instanceof Refusal.VersionConflict(long highest)) {
           throw Failure.of(ErrorCode.ENTITY_EXISTS,
-              "version " + highest + " was written in this cluster during the import");
+              "version " + highest + " was written in this cluster during the import, so later versions cannot be "
+                  + "imported");
         }
         throw e;
       }

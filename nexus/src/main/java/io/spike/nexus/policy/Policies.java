@@ -63,7 +63,8 @@ public final class Policies {
     awaitSupport(call, text);
     return write(call, tenants.existingOrNew(call, tenant),
         Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
-        Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope"));
+        Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope; choose "
+            + "another name"));
   }
 
   /**
@@ -159,7 +160,7 @@ public final class Policies {
       PolicyHistory page = store.policyHistory(tenant, name, from, Limits.MAX_POLICY_CHANGES)
           .orElseThrow(() -> Failure.notFound(from == 0
               ? "no policy with this name has ever existed"
-              : "entry " + from + " does not belong to this policy"));
+              : "entry " + from + " of the log is not a change to this policy"));
       List<Change> changes = page.changes().stream()
           .filter(change -> call.principal().scope().filter(Scope::isPart).isEmpty()
               || find(view, tenant, name, change.version()).filter(was -> OwnPolicies.has(call, was.text()))

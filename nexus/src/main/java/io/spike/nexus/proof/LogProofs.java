@@ -65,7 +65,7 @@ public final class LogProofs {
   public Result<ConsistencyProof> consistency(Call call, long size, long to) throws Exception {
     return reader.read(call, view -> {
       if (to > view.state().sequence()) {
-        throw Failure.notFound("there is no entry " + to);
+        throw Failure.notFound("there is no entry " + to + ": the log ends before it");
       }
       return prover.consistency(size, to).orElseThrow(() -> unsigned(view.state()));
     });
@@ -88,7 +88,7 @@ public final class LogProofs {
   public Result<AuditBundle> prove(Call call, long sequence) throws Exception {
     Result<AuditBundle> bundle = reader.read(call, view -> {
       if (view.state().sequence() < sequence) {
-        throw Failure.notFound("there is no such entry");
+        throw Failure.notFound("there is no such entry: the log ends before it");
       }
       if (!OwnEntries.of(call.principal(), store).test(store.log().requireEntry(sequence))) {
         call.permissions().deny("entry " + sequence + " is outside of the caller's scope");
@@ -115,7 +115,7 @@ public final class LogProofs {
     }
     Result<AuditSpan> span = reader.read(call, view -> {
       if (view.state().sequence() < last) {
-        throw Failure.notFound("there is no entry " + last);
+        throw Failure.notFound("there is no entry " + last + ": the log ends before it");
       }
       requireNoneSealed(first, last, view.state());
       SortedSet<Long> support = withSupport ? prover.support(first, last) : new TreeSet<>();

@@ -85,7 +85,8 @@ public final class KeyRotations {
       case NONE -> false;
       case THE_SAME -> true;
       case ANOTHER ->
-        throw Failure.of(ErrorCode.ENTITY_EXISTS, "the request ID was already used for a different request");
+        throw Failure.of(ErrorCode.ENTITY_EXISTS, "the request ID was already used for a different request; use a new "
+            + "ID");
     };
   }
 

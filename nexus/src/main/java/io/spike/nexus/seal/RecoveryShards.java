@@ -65,7 +65,7 @@ public final class RecoveryShards {
     Caller caller = call.permissions().on(store.state());
     Cluster cluster = store.state().cluster();
     if (cluster == null || !cluster.distributed()) {
-      throw Failure.notReady(Reason.UNINITIALIZED, "the cluster is not initialized");
+      throw Failure.notReady(Reason.UNINITIALIZED, "the cluster is not initialized; run 'spike bootstrap'");
     }
     Outcome outcome = writer.control(() -> store.control().recoveryShardsGiven(caller), call.deadline());
     if (!(outcome instanceof Outcome.Accepted accepted)) {

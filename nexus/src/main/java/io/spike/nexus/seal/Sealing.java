@@ -77,7 +77,7 @@ public final class Sealing {
     reader.confirm(call.deadline());
     Cluster cluster = store.state().cluster();
     if (cluster == null || !cluster.distributed()) {
-      throw Failure.notReady(Reason.UNINITIALIZED, "the cluster is not initialized");
+      throw Failure.notReady(Reason.UNINITIALIZED, "the cluster is not initialized; run 'spike bootstrap'");
     }
     return cluster;
   }

@@ -137,7 +137,8 @@ record SecretLog(EventStore store, Reader reader, Writer writer, MetadataReader 
   /** Older nodes would ignore the precondition of a KV write, and cannot store metadata. */
   void requirePreconditions() throws Failure {
     if (store.state().initialized().featureLevel() < FeatureLevel.EXPECTATIONS) {
-      throw Failure.notReady(Reason.LAGGING, "some nodes run a version that does not support this; finish the upgrade");
+      throw Failure.notReady(Reason.LAGGING, "some nodes run a version that does not support secret metadata or write "
+          + "preconditions; finish the upgrade");
     }
   }
 

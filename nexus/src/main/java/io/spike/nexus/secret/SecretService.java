@@ -219,7 +219,7 @@ public final class SecretService {
     SecretState secret = log.state();
     SecretState.Version unreadable = secret.version(selection, 0)
         .filter(version -> selection == NEWEST && !version.readable())
-        .orElseThrow(() -> Failure.notFound("the secret has no version to patch"));
+        .orElseThrow(() -> Failure.notFound("the secret has no version to patch; write the secret first"));
     return new Result<>(new Found(secret.metadata(), unreadable, null), store.state().position());
   }
 

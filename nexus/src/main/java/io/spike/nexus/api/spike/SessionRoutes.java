@@ -81,7 +81,8 @@ public final class SessionRoutes {
 
   private HttpResponse logout(Call call, HttpRequest request) throws Exception {
     tokens.revoke(call, token(call, request)
-        .orElseThrow(() -> Failure.badRequest("this request was not authenticated by a token")));
+        .orElseThrow(() -> Failure.badRequest("this request was not authenticated by a token, so there is no token to "
+            + "revoke")));
     return json(AuthEndpoints.LOGOUT, EmptyAnswer.OK);
   }
 

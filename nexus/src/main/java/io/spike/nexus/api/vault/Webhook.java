@@ -46,7 +46,8 @@ final class Webhook {
   static String tenant(HttpRequest request) throws Failure {
     String tenant = header(request, "X-Tenant");
     if (!tenant.isEmpty() && !TenantPath.NAME.matcher(tenant).matches()) {
-      throw Failure.badRequest("X-Tenant is not a valid tenant name");
+      throw Failure.badRequest("X-Tenant is not a valid tenant name: use 1 to 63 lowercase letters, digits and "
+          + "hyphens, starting with a letter or digit");
     }
     return tenant;
   }
