@@ -263,7 +263,11 @@ class SecretContractIT {
     assertThat(expired.restorable()).isTrue();
     assertThat(expired.expiryTime()).isEqualTo(expired.createdTime().plusMillis(1)).isEqualTo(expired.endedTime());
     assertThat(secret.write(true, -1, "j").status()).as("a patch does not restore it").isEqualTo(404);
-    ok(secret.change("undelete", 1));
+    try (Lines lines = secret.client.lines("/v1/watch?path=" + secret.path)) {
+      ok(secret.change("undelete", 1));
+      assertThat(List.of(change(lines).kind(), change(lines).kind())).containsExactly("SecretDeleted",
+          "SecretUndeleted");
+    }
     assertThat(ok(secret.get(0)).body()).contains("expired");
     assertThat(secret.details().versions().getFirst().expiryTime())
         .isAfter(expired.createdTime().plus(Duration.ofHours(1)));

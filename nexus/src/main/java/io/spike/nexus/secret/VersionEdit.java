@@ -109,11 +109,12 @@ record VersionEdit(SecretLog log, VersionSelection selection) {
     if (!deleted.isEmpty()) {
       return commit(cas, new SecretCommand.UndeleteVersions(deleted), renewal);
     }
-    if (cas.isEmpty()) {
+    List<Long> expired = numbers(restored, Version::expired);
+    if (cas.isEmpty() && expired.isEmpty()) {
       return log.commit(renewal);
     }
-    // Only a command on the secret can carry the precondition, so record the expiry as a delete and undo it in the same proposal.
-    List<Long> expired = numbers(restored, Version::expired);
+    // Only a command on the secret reaches every watch and can carry a precondition, so record the expiry as a delete and
+    // undo it in the same proposal.
     List<Mutation> rest = new ArrayList<>(List.of(mutation(new SecretCommand.UndeleteVersions(expired))));
     rest.addAll(renewal);
     return commit(cas, new SecretCommand.DeleteVersions(expired), rest);
