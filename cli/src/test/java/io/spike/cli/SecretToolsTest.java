@@ -179,6 +179,16 @@ class SecretToolsTest {
   }
 
   @Test
+  void aRecursiveDeleteIncludesOlderVersionsBehindAnExpiredOne() {
+    nexus.answer(Routes.SECRETS_NAMES, 200,
+        "{'names':[{'path':'a/expired','deleted':true},{'path':'a/gone','deleted':true}],'next':''}")
+        .answer(Routes.SECRETS_DETAILS, 200, "{'versions':[{'version':1,'state':'live'}]}")
+        .answer(Routes.SECRETS_DETAILS + " {'path':'a/gone'}", 200, "{'versions':[{'version':1,'state':'deleted'}]}");
+
+    assertThat(shell.run("secret delete -r a --yes").out()).isEqualTo("deleted a/expired\n");
+  }
+
+  @Test
   void aDiffShowsValuesOnlyOnRequest() {
     secret("b", 1, "{'same':'<','gone':'s1','port':'5','deep':{'s2':1}}", "{}");
     secret("c", 2, "{'same':'\\u003c','port':5,'deep':{'s3':1},'new':null}", "{}");

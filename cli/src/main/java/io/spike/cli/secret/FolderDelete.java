@@ -1,6 +1,7 @@
 package io.spike.cli.secret;
 
 import io.spike.api.RemoveVersionsRequest;
+import io.spike.api.SecretDetails;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
 import io.spike.cli.Confirmation;
@@ -17,7 +18,7 @@ record FolderDelete(String prefix, Parsed parsed, Console console) implements Cl
 
   @Override
   public int run(SpikeClient client) throws CommandException {
-    List<String> paths = Folders.secrets(client, prefix);
+    List<String> paths = Folders.secrets(client, prefix, path -> hasReadableVersion(client, path));
     if (parsed.has(Folders.DRY_RUN)) {
       paths.forEach(path -> console.out().println("would delete " + path));
       return ExitCode.OK;
@@ -38,5 +39,18 @@ record FolderDelete(String prefix, Parsed parsed, Console console) implements Cl
       console.out().flush();
     }
     return ExitCode.OK;
+  }
+
+  /** If the newest version has expired, older ones can still be read by their number. */
+  private boolean hasReadableVersion(SpikeClient client, String path) {
+    try {
+      return client.details(path).versions().stream().anyMatch(version -> version.state() == SecretDetails.State.LIVE);
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.DENIED)
+        console.notice("skipping " + path + ": it has no current version, and you may not read which others it has");
+      else if (e.kind() != SpikeException.Kind.NOT_FOUND)
+        throw e;
+      return false;
+    }
   }
 }

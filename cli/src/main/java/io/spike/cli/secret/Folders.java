@@ -10,6 +10,7 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** What the commands that change a whole folder have in common. */
 final class Folders {
@@ -24,12 +25,18 @@ final class Folders {
     return SecretArguments.path(folder).endsWith("/") ? folder : folder + "/";
   }
 
-  /** The paths under {@code prefix} that have a current version and that the caller may see; at least one. */
-  static List<String> secrets(SpikeClient client, String prefix) throws CommandException {
+  /**
+   * The paths under {@code prefix} that the caller may see; at least one.
+   *
+   * @param withoutCurrent selects among the secrets that have no current version
+   */
+  static List<String> secrets(SpikeClient client, String prefix, Predicate<String> withoutCurrent)
+      throws CommandException {
     List<String> paths = new ArrayList<>();
-    for (ListNamesRequest request = ListNamesRequest.below(prefix, true);;) {
+    for (ListNamesRequest request = new ListNamesRequest(prefix, true, "", true, "", 0);;) {
       ListNamesAnswer page = client.names(request);
-      page.names().forEach(name -> paths.add(name.path()));
+      page.names().stream().filter(name -> !name.deleted() || withoutCurrent.test(name.path()))
+          .forEach(name -> paths.add(name.path()));
       if (page.next().isEmpty())
         break;
       request = request.next(page);

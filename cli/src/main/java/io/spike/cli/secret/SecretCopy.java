@@ -79,7 +79,7 @@ public final class SecretCopy extends ClusterVerb {
     String to = Folders.prefix(target);
     if (to.startsWith(from))
       throw CommandException.usage("cannot " + verb() + " the folder " + from + " into itself.");
-    return client -> run(client, destinations(Folders.secrets(client, from), from, to), parsed, console);
+    return client -> run(client, destinations(Folders.secrets(client, from, _ -> false), from, to), parsed, console);
   }
 
   private Map<String, String> destinations(List<String> sources, String from, String to) throws CommandException {
