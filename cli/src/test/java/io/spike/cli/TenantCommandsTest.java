@@ -198,6 +198,15 @@ class TenantCommandsTest {
   }
 
   @Test
+  void aBreakGlassGrantIsEndedWithAZeroDuration() {
+    nexus.answer("/v1/tenants/grants", 200, "{'grants':[{'position':'1.9'}]}");
+
+    assertDone(shell.run("tenant break-glass acme --reason done --for 0s"),
+        "Tenant acme is closed to superusers again.\n");
+    assertThat(nexus.requests).containsExactly("/v1/tenants/grants {'name':'acme','reason':'done'}");
+  }
+
+  @Test
   void eachTenancyCheckFailsByNameWhereWhatItLooksForIsThere() {
     String closed = ACME.replace("acme", "closed").replace("'closedToOperator':false", "'closedToOperator':true");
     nexus.answer("/v1/tenants?action=list", 200, ACME.replace("]}", "," + closed.substring(closed.indexOf('[') + 1)))

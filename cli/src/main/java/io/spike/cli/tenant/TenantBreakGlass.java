@@ -50,7 +50,7 @@ public final class TenantBreakGlass extends ClusterVerb {
 
   private static Duration time(String text) throws CommandException {
     try {
-      return GoDuration.parse(text, LONGEST);
+      return text.matches("0[smh]?") ? Duration.ZERO : GoDuration.parse(text, LONGEST);
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(FOR + ": " + e.getMessage() + ".");
     }
