@@ -177,6 +177,7 @@ class VaultAgentIT {
     assertThat(run("token", "create", "-ttl=48h")).contains("TTL of \"48h0m0s\" exceeded");
     for (String quiet : List.of("token create", "login -method=cert -no-store", "kv put secret/agent/cli a=1",
         "kv patch secret/agent/cli b=2", "kv get -version=1 secret/agent/cli", "kv list secret/agent",
+        "kv put in-path/secret/agent/cli a=1", "kv get -ns=in-path secret/agent/cli", "kv list in-path/secret/agent",
         "kv metadata put -max-versions=3 secret/agent/cli", "kv delete -versions=1 secret/agent/cli")) {
       assertThat(run(quiet.split(" "))).as(quiet).doesNotContain("WARNING! The following warnings");
     }

@@ -7,6 +7,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.mount.MountResolver;
+import io.spike.store.tenant.TenantPath;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -77,9 +78,23 @@ final class MountRoutes {
         : aliases.table(call.principal(), request.namespace(), call.deadline()).find(path).map(Map.Entry::getKey);
   }
 
+  /** For a path that starts with its namespace, the mount with that prefix: the CLI inserts {@code data/} after it. */
+  private Optional<String> containingInNamespace(Call call, VaultRequest request) throws Exception {
+    String[] parts = (request.path() + "/").split("/", 2);
+    if (!VaultKvApi.namespace(request.in()).isEmpty() || !TenantPath.NAME.matcher(parts[0]).matches()
+        || !(request.namespace().isEmpty() || request.namespace().equals(parts[0]))) {
+      return Optional.empty();
+    }
+    return (parts[1].startsWith(MOUNT)
+        ? Optional.of(MOUNT)
+        : aliases.table(call.principal(), parts[0], call.deadline()).find(parts[1]).map(Map.Entry::getKey))
+        .map(mount -> parts[0] + "/" + mount);
+  }
+
   /** Clients assume KV version 1 if this returns 404. */
   private HttpResponse preflight(Call call, VaultRequest request) throws Exception {
-    return containing(call, request)
+    Optional<String> found = containing(call, request);
+    return (found.isPresent() ? found : containingInNamespace(call, request))
         .map(mount -> Envelope.data(call, request, null, out -> members(out.name("path").string(mount), mount)))
         .orElseGet(() -> VaultFailures.told(403, "access_unauthorized",
             "preflight capability check returned 403, please ensure client's policies grant access to path \""

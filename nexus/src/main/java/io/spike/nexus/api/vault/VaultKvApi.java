@@ -209,7 +209,7 @@ public final class VaultKvApi implements Api {
   }
 
   /** The namespace in the header; empty for none. */
-  private static String namespace(HttpRequest request) {
+  static String namespace(HttpRequest request) {
     String name = request.header(NAMESPACE).orElse("").strip().replaceAll("^/+|/+$", "");
     return name.equals("root") ? "" : name;
   }
