@@ -39,7 +39,7 @@ final class AllCommand extends BenchVerb {
   public Command command() {
     return Command.named("all", "",
         "Run every benchmark on fresh clusters and compare the results with the goals."
-            + "\nTakes about 35 minutes on two cores.")
+            + "\nTakes more than half an hour on two cores.")
         .with(Flag.value("N", "duration of a round in seconds", "--seconds").withDefault(4))
         .with(Flag
             .value("N", "rounds for steps that have a goal; other steps run one round with a shorter warm-up",

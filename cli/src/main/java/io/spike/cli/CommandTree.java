@@ -129,7 +129,8 @@ public final class CommandTree {
       case "role" -> "Manage the roles that map an issuer's JWTs to SPIFFE IDs.";
       case "context" -> "Manage contexts: named clusters with their credentials." + "\n\nExamples:"
           + "\n  spike context list" + "\n  spike context use prod";
-      case "mount" -> "Manage mount aliases, which show a folder to Vault clients as a KV mount." + "\n\nExamples:" + "\n  spike mount put kv"
+      case "mount" -> "Manage mount aliases, which show a folder to Vault clients as a KV mount." + "\n\nExamples:"
+          + "\n  spike mount put kv"
           + "\n  spike mount list --tenant acme";
       case "members" -> "Manage cluster membership.";
       case "rotate" -> "Rotate encryption keys.";

@@ -24,10 +24,12 @@ final class Programs {
 
           Example:
             spike bench read --own --concurrency 64 --seconds 5"""),
-      new Program("nexus", "io.spike.nexus.NexusMain", "Run a Nexus node (the secret store server), configured by environment variables."
-            + "\n'spike nexus --help' lists the settings."),
-      new Program("keeper", "io.spike.keeper.KeeperMain", "Run a Keeper (holds one shard of the root key), configured by environment variables."
-            + "\n'spike keeper --help' lists the settings."));
+      new Program("nexus", "io.spike.nexus.NexusMain",
+          "Run a Nexus node (the secret store server), configured by environment variables."
+              + "\n'spike nexus --help' lists the settings."),
+      new Program("keeper", "io.spike.keeper.KeeperMain",
+          "Run a Keeper (holds one shard of the root key), configured by environment variables."
+              + "\n'spike keeper --help' lists the settings."));
 
   private Programs() {}
 

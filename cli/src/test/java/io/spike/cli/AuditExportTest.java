@@ -231,7 +231,8 @@ class AuditExportTest {
 
   @Test
   void mistakesAreNamed() {
-    assertThat(shell.run("audit export x").err()).isEqualTo("Error: --state is required; give the file in which to record the last exported position.\n");
+    assertThat(shell.run("audit export x").err())
+        .isEqualTo("Error: --state is required; give the file in which to record the last exported position.\n");
     assertThat(export("ftp://a/b").err())
         .isEqualTo("Error: unsupported sink ftp://a/b; use a file name, syslog+tls://... or https://...\n");
     assertThat(shell.run("audit tail --from x").err()).startsWith("Error: --from: position 'x'");

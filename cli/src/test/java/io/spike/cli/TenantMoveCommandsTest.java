@@ -79,7 +79,8 @@ class TenantMoveCommandsTest {
     nexus.answer(RESTORE, 200, "{'to':'1.42','seen':'1.50','changes':[]}");
     assertThat(shell.run("tenant restore acme --as-of 1.42"))
         .isEqualTo(new Result(ExitCode.OK, "Nothing to roll back: all secrets match their state at 1.42.\n", ""));
-    assertThat(shell.run("tenant restore acme").err()).isEqualTo("Error: --as-of is required; give a log position (1.42), a timestamp, a date or a time ago (2h).\n");
+    assertThat(shell.run("tenant restore acme").err())
+        .isEqualTo("Error: --as-of is required; give a log position (1.42), a timestamp, a date or a time ago (2h).\n");
   }
 
   @Test

@@ -58,7 +58,8 @@ class EndedVersionIT {
       Answer patched = reader.post(WRITE,
           "{\"path\":\"ended/patched\",\"patch\":true,\"values\":{\"new\":\"2\"}" + cas + "}");
       assertThat(patched.status()).isEqualTo(404);
-      assertThat(patched.header("X-Spike-Message")).isEqualTo("the secret has no version to patch; write the secret first");
+      assertThat(patched.header("X-Spike-Message"))
+          .isEqualTo("the secret has no version to patch; write the secret first");
     }
   }
 

@@ -61,7 +61,8 @@ public final class AuditSearch extends ClusterVerb {
         .with(Flag.value("PATTERN", "filter by the caller's login, ISSUER:SUBJECT; * matches any text", LOGIN))
         .with(Flag.value("PATH", "filter by secret, policy or tenant", PATH))
         .with(Flag.value("PREFIX", "filter by path prefix", PREFIX))
-        .with(Flag.value("NAME", "filter by tenant; '' for the system tenant (paths outside tenants/)", TENANT).orEmpty())
+        .with(
+            Flag.value("NAME", "filter by tenant; '' for the system tenant (paths outside tenants/)", TENANT).orEmpty())
         .with(Flag.value("WORDS", "filter by operation, such as 'secret get', or 'secret' for all secret operations",
             OPERATION))
         .with(Flag.value("OUTCOME", "filter by outcome: done, failed, denied or another error code", OUTCOME))

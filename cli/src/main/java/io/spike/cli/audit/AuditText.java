@@ -27,7 +27,8 @@ public final class AuditText extends ClusterVerb {
   }
 
   public static AuditText checkpoint() {
-    return new AuditText("checkpoint", "Print the latest checkpoint: the log's signed size and root hash (C2SP tlog-checkpoint).", true,
+    return new AuditText("checkpoint",
+        "Print the latest checkpoint: the log's signed size and root hash (C2SP tlog-checkpoint).", true,
         SpikeClient::checkpoint);
   }
 

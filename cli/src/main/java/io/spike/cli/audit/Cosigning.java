@@ -59,7 +59,8 @@ final class Cosigning {
 
   static Command addTo(Command command) {
     return Evidence.withWitnessKey(command.with(
-        Flag.value("URL", "ask this witness, an external C2SP tlog-witness server, to cosign the log's checkpoint", WITNESS))
+        Flag.value("URL", "ask this witness, an external C2SP tlog-witness server, to cosign the log's checkpoint",
+            WITNESS))
         .with(Flag.value("FILE", "CA certificates (PEM) for the witness (default: the system trust store)", CA)));
   }
 

@@ -66,7 +66,7 @@ public final class Why extends ClusterVerb {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         throw new CommandException(ExitCode.NOT_FOUND, "No denial with the reference '" + reference
             + "' was found. When a caller is denied more than ten times per second, most of its denials are recorded "
-                + "without their request ID.");
+            + "without their request ID.");
       throw e;
     }
   }

@@ -39,7 +39,8 @@ final class IssuerCreate extends ClusterVerb {
               spike auth issuer create sso --issuer https://sso.example.org --client-id spike --spiffe-id '/people/{sub}'""")
         .with(Flag.value("PRESET", "use the issuer URL and SPIFFE ID template for kubernetes, github or gitlab", PRESET)
             .withChoices(Preset.names()))
-        .with(Flag.value("TEMPLATE", "SPIFFE ID that the role 'default' assigns; a segment such as {sub} is replaced by that JWT claim",
+        .with(Flag.value("TEMPLATE",
+            "SPIFFE ID that the role 'default' assigns; a segment such as {sub} is replaced by that JWT claim",
             IssuerFlags.SPIFFE_ID)));
   }
 

@@ -35,7 +35,8 @@ final class IssuerFlags {
   static Command addTenantTo(Command command) {
     return command.with(Flag.value("TENANT",
         "the tenant that owns the issuer; omit it for a cluster-wide issuer. For a tenant's administrator, "
-            + "it defaults to that tenant", TENANT));
+            + "it defaults to that tenant",
+        TENANT));
   }
 
   static String tenant(Parsed parsed) {

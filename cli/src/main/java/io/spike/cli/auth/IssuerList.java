@@ -26,7 +26,8 @@ final class IssuerList extends ClusterVerb {
   @Override
   protected Command declare() {
     return Format.addTo(
-        IssuerFlags.addTenantTo(Command.named("list", "", "List the cluster-wide (system) issuers, or those of one tenant.")));
+        IssuerFlags
+            .addTenantTo(Command.named("list", "", "List the cluster-wide (system) issuers, or those of one tenant.")));
   }
 
   @Override

@@ -35,8 +35,10 @@ final class RolePut extends ClusterVerb {
                 Examples:
                   spike auth role put github deploy --spiffe-id /ci/deploy --bound-claim ref=refs/heads/main
                   spike auth role put sso admin --spiffe-id '/spike/pilot/role/superuser/{sub}' --bound-claim groups=ops""")))
-        .with(Flag.value("TEMPLATE", "SPIFFE ID to assign, or only its path; a segment such as {sub} is replaced by that JWT claim; "
-            + "required", IssuerFlags.SPIFFE_ID))
+        .with(Flag.value("TEMPLATE",
+            "SPIFFE ID to assign, or only its path; a segment such as {sub} is replaced by that JWT claim; "
+                + "required",
+            IssuerFlags.SPIFFE_ID))
         .with(Flag.value("TYPE", "batch, service or periodic (default: batch for Vault clients, otherwise service)",
             TOKEN_TYPE).withChoices("batch", "service", "periodic"))
         .with(Flag.value("DURATION", "how long a token is valid without renewal (default and maximum: "

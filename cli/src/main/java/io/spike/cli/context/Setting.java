@@ -4,12 +4,14 @@ import io.spike.cli.line.Flag;
 
 /** A setting of a context, with its field in the configuration file and its flag. */
 public enum Setting {
-  ADDRESSES("addresses", "--addr", "URL", "address of a Nexus node; repeatable. To log in, use its token port (SPIKE_NEXUS_VAULT_PORT, such as 8200); "
-            + "with an SVID, use its mTLS port (8553 by default)"),
+  ADDRESSES("addresses", "--addr", "URL",
+      "address of a Nexus node; repeatable. To log in, use its token port (SPIKE_NEXUS_VAULT_PORT, such as 8200); "
+          + "with an SVID, use its mTLS port (8553 by default)"),
 
   CA_BUNDLE("caBundle", "--ca-bundle", "FILE", "PEM file with the CA certificates of the cluster's trust domain"),
 
-  TRUST_ROOT("trustRoot", "--trust-root", "ROOT", "trust domain of the Nexus nodes' SPIFFE IDs, with an optional path, such as example.org"),
+  TRUST_ROOT("trustRoot", "--trust-root", "ROOT",
+      "trust domain of the Nexus nodes' SPIFFE IDs, with an optional path, such as example.org"),
 
   ISSUER("issuer", "--issuer", "NAME", "the JWT issuer to log in with, as named in 'spike auth issuer list'"),
 

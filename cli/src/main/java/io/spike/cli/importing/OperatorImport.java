@@ -42,7 +42,7 @@ public final class OperatorImport extends ClusterVerb {
         .with(Flag.value("URL", "address of a Nexus node in the source deployment; repeatable", FROM).repeatable())
         .with(Flag
             .value("ROOT", "comma-separated trust domains of the source Nexus, each with an optional path "
-            + "(default: this cluster's)",
+                + "(default: this cluster's)",
                 SOURCE_TRUST_ROOT)
             .commaSeparated())
         .with(FromVault.URL).with(FromVault.MOUNT).with(FromVault.TENANT)

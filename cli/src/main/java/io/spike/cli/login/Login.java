@@ -50,7 +50,7 @@ public final class Login implements Verb {
     Command command = Command.named("login", "",
         "Log in with a trusted issuer, and store the token for later commands.",
         "Opens a browser unless --device or --jwt-file is given. The settings are saved in a context, so the next login",
-        "needs no flags." + "\n\nExamples:"
+        "needs no flags, except --device or --jwt-file." + "\n\nExamples:"
             + "\n  spike login --addr https://spike.example.org:8200 --ca-bundle ca.pem --issuer corp"
             + "\n  spike login --device"
             + "\n  SPIKE_TOKEN=$(spike login --issuer github --role deploy --jwt-file id-token --token-only)");

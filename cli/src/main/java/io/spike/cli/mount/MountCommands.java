@@ -23,7 +23,8 @@ public final class MountCommands {
   static Command withTenant(Command command) {
     return command.with(Flag.value("NAME",
         "the tenant (Vault namespace) of the alias; omit it for the root namespace. For a tenant's administrator, "
-            + "it defaults to that tenant", TENANT));
+            + "it defaults to that tenant",
+        TENANT));
   }
 
   static String tenant(Parsed parsed) {

@@ -33,7 +33,7 @@ final class PolicyArguments {
         .with(Flag.value("RE", "RE2 pattern for paths, such as ^tenants/acme/.*$", PATH_PATTERN))
         .with(Flag
             .value("LIST", "comma-separated permissions: read, write, list, put (write without delete), "
-            + "execute (encrypt and decrypt with 'spike cipher'), super (all permissions)",
+                + "execute (encrypt and decrypt with 'spike cipher'), super (all permissions)",
                 PERMISSIONS)
             .commaSeparated());
   }

@@ -29,13 +29,15 @@ public final class PolicyCreate extends ClusterVerb {
   protected Command declare() {
     return PolicyArguments.addTo(Command.named("create", "", "Create a policy. Fails if the name already exists.",
         "Requires --name, --spiffeid-pattern, --path-pattern and --permissions, or else --template and --tenant.",
-        "Prints 'spike policy lint' findings as warnings. To update an existing policy, use 'spike policy apply'." + "\n\nExamples:"
+        "Prints 'spike policy lint' findings as warnings. To update an existing policy, use 'spike policy apply'."
+            + "\n\nExamples:"
             + "\n  spike policy create --name shop-db --permissions read --path-pattern '^app/db$' \\"
             + "\n    --spiffeid-pattern '^spiffe://example\\.org/workload/shop$'"
             + "\n  spike policy create --template tenant-workload-read --tenant acme"))
         .with(Flag
             .value("TEMPLATE",
-                "template that provides the default name, patterns and permissions: " + String.join(", ", PolicyTemplate.words()),
+                "template that provides the default name, patterns and permissions: "
+                    + String.join(", ", PolicyTemplate.words()),
                 TEMPLATE)
             .withChoices(PolicyTemplate.words().toArray(String[]::new)))
         .with(Flag.value("NAME", "tenant to fill into the template", TENANT));

@@ -38,7 +38,8 @@ public final class PolicyExplain extends ClusterVerb {
         .with(Flag.value("ID", "SPIFFE ID to check; required", SPIFFE_ID))
         .with(Flag.value("PATH",
             "a secret path, spike/system/acl (manage policies), spike/system/secret (list all secrets) or "
-            + "spike/system/cipher/exec (encrypt and decrypt); required", PATH))
+                + "spike/system/cipher/exec (encrypt and decrypt); required",
+            PATH))
         .with(Flag.value("WORD", "permission to check: read, write, list, execute, super or put; required", ACTION))));
   }
 

@@ -25,7 +25,9 @@ final class TenantArguments {
 
   static Command addTo(Command command) {
     return command
-        .with(Flag.value("WORD", "descriptive category, such as enterprise, with no effect on behavior; '' for none", CLASS).orEmpty())
+        .with(Flag
+            .value("WORD", "descriptive category, such as enterprise, with no effect on behavior; '' for none", CLASS)
+            .orEmpty())
         .with(Flag.value("NAME=TEXT", "set a label; repeatable; replaces all existing labels", LABEL).repeatable())
         .with(Flag.value("NAME=N", "set a quota on one of: "
             + Arrays.stream(TenantLimit.values()).map(TenantLimit::wire).collect(Collectors.joining(", "))

@@ -47,7 +47,9 @@ public final class TenantShow extends ClusterVerb {
       default -> Command.named(name, "[<name>]", "Show usage and limits for one tenant or all tenants.",
           "Byte counts are stored sizes, including encryption overhead.")
           .with(
-              Flag.toggle("show only the tenant's folders that have their own limits; a folder's administrator can also use this", PARTS));
+              Flag.toggle(
+                  "show only the tenant's folders that have their own limits; a folder's administrator can also use this",
+                  PARTS));
     });
   }
 

@@ -38,7 +38,8 @@ public final class TenantSpireEntries implements Verb {
         "By default, prints entries for a cluster dedicated to the tenant, with SPIFFE IDs under /tenant/<name>. With",
         "--shared, prints entries for its administrator, auditor and workloads in a shared cluster. Works offline.")
         .with(Flag.toggle("print entries for a shared deployment", SHARED))
-        .with(Flag.value("PATH", "with --shared: print entries for the administrator and auditor of this folder, such as team-a",
+        .with(Flag.value("PATH",
+            "with --shared: print entries for the administrator and auditor of this folder, such as team-a",
             PART))
         .with(Flag.value("NAME", "the Kubernetes namespace (default: <tenant name>-secrets)", NAMESPACE))
         .with(Flag.value("SPIFFE-ID",

@@ -43,7 +43,8 @@ public final class TenantWrite extends ClusterVerb {
                 + String.join(", ", TenantTemplate.SHIPPED) + "; other flags override it", TEMPLATE))
         : Command.named("update", "<name>", "Update a tenant's limits, class and labels.",
             "Settings that you do not specify are unchanged. With --part, sets the limits of a scope (a folder of the",
-            "tenant). They apply in addition to the tenant's, and the scope's own administrator cannot change them." + "\n\nExample:"
+            "tenant). They apply in addition to the tenant's, and the scope's own administrator cannot change them."
+                + "\n\nExample:"
                 + "\n  spike tenant update acme --part team-a --limit secrets=10")
             .with(
                 Flag.value("FOLDER", "update the limits of this scope (a folder in the tenant), such as team-a", PART));

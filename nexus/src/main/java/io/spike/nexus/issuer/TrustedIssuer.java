@@ -10,6 +10,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.call.Failure;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** A stored issuer, ready to authenticate JWTs. Thread-safe. */
 public final class TrustedIssuer {
@@ -55,7 +56,11 @@ public final class TrustedIssuer {
 
   private String subject(Claims claims) throws InvalidJwtException {
     String selector = definition.subjectClaim().isEmpty() ? "sub" : definition.subjectClaim();
-    return claims.text(selector)
+    Optional<String> subject = claims.text(selector);
+    if (subject.isEmpty()) {
+      throw new InvalidJwtException("claim '" + selector + "' is missing or is not text");
+    }
+    return subject
         .filter(text -> !text.isEmpty() && text.getBytes(UTF_8).length <= MAX_SUBJECT_BYTES
             && UTF_8.newEncoder().canEncode(text) && text.chars().noneMatch(Character::isISOControl))
         .orElseThrow(() -> new InvalidJwtException(

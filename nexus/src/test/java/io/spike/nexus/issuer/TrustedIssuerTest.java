@@ -173,6 +173,7 @@ class TrustedIssuerTest {
     for (String jwt : List.of("x", "..", "a.b.c", "bnVsbA.e30.", nested + ".e30.AA")) {
       assertRejected(jwt, "the JWT is malformed");
     }
+    assertRejected(SIGNER.sign(claims("a").subject(null)), "claim 'sub' is missing");
     assertRejected("a".repeat(40_000), "longer than");
     assertRejected(SIGNER.jwt("line\nbreak"), "without control characters");
   }

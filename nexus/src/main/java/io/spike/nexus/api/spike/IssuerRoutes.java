@@ -35,14 +35,18 @@ public final class IssuerRoutes {
 
   private static SpikeRoute<IssuerRequest> named(SpikeRoute<IssuerRequest> route) {
     return route.on(request -> IssuerNames.resource(request.tenant(), request.name()))
-        .checked(request -> IssuerNames.isIssuer(request.name()) ? fault(request.tenant()) : "invalid issuer name: "
-            + "use at most 64 characters in 1 to 3 segments separated by '/'; a segment has letters, digits, '.', '_' "
-            + "and '-' and starts with a letter or digit, and the first cannot be token, cert, spiffe or tenants");
+        .checked(request -> IssuerNames.isIssuer(request.name())
+            ? fault(request.tenant())
+            : "invalid issuer name: "
+                + "use at most 64 characters in 1 to 3 segments separated by '/'; a segment has letters, digits, '.', '_' "
+                + "and '-' and starts with a letter or digit, and the first cannot be token, cert, spiffe or tenants");
   }
 
   private static @Nullable String fault(String tenant) {
-    return tenant.isEmpty() || TenantPath.NAME.matcher(tenant).matches() ? null : "invalid tenant name: use 1 to 63 "
-        + "lowercase letters, digits and hyphens, starting with a letter or digit";
+    return tenant.isEmpty() || TenantPath.NAME.matcher(tenant).matches()
+        ? null
+        : "invalid tenant name: use 1 to 63 "
+            + "lowercase letters, digits and hyphens, starting with a letter or digit";
   }
 
   private static Result<IssuersAnswer> one(Result<Issuer> issuer) {

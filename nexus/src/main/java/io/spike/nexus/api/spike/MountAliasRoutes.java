@@ -41,8 +41,10 @@ public final class MountAliasRoutes {
   }
 
   private static @Nullable String fault(String tenant) {
-    return tenant.isEmpty() || TenantPath.NAME.matcher(tenant).matches() ? null : "invalid tenant name: use 1 to 63 "
-        + "lowercase letters, digits and hyphens, starting with a letter or digit";
+    return tenant.isEmpty() || TenantPath.NAME.matcher(tenant).matches()
+        ? null
+        : "invalid tenant name: use 1 to 63 "
+            + "lowercase letters, digits and hyphens, starting with a letter or digit";
   }
 
   private static MountsAnswer response(MountTable table) {
