@@ -35,7 +35,8 @@ final class InboundConnections implements ProtocolNegotiator {
   void disconnect(@Nullable SocketAddress peer) {
     Channel channel = peer == null ? null : open.remove(peer);
     if (channel != null) {
-      var _ = channel.eventLoop().schedule(() -> channel.close(), CLOSE_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+      Runnable close = channel::close;
+      var _ = channel.eventLoop().schedule(close, CLOSE_DELAY_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -48,7 +49,7 @@ final class InboundConnections implements ProtocolNegotiator {
         SocketAddress peer = channel.remoteAddress();
         if (peer != null) {
           open.put(peer, channel);
-          channel.closeFuture().addListener(_ -> open.remove(peer, channel));
+          var _ = channel.closeFuture().addListener(_ -> open.remove(peer, channel));
         }
         context.pipeline().replace(this, null, tls.newHandler(grpc));
       }
