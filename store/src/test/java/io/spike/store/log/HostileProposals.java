@@ -133,7 +133,9 @@ final class HostileProposals implements AutoCloseable {
       case INITIALIZED -> Scenario.initialize();
       case SHARDS_DISTRIBUTED -> new ClusterEvent.ShardsDistributed(cluster().rootEpoch());
       // A level that this version does not know is another version's word, and ends it by design.
-      case FEATURE_LEVEL_RAISED -> new ClusterEvent.FeatureLevelRaised(random.nextInt(FeatureLevel.NEWEST + 1));
+      case FEATURE_LEVEL_RAISED -> new ClusterEvent.FeatureLevelRaised(random.nextInt(4) == 0
+          ? random.nextInt(FeatureLevel.NEWEST + 1)
+          : Math.min(cluster().featureLevel() + 1, FeatureLevel.NEWEST));
       case SEALED -> new ClusterEvent.Sealed();
       case UNSEALED -> new ClusterEvent.Unsealed(random.nextBoolean() ? KeySource.KEEPERS : KeySource.RECOVERY_SHARDS);
       case MEMBER_CHANGED -> new ClusterEvent.MemberChanged(random.nextBoolean(), "nexus-" + random.nextInt(9));
