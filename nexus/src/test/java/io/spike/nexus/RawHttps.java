@@ -210,6 +210,10 @@ final class RawHttps {
     String next() throws IOException {
       String line = reader.readLine();
       while (line != null && !line.startsWith("{")) {
+        if (line.equals("0")) {
+          // The last chunk; the connection stays open.
+          return null;
+        }
         line = reader.readLine();
       }
       return line;
