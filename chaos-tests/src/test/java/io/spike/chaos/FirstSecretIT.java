@@ -133,7 +133,9 @@ class FirstSecretIT {
     // Other tests delete versions, which are told as not carried.
     String report = Spike.in(home, "", "operator", "import", "--from", address, "-f", "json").out();
     assertThat(report).contains("\"complete\": true", "\"carried\": 0").doesNotContain("first/import")
-        .doesNotContain("\"alreadyThere\": 0").doesNotContain("\"carried\": 1");
+        .doesNotContain("\"carried\": 1");
+    // SPIKE has no mounts.
+    assertThat(report.substring(0, report.indexOf("\"mounts\""))).doesNotContain("\"alreadyThere\": 0");
     assertThat(details("first/import")).isEqualTo(before);
   }
 
