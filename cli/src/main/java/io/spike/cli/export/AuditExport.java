@@ -65,7 +65,8 @@ public final class AuditExport extends ClusterVerb {
         follower.run(once);
         return ExitCode.OK;
       } catch (IOException e) {
-        throw new CommandException(ExitCode.UNAVAILABLE, "The export stopped: " + e.getMessage() + ".");
+        throw new CommandException(ExitCode.UNAVAILABLE,
+            "The export stopped: " + e.getMessage() + ". Run it again with the same " + STATE + " to resume.");
       }
     };
   }

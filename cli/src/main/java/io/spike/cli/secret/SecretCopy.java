@@ -39,7 +39,8 @@ public final class SecretCopy extends ClusterVerb {
   protected Command declare() {
     Command command = move
         ? Command.named("move", "<source> <destination>", "Move a secret or a folder.",
-            "Copies as 'spike secret copy' does, then soft-deletes all versions of the source unless it has changed.",
+            "Copies the current version and the metadata, then soft-deletes all versions of the source.",
+            "A source that is modified during the move is not deleted.",
             "Earlier versions are not moved: undelete them at the source within 30 days if you need them.",
             "\nExamples:\n  spike secret move app/db shop/db\n  spike secret move -r app shop --dry-run")
         : Command.named("copy", "<source> <destination>", "Copy a secret or a folder.",
