@@ -37,6 +37,7 @@ class SecretEditRoutesIT {
   private static final String DELETE = "/v1/secrets/delete";
   private static final String UNDELETE = "/v1/secrets/undelete";
   private static final String DESTROY = "/v1/secrets/destroy";
+  private static final String METADATA = "/v1/secrets/metadata/write";
   private static final String NAMES = "/v1/secrets/names";
   private static final String DETAILS = "/v1/secrets/details";
   private static final String GET = "/v1/store/secrets?action=get";
@@ -95,6 +96,40 @@ class SecretEditRoutesIT {
           "X-Spike-Request-Id: the-same-patch");
       assertThat(answer.body()).startsWith("{\"version\":2,");
     }
+  }
+
+  @Test
+  void aRetryIsRecognizedAfterAnotherCallersChange() throws Exception {
+    String other = "{'path':'retry/%s','values':{'other':'1'}}";
+    assertThat(retriedAfter(WRITE, "{'path':'retry/patch','patch':true,'values':{'b':'2'}}", "patch", WRITE, other))
+        .startsWith("{'version':2,");
+    assertThat(ok(GET, "{'path':'retry/patch'}")).isEqualTo("{'data':{'other':'1'}}");
+
+    retriedAfter(DESTROY, "{'path':'retry/all','all':true}", "all", WRITE, other);
+    assertThat(ok(GET, "{'path':'retry/all'}")).isEqualTo("{'data':{'other':'1'}}");
+
+    retriedAfter(METADATA, "{'path':'retry/metadata','maxVersions':3}", "metadata", METADATA,
+        "{'path':'retry/%s','maxVersions':4}");
+    assertThat(ok(DETAILS, "{'path':'retry/metadata'}")).contains("'maxVersions':4");
+
+    assertThat(retriedAfter(WRITE, "{'path':'retry/base','patch':true,'values':{'b':'2'}}", "base", DESTROY,
+        "{'path':'retry/%s','versions':[1]}")).startsWith("{'version':2,");
+
+    Answer different = pilot.post(WRITE, "{\"path\":\"retry/patch\",\"patch\":true,\"values\":{\"b\":\"3\"}}",
+        "X-Spike-Request-Id: retry-patch");
+    assertThat(different.status()).isEqualTo(409);
+  }
+
+  /** Creates a secret, sends a request, lets another change it, and returns the response to a retry of the first. */
+  private String retriedAfter(String target, String body, String name, String otherTarget, String otherBody)
+      throws Exception {
+    ok(WRITE, "{'path':'retry/" + name + "','values':{'a':'1'}}");
+    Callable<Answer> request = () -> pilot.post(target, body.replace('\'', '"'), "X-Spike-Request-Id: retry-" + name);
+    assertThat(request.call().status()).isEqualTo(200);
+    ok(otherTarget, otherBody.formatted(name));
+    Answer retry = request.call();
+    assertThat(retry.status()).as(name + ": " + retry.header("X-Spike-Message")).isEqualTo(200);
+    return retry.body().replace('"', '\'');
   }
 
   @Test

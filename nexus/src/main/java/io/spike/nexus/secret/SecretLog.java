@@ -114,7 +114,7 @@ record SecretLog(EventStore store, Reader reader, Writer writer, MetadataReader 
    * The latest state or, if an earlier attempt of this request has committed, the state that it found, with expiry evaluated now. The log
    * recognizes a retry only if it expects the same version, which that attempt may have dropped.
    */
-  private SecretState stateBeforeThisRequest() throws Exception {
+  SecretState stateBeforeThisRequest() throws Exception {
     // Read first, so that an attempt that commits in between is found below.
     SecretState latest = state();
     long first = firstEntry().orElse(0L);
@@ -123,6 +123,11 @@ record SecretLog(EventStore store, Reader reader, Writer writer, MetadataReader 
     }
     await(first);
     return metadata.asOf(store.asOf(first - 1), new AsOf.When(Clocks.instant(latest.time()))).secret(tenant, path);
+  }
+
+  /** Whether {@code e} may mean that an earlier attempt of this request has committed, with a proposal built from an older state. */
+  boolean mayBeRetry(Exception e) {
+    return isReused(e) && firstEntry().isPresent();
   }
 
   /** The first entry that an earlier attempt of this request has committed, as far as this node knows. */

@@ -342,8 +342,9 @@ public final class SecretService {
           throw e;
         }
       } catch (RefusedException e) {
-        MetadataFields latest = metadata.fields(store.notes().sequence(log.tenant(), name));
-        if (!SecretLog.isReused(e) || !update.of(latest).equals(latest)) {
+        long first = log.firstEntry().filter(_ -> SecretLog.isReused(e)).orElseThrow(() -> e);
+        MetadataFields written = metadata.fields(store.notes().sequence(log.tenant(), name, first));
+        if (!update.of(written).equals(written)) {
           throw e;
         }
         // An earlier attempt of this request, whose response was lost, has applied the update.

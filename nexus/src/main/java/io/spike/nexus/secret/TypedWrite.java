@@ -50,7 +50,7 @@ public record TypedWrite(SecretAttributes attributes, byte @Nullable [] json, St
         LogPosition position = log.commit(mutations);
         return mutations.isEmpty() ? new Result<>(secret, position) : resultAt(log, position);
       } catch (Failure | RefusedException e) {
-        if (!SecretLog.isConflict(e) && !(SecretLog.isReused(e) && log.firstEntry().isPresent())) {
+        if (!SecretLog.isConflict(e) && !log.mayBeRetry(e)) {
           throw e;
         }
       }

@@ -65,43 +65,67 @@ record ValueWrite(SecretLog log, VersionSelection selection, OptionalLong cas, I
    */
   Optional<Result<Secret.Version>> patch(Patch patch, boolean mayRead) throws Exception {
     while (true) {
-      SecretState secret = log.state();
-      requireCas(secret);
-      long head = secret.head(selection);
-      long expected = cas.orElse(head);
-      // A number below the newest never becomes the newest again, so the log can only refuse it or recognize a retry.
-      long number = selection == NEWEST ? Math.max(expected, head) : expected;
-      Optional<SecretValue> found = secret.version(selection, number)
-          .filter(version -> number != 0 && version.readable())
-          .flatMap(version -> SecretValue.read(log.store(), version.stored()));
-      if (found.isEmpty()) {
-        if (expected == head || (head == 0 && selection == NEWEST)
-            || (expected == secret.current() && selection == CURRENT)) {
-          return Optional.empty();
-        }
-        throw Failure.conflict(head);
-      }
-      try (SecretValue base = found.get()) {
-        byte[] json = patch.on(base.json());
-        Attempt first = new Attempt(log.call().requestId(), OptionalLong.of(expected));
-        try {
-          return Optional
-              .of(mayRead
-                  ? once(first, json, next -> append(next, json, secret, true))
-                  : append(first, json, secret, false));
-        } catch (RefusedException e) {
-          if (mayRead && SecretLog.isReused(e) && MessageDigest.isEqual(json, base.json())) {
-            // An earlier attempt of this request, whose response was lost, has applied the patch.
-            return Optional.of(new Result<>(base.version(), log.store().state().position()));
-          }
+      try {
+        return patch(patch, log.state(), mayRead);
+      } catch (RefusedException e) {
+        if (!mayRead || !log.mayBeRetry(e)) {
           throw e;
-        } catch (Failure e) {
-          requireRetryable(e);
-        } finally {
-          Crypto.wipe(json);
         }
+        return Optional.of(retriedPatch(patch).orElseThrow(() -> e));
+      } catch (Failure e) {
+        requireRetryable(e);
       }
     }
+  }
+
+  /** The log recognizes a retry by its values, so patch the version that the first attempt patched. */
+  private Optional<Result<Secret.Version>> retriedPatch(Patch patch) throws Exception {
+    Optional<Result<Secret.Version>> recognized = patch(patch, log.stateBeforeThisRequest(), true);
+    if (recognized.isPresent()) {
+      return recognized;
+    }
+    // That version has been destroyed since. The retry can still succeed if it would change nothing.
+    try (SecretValue latest = value(log.state(), 0).orElse(null)) {
+      if (latest == null) {
+        return Optional.empty();
+      }
+      byte[] json = patch.on(latest.json());
+      boolean unchanged = MessageDigest.isEqual(json, latest.json());
+      Crypto.wipe(json);
+      return unchanged ? Optional.of(new Result<>(latest.version(), log.store().state().position())) : Optional.empty();
+    }
+  }
+
+  private Optional<Result<Secret.Version>> patch(Patch patch, SecretState secret, boolean mayRead) throws Exception {
+    requireCas(secret);
+    long head = secret.head(selection);
+    long expected = cas.orElse(head);
+    // A number below the newest never becomes the newest again, so the log can only refuse it or recognize a retry.
+    long number = selection == NEWEST ? Math.max(expected, head) : expected;
+    Optional<SecretValue> found = number == 0 ? Optional.empty() : value(secret, number);
+    if (found.isEmpty()) {
+      if (expected == head || (head == 0 && selection == NEWEST)
+          || (expected == secret.current() && selection == CURRENT)) {
+        return Optional.empty();
+      }
+      throw Failure.conflict(head);
+    }
+    try (SecretValue base = found.get()) {
+      byte[] json = patch.on(base.json());
+      Attempt first = new Attempt(log.call().requestId(), OptionalLong.of(expected));
+      try {
+        return Optional.of(mayRead
+            ? once(first, json, next -> append(next, json, secret, true))
+            : append(first, json, secret, false));
+      } finally {
+        Crypto.wipe(json);
+      }
+    }
+  }
+
+  private Optional<SecretValue> value(SecretState secret, long number) {
+    return secret.version(selection, number).filter(SecretState.Version::readable)
+        .flatMap(version -> SecretValue.read(log.store(), version.stored()));
   }
 
   private void requireCas(SecretState secret) throws Failure {

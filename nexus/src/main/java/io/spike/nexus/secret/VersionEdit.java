@@ -32,7 +32,8 @@ record VersionEdit(SecretLog log, VersionSelection selection) {
   LogPosition apply(VersionChange change) throws Exception {
     while (true) {
       SecretState secret = log.state();
-      List<Long> numbers = change.all() ? numbersAbove(secret, 0) : change.versions();
+      // A retry must name the versions that its first attempt named, without those written since.
+      List<Long> numbers = change.all() ? numbersAbove(log.stateBeforeThisRequest(), 0) : change.versions();
       try {
         return switch (change.action()) {
           case DELETE -> delete(secret, numbers, change.cas());
