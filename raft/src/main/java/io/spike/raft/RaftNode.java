@@ -223,7 +223,8 @@ public final class RaftNode implements AutoCloseable {
     machine = new ReplicaStateMachine(replica, taken, settings,
         new MachineEvents(settings.directory(), this::group, members, waiters, batcher, install, lone, this::watch,
             () -> closing, executor));
-    reads = new Reads(self, part, machine::answered, members.clients(), waiters, submitter, executor, timer);
+    reads = new Reads(self, part, () -> Math.max(group().committed(), replica.applied().index()), members.clients(),
+        waiters, submitter, executor, timer);
     snapshots = new SnapshotTaker(settings, replica, taken, waiters, part, machine::bytesSinceSnapshot,
         executor);
     files = new RaftFiles(settings, directory.log(), install, snapshots, inheritance);
@@ -365,7 +366,8 @@ public final class RaftNode implements AutoCloseable {
   public RaftStatus status() {
     Role role = group.role();
     return new RaftStatus(settings.self(), role, role == Role.CLOSED ? null : group.leader(), group.leads(),
-        group.term(), replica.applied().index(), group.committed(), install.underWay());
+        group.term(), replica.applied().index(), group.committed(), install.underWay(),
+        machine.snapshotsInstalled());
   }
 
   /** How far each voter's clock is ahead of the median, by name, from recent measurements. Known only on the leader. */

@@ -45,6 +45,7 @@ public final class FileReplica implements Replica {
   private volatile @Nullable RuntimeException fault;
   private volatile int replacements;
   private volatile Preparation preparation = () -> {};
+  private volatile Runnable beforeDecision = () -> {};
   private volatile Runnable afterDecision = () -> {};
   private final List<String> checkpointSteps = new CopyOnWriteArrayList<>();
   private volatile boolean closed;
@@ -160,6 +161,7 @@ public final class FileReplica implements Replica {
     if (broken != null) {
       throw broken;
     }
+    beforeDecision.run();
     byte[] reply;
     lock.writeLock().lock();
     try {
@@ -188,6 +190,10 @@ public final class FileReplica implements Replica {
       lock.writeLock().unlock();
     }
     return reply;
+  }
+
+  void beforeDecision(Runnable work) {
+    beforeDecision = work;
   }
 
   /** From now on this is done between telling what was decided and showing it to readers. */

@@ -2,6 +2,7 @@ package io.spike.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.spike.raft.model.PeerReport;
 import io.spike.raft.model.Role;
@@ -126,6 +127,28 @@ class ReplicationIT {
       written.complete(true);
       read.join();
       assertThat(cluster.replica(leader).size()).isEqualTo(place);
+    }
+  }
+
+  @Test
+  void theLeaderServesNothingOlderThanWhatAFollowerHasServed(@TempDir Path directory) throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory,
+        settings -> settings.withElection(Duration.ofSeconds(2), Duration.ofSeconds(4)))) {
+      String leader = cluster.leader();
+      String follower = cluster.follower();
+      cluster.write(leader, "before");
+      CompletableFuture<Boolean> apply = new CompletableFuture<Boolean>().completeOnTimeout(true, 20, TimeUnit.SECONDS);
+      cluster.replica(leader).beforeDecision(apply::join);
+      CompletableFuture<byte[]> write = cluster.submit(leader, "committed", 20);
+      await().atMost(Duration.ofSeconds(15)).until(() -> cluster.read(follower) == 2);
+
+      CompletableFuture<?> read = cluster.node(leader).confirmRead(TestCluster.soon());
+
+      assertThatThrownBy(() -> read.get(500, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+      apply.complete(true);
+      read.join();
+      assertThat(cluster.replica(leader).size()).isEqualTo(2);
+      write.join();
     }
   }
 

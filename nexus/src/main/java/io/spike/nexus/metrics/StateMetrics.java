@@ -84,12 +84,12 @@ final class StateMetrics implements MultiCollector {
     all.add(gauge("spike_raft_committed_index", "Highest Raft index that this node knows to be committed.",
         raft.committed()));
     all.add(gauge("spike_raft_applied_index", "Highest Raft index applied to this node's store.", raft.applied()));
+    all.add(counter("spike_raft_snapshots_installed", "Snapshots that this node installed from other nodes.",
+        raft.snapshotsInstalled()));
   }
 
   private static void measured(RaftMeters raft, List<MetricSnapshot> all) {
     all.add(counter("spike_raft_elections", "Elections started by this node.", raft.elections()));
-    all.add(counter("spike_raft_snapshots_installed", "Snapshots that this node installed from other nodes.",
-        raft.installs()));
     all.add(SummarySnapshot.builder().name("spike_raft_sync_seconds")
         .help("Raft log fsync latency over the last 1000 syncs.")
         .dataPoint(SummaryDataPointSnapshot.builder().count(raft.syncs())

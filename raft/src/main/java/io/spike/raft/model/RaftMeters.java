@@ -9,8 +9,6 @@ import java.util.Map;
  * @param syncs fsyncs of the Raft log
  * @param medianSync median duration of recent fsyncs, in seconds
  * @param slowSync 99th percentile of recent fsyncs, in seconds
- * @param installs snapshots installed from other nodes
  * @param followers each follower's match index, by name; empty unless the node is the leader
  */
-public record RaftMeters(long elections, long syncs, double medianSync, double slowSync, long installs,
-    Map<String, Long> followers) {}
+public record RaftMeters(long elections, long syncs, double medianSync, double slowSync, Map<String, Long> followers) {}

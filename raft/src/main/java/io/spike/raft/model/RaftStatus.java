@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param applied the Raft index that the replica has applied, -1 if empty
  * @param committed the Raft index that it knows to be committed
  * @param installing whether a snapshot is being fetched from another node; reads fail meanwhile
+ * @param snapshotsInstalled how many snapshots of other nodes it has installed since it started
  */
 public record RaftStatus(String self, Role role, @Nullable String leader, boolean ready, long term, long applied,
-    long committed, boolean installing) {}
+    long committed, boolean installing, long snapshotsInstalled) {}

@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.impl.RatisMetricRegistryImpl;
 import org.apache.ratis.server.metrics.LeaderElectionMetrics;
-import org.apache.ratis.server.metrics.RaftServerMetricsImpl;
 import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Counting;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Gauge;
@@ -48,7 +47,7 @@ public final class RatisMeters {
     Snapshot times = sync instanceof Timer timer ? timer.getSnapshot() : new Timer().getSnapshot();
     return new RaftMeters(count(all.get(LeaderElectionMetrics.LEADER_ELECTION_COUNT_METRIC)), count(sync),
         times.getMedian() / NANOS_PER_SECOND, times.get99thPercentile() / NANOS_PER_SECOND,
-        count(all.get(RaftServerMetricsImpl.RATIS_SERVER_INSTALL_SNAPSHOT_COUNT)), Map.copyOf(followers));
+        Map.copyOf(followers));
   }
 
   private static List<RatisMetricRegistryImpl> registries(String self) {

@@ -80,14 +80,13 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   private final Events events;
   private final ReentrantLock gate = new ReentrantLock();
   private final AtomicLong bytesSinceSnapshot = new AtomicLong();
+  private final AtomicLong snapshotsInstalled = new AtomicLong();
   private final Collection<Runnable> applyListeners = new CopyOnWriteArrayList<>();
   /** Guarded by gate: a snapshot is about to replace the replica. */
   private boolean paused;
   private volatile boolean broken;
   /** Whether the lack of a leader has been reported. */
   private volatile boolean leaderless;
-  /** Raft index of the last entry whose outcomes were returned before readers could see it. */
-  private volatile long told = -1;
 
   public ReplicaStateMachine(Replica replica, SnapshotDirectory snapshots, RaftSettings settings, Events events) {
     this.replica = replica;
@@ -97,9 +96,9 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     this.events = events;
   }
 
-  /** The Raft index that a replica must reach to hold every write that this node has acknowledged. */
-  public long answered() {
-    return Math.max(told, replica.applied().index());
+  /** Ratis' own metric does not count snapshots that a node fetches itself. */
+  public long snapshotsInstalled() {
+    return snapshotsInstalled.get();
   }
 
   /** Whether elections have failed for several seconds. */
@@ -176,13 +175,12 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Acknowledges writers before the store has written; readers wait for that by checking {@link #answered} first. This
-   * is safe while this node leads, and a successor applies the entry before it serves any request.
+   * Acknowledges writers before the store has written. The entry is committed, so linearizable reads wait for it, and a
+   * successor applies it before it serves any request.
    */
   private void answer(TransactionContext transaction, byte[] outcomes) {
     RaftClientRequest request = transaction.getClientRequest();
     if (request != null && request.getMessage() instanceof Appending entry && events.isLeader()) {
-      told = transaction.getLogEntry().getIndex();
       entry.outcomes().complete(outcomes);
     }
   }
@@ -241,6 +239,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
       RaftPosition newest = snapshots.refresh();
       if (newest.index() > replica.applied().index()) {
         replica.replaceWith(snapshots.path(newest));
+        snapshotsInstalled.incrementAndGet();
         LOG.info("installed snapshot {}", snapshots.path(newest));
       }
       adoptApplied();

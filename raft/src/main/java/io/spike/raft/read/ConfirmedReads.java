@@ -24,8 +24,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>After a read arrives, the other voters are asked for their terms. If a majority, including this node, is still in
  * this leader's term, no newer leader existed when the round started: it would need a majority's votes, a voter raises
- * its term before it votes, and terms never decrease. Every write acknowledged before the read was therefore decided
- * here, and is visible once the replica reaches its index. The argument relies on no clock or timer.
+ * its term before it votes, and terms never decrease. Everything that any node had acknowledged or served before the
+ * read is therefore at or below this node's commit index. The applied index would not do: a follower can apply an entry
+ * and serve it before the leader does. The argument relies on no clock or timer.
  *
  * <p>One round is in flight at a time; reads that arrive meanwhile share the next. Ratis 3.3.0's own reads skip the
  * quorum check whenever nothing was committed since the last one.
@@ -58,7 +59,7 @@ final class ConfirmedReads {
 
   private final String self;
   private final Group group;
-  private final LongSupplier answered;
+  private final LongSupplier committed;
   private final Executor executor;
   private final ScheduledExecutorService timer;
   private final ReentrantLock lock = new ReentrantLock();
@@ -69,13 +70,13 @@ final class ConfirmedReads {
   private volatile String quickest = "";
 
   /**
-   * @param answered the Raft index that a replica must reach to hold every write that this node has acknowledged
+   * @param committed the highest Raft index that this node knows to be committed
    * @param executor completes the futures
    */
-  ConfirmedReads(String self, Group group, LongSupplier answered, Executor executor, ScheduledExecutorService timer) {
+  ConfirmedReads(String self, Group group, LongSupplier committed, Executor executor, ScheduledExecutorService timer) {
     this.self = self;
     this.group = group;
-    this.answered = answered;
+    this.committed = committed;
     this.executor = executor;
     this.timer = timer;
   }
@@ -128,7 +129,7 @@ final class ConfirmedReads {
     long term = group.term();
     boolean sufficient = itsTerm == term && !voter.equals(self) && group.leads()
         && group.voters().majority(Set.of(self, voter));
-    long readable = answered.getAsLong();
+    long readable = committed.getAsLong();
     return sufficient && group.term() == term ? CompletableFuture.completedFuture(readable) : confirm();
   }
 
@@ -157,7 +158,7 @@ final class ConfirmedReads {
         return;
       }
       // Taken at the start, so that followers need not wait for later writes.
-      long readable = answered.getAsLong();
+      long readable = committed.getAsLong();
       if (answered(self, readable)) {
         return;
       }

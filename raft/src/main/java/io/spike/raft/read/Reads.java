@@ -58,14 +58,14 @@ public final class Reads {
 
   /**
    * @param self this node's Raft identity
-   * @param answered the Raft index that a replica must reach to hold every write that this node has acknowledged
+   * @param committed the highest Raft index that this node knows to be committed
    * @param clients clients of the other members, by name
    * @param waiters signal when the replica has advanced
    * @param submitter retries where that can help
    * @param executor completes the futures
    * @param timer times out rounds
    */
-  public Reads(PeerName self, Node node, LongSupplier answered, Map<String, PeerClient> clients, AppliedWaiters waiters,
+  public Reads(PeerName self, Node node, LongSupplier committed, Map<String, PeerClient> clients, AppliedWaiters waiters,
       Submitter submitter, Executor executor, ScheduledExecutorService timer) {
     this.self = self.name();
     this.voter = self.toString().getBytes(StandardCharsets.UTF_8);
@@ -74,7 +74,7 @@ public final class Reads {
     this.waiters = waiters;
     this.submitter = submitter;
     this.timer = timer;
-    leaderReads = new ConfirmedReads(self.toString(), node, answered, executor, timer);
+    leaderReads = new ConfirmedReads(self.toString(), node, committed, executor, timer);
     followerReads = new FollowerReads(this::askReadable, executor);
   }
 
