@@ -68,6 +68,7 @@ class MembershipIT {
         String name = "nexus-" + (i + 1);
         cluster.start(i);
         await(name + " asks to join", () -> states(cluster, 0).contains(name + " asking"));
+        assertThat(cluster.client(i, TestCluster.SUPERUSER).get("/v1/cluster/members").status()).isEqualTo(503);
         assertThat(change(cluster, 0, "add", name).status()).isEqualTo(200);
         await(name + " votes", () -> states(cluster, 0).contains(name + " voter"));
         cluster.awaitServing();

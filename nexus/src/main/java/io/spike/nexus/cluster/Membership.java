@@ -50,6 +50,10 @@ public final class Membership {
 
   /** Queries the voters and the nodes waiting to join. */
   public List<MemberDetails> list() throws Exception {
+    if (raft.members().isEmpty()) {
+      // It knows only its own settings, which would make it appear as a voter.
+      throw Failure.notReady(Reason.LAGGING, "this node has not joined the cluster yet; retry on another node");
+    }
     List<MemberDetails> all = new ArrayList<>();
     String leader = node.leaderName().orElse("");
     long end = 0;
