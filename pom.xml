@@ -52,11 +52,13 @@
     <!-- The number of JVMs that run a module's tests. -->
     <test.forks>1</test.forks>
     <!-- Tags of the integration tests to run. A profile replaces the default tier with its own; profiles can be combined. -->
-    <tier.default>!faults &amp; !packaging &amp; !clients &amp; !kubernetes</tier.default>
+    <tier.default>!faults &amp; !packaging &amp; !clients &amp; !chaos &amp; !kubernetes &amp; !nightly</tier.default>
     <tier.faults>off</tier.faults>
     <tier.packaging>off</tier.packaging>
     <tier.clients>off</tier.clients>
+    <tier.chaos>off</tier.chaos>
     <tier.kubernetes>off</tier.kubernetes>
+    <tier.nightly>off</tier.nightly>
     <skipUnitTests>${skipTests}</skipUnitTests>
     <skipTests>false</skipTests>
     <!-- Test JVMs are too short-lived to repay the optimizing compiler. -->
@@ -268,7 +270,7 @@
         <configuration>
           <argLine>${test.jvm.flags}</argLine>
           <forkCount>${test.forks}</forkCount>
-          <groups>(${tier.default}) | ${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.kubernetes}</groups>
+          <groups>(${tier.default}) | ${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos} | ${tier.kubernetes} | ${tier.nightly}</groups>
           <!-- A shared cluster holds little while tests read all of it, and the same on every machine. -->
           <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
@@ -324,8 +326,16 @@
       <properties><tier.clients>clients</tier.clients><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
     </profile>
     <profile>
+      <id>chaos</id>
+      <properties><tier.chaos>chaos</tier.chaos><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
+    </profile>
+    <profile>
       <id>kubernetes</id>
       <properties><tier.kubernetes>kubernetes</tier.kubernetes><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
+    </profile>
+    <profile>
+      <id>nightly</id>
+      <properties><tier.nightly>nightly</tier.nightly><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
     </profile>
     <!-- RocksDB publishes a smaller jar for this architecture. -->
     <profile>

@@ -8,9 +8,25 @@
   </parent>
   <artifactId>spike-chaos-tests</artifactId>
   <name>spike-chaos-tests</name>
-  <description>Black box tests on real processes</description>
+  <description>The fault harness, and black-box tests on real processes</description>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
+    <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
+      <version>2.0.5</version>
+      <!-- Jackson and java-spiffe bring newer versions. -->
+      <exclusions>
+        <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></exclusion>
+        <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <!-- For the development Workload API. -->
+    <dependency><groupId>io.spiffe</groupId><artifactId>java-spiffe-core</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.spiffe</groupId><artifactId>grpc-netty-linux</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>runtime</scope></dependency>
     <!-- For the order of the build alone: the tests run the distribution, none of its classes. -->
     <dependency>
       <groupId>io.spike</groupId>
@@ -36,6 +52,21 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>classpath-for-chaos.sh</id>
+            <phase>package</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <regenerateFile>true</regenerateFile>
+              <outputFile>${project.build.directory}/classpath</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>

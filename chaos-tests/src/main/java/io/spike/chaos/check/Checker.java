@@ -1,0 +1,12 @@
+package io.spike.chaos.check;
+
+import io.spike.chaos.history.History;
+import java.io.IOException;
+import java.util.List;
+
+@FunctionalInterface
+public interface Checker {
+
+  /** Describes each violation; empty if there is none. */
+  List<String> check(History history) throws IOException, InterruptedException;
+}

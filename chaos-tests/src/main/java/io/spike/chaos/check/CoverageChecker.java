@@ -1,0 +1,60 @@
+package io.spike.chaos.check;
+
+import io.spike.chaos.history.Action;
+import io.spike.chaos.history.Api;
+import io.spike.chaos.history.Event;
+import io.spike.chaos.history.Event.Operation;
+import io.spike.chaos.history.History;
+import io.spike.chaos.history.Outcome;
+import io.spike.chaos.history.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Fails a run that did too little for its other checks to mean anything.
+ *
+ * @param faults the number of faults in the schedule
+ * @param leaderChanges the number that the scenario must cause at least
+ */
+public record CoverageChecker(int faults, int leaderChanges) implements Checker {
+
+  private static final int REGISTER_OPERATIONS_PER_FAULT = 40;
+
+  @Override
+  public List<String> check(History history) {
+    List<String> missing = new ArrayList<>();
+    require(history.of(Event.FaultWindow.class).count(), faults, "faults", missing);
+    require(history.leaderChanges(), leaderChanges, "leader changes", missing);
+    require(succeeded(history, operation -> operation.is(Workload.REGISTER)),
+        (long) REGISTER_OPERATIONS_PER_FAULT * faults, "successful operations on registers", missing);
+    for (Api api : Api.values()) {
+      for (Action action : List.of(Action.READ, Action.PUT, Action.CAS, Action.PATCH)) {
+        require(succeeded(history, operation -> operation.is(Workload.REGISTER) && operation.is(action)
+            && operation.request().api() == api), 1, "successful " + api + " " + action + " operations", missing);
+      }
+    }
+    require(succeeded(history, operation -> operation.is(Action.LIST)), 1, "successful lists", missing);
+    for (Workload workload : List.of(Workload.DESTROY, Workload.POLICY, Workload.TOKEN, Workload.SUSPENSION)) {
+      require(succeeded(history, operation -> operation.is(workload) && operation.is(Action.READ)), 1,
+          "successful reads in the " + workload + " workload", missing);
+      require(
+          succeeded(history,
+              operation -> operation.is(workload) && (operation.is(Action.REVOKE) || operation.is(Action.DESTROY))),
+          1, "revocations in the " + workload + " workload", missing);
+    }
+    require(history.of(Event.WatchClosed.class).count(), 1, "watches", missing);
+    require(history.of(Event.Replica.class).count(), 3, "compared replicas", missing);
+    return missing;
+  }
+
+  private static long succeeded(History history, Predicate<Operation> filter) {
+    return history.operations().filter(operation -> operation.is(Outcome.OK)).filter(filter).count();
+  }
+
+  private static void require(long actual, long minimum, String what, List<String> missing) {
+    if (actual < minimum) {
+      missing.add("%d %s, fewer than the required %d".formatted(actual, what, minimum));
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.spike.chaos.cluster;
+
+import java.io.IOException;
+import java.time.Duration;
+
+/** Polls for a condition. */
+public final class Await {
+
+  /** A node that has installed a snapshot serves only after an erasure, which a scrub can delay by a minute. */
+  public static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration INTERVAL = Duration.ofMillis(200);
+
+  @FunctionalInterface
+  public interface Condition {
+    boolean holds() throws IOException, InterruptedException;
+  }
+
+  private Await() {}
+
+  /** Returns whether the condition came true in time. */
+  public static boolean within(Duration limit, Condition condition) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    while (!condition.holds()) {
+      if (System.nanoTime() - deadline > 0) {
+        return false;
+      }
+      Thread.sleep(INTERVAL);
+    }
+    return true;
+  }
+
+  public static void until(String description, Condition condition) throws IOException, InterruptedException {
+    if (!within(LIMIT, condition)) {
+      throw new IOException("timed out after " + LIMIT.toSeconds() + " s waiting until " + description);
+    }
+  }
+}

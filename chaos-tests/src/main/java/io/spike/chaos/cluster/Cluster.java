@@ -1,0 +1,162 @@
+package io.spike.chaos.cluster;
+
+import static java.util.stream.Collectors.joining;
+
+import io.spike.chaos.history.Event;
+import io.spike.chaos.history.Recorder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/** Three Nexus nodes and three Keepers on a {@link Backend}. Thread-safe. */
+public final class Cluster {
+
+  /** On the sandbox's private tmpfs. */
+  public static final Path DIRECTORY = Path.of("/run/cluster");
+  private static final int SIZE = 3;
+
+  private final Backend backend;
+  private final ClusterSpec spec;
+  private final Recorder recorder;
+  private final Path logs;
+  private final Network network = new Network();
+  private final Identities identities;
+  private final List<Server> servers = new CopyOnWriteArrayList<>();
+  private final List<Server> keepers = new CopyOnWriteArrayList<>();
+  private volatile List<Server> nodes = List.of();
+
+  public Cluster(Backend backend, ClusterSpec spec, Recorder recorder, Path logs)
+      throws IOException, InterruptedException {
+    this.backend = backend;
+    this.spec = spec;
+    this.recorder = recorder;
+    this.logs = Files.createDirectories(logs);
+    identities = new Identities(spec.svidLifetime());
+  }
+
+  /** Starts all servers and initializes the cluster. */
+  public void bootstrap() throws IOException, InterruptedException {
+    for (int i = 0; i < SIZE; i++) {
+      keepers.add(create("keeper"));
+      addNode();
+    }
+    Path directory = Files.createDirectories(DIRECTORY.resolve("bootstrap"));
+    writeHosts(directory);
+    start(servers);
+    ProcessBuilder command = new ProcessBuilder(Shell.words(spec.launcher(), "bootstrap", "--timeout", "2m"));
+    command.environment().putAll(
+        Settings.common(directory, identities.listen(directory.resolve("api.sock"), "/spike/bootstrap").endpoint()));
+    command.environment()
+        .putAll(Map.of("SPIKE_ADDR", Settings.urls(nodes), "SPIKE_NEXUS_KEEPER_PEERS", Settings.urls(keepers)));
+    Files.writeString(logs.resolve("bootstrap.log"), Shell.run(command));
+  }
+
+  public List<Server> nodes() {
+    return nodes;
+  }
+
+  /** The node that a client with this number uses. */
+  public Server node(int number) {
+    List<Server> current = nodes;
+    return current.get(Math.floorMod(number, current.size()));
+  }
+
+  public List<Server> nodesOtherThan(Server node) {
+    return nodes.stream().filter(other -> !other.equals(node)).toList();
+  }
+
+  public List<Server> keepers() {
+    return List.copyOf(keepers);
+  }
+
+  public ClusterSpec spec() {
+    return spec;
+  }
+
+  public Network network() {
+    return network;
+  }
+
+  public Identities identities() {
+    return identities;
+  }
+
+  /** Prepares a further node, without starting it. */
+  public synchronized Server addNode() throws IOException, InterruptedException {
+    Server node = create("nexus");
+    nodes = Stream.concat(nodes.stream(), Stream.of(node)).toList();
+    return node;
+  }
+
+  /** Stops using a node. Its files stay until the end of the run. */
+  public synchronized void retire(Server node) throws IOException, InterruptedException {
+    nodes = nodesOtherThan(node);
+    node.release();
+  }
+
+  private Server create(String role) throws IOException, InterruptedException {
+    String name = role + "-" + (servers.stream().filter(server -> server.role().equals(role)).count() + 1);
+    Server server = new Server(name, DIRECTORY.resolve(name), network.newAddress(), spec.launcher(), identities);
+    servers.add(server);
+    publishAddresses();
+    return server;
+  }
+
+  /** Points the server's name to a new address, which it uses from its next start. */
+  public synchronized void move(Server server) throws IOException {
+    server.moveTo(network.newAddress());
+    publishAddresses();
+  }
+
+  private void publishAddresses() throws IOException {
+    for (Server server : servers) {
+      writeHosts(server.directory());
+    }
+  }
+
+  private void writeHosts(Path directory) throws IOException {
+    String hosts = servers.stream().map(server -> server.address() + " " + server + "\n").collect(joining());
+    Files.move(Files.writeString(directory.resolve("hosts.next"), "127.0.0.1 localhost\n" + hosts),
+        directory.resolve("hosts"), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  public void start(List<Server> stopped) throws IOException, InterruptedException {
+    Parallel.forEach(stopped, this::start);
+  }
+
+  public void start(Server server) throws IOException, InterruptedException {
+    Map<String, String> settings = keepers.contains(server)
+        ? Settings.keeper(server)
+        : Settings.nexus(server, nodes, keepers, spec);
+    server.start(backend, new Backend.Launch(server.name(), server.address(), server.launcher(), server.role(),
+        settings, server.directory(), logs.resolve(server + ".log")));
+  }
+
+  /** Acts as the service manager: records and restarts servers that have exited. Call it only between faults. */
+  public void restartExited() throws IOException, InterruptedException {
+    for (Server server : servers) {
+      OptionalInt code = server.exitCode();
+      if (code.isPresent()) {
+        recorder.add(new Event.Exit(recorder.now(), server.name(), code.getAsInt(), server.mayExit()));
+        start(server);
+      }
+    }
+  }
+
+  /** Kills all servers and keeps their files. */
+  public void kill() throws IOException, InterruptedException {
+    Parallel.forEach(servers, Server::release);
+  }
+
+  public void remove() throws IOException, InterruptedException {
+    Parallel.forEach(servers, Server::remove);
+    identities.close();
+    Shell.run("rm", "-rf", "--one-file-system", DIRECTORY);
+  }
+}

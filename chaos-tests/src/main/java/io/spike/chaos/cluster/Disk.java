@@ -1,0 +1,64 @@
+package io.spike.chaos.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A node's own ext4 file system, on a loop device. */
+public final class Disk {
+
+  /** A node requires 1 GiB of free space. The image is sparse. */
+  private static final String SIZE = "2G";
+
+  private final Path image;
+  private final Path root;
+
+  Disk(Path image, Path root) throws IOException, InterruptedException {
+    this.image = image;
+    this.root = Files.createDirectories(root);
+    Shell.run("truncate", "--size", SIZE, image);
+    Shell.run("mkfs.ext4", "-q", "-m", 0, "-N", 16_384, "-E", "root_owner=" + Server.OWNER, image);
+    mount();
+  }
+
+  /** The node's data directory. */
+  public Path data() {
+    return root.resolve("data");
+  }
+
+  /** Takes all free space. Releases no block that the node has already allocated. */
+  public void fill() throws IOException, InterruptedException {
+    // The node keeps writing and deleting files, so a single allocation can fail or leave space.
+    Shell.run("sh", "-c", """
+        for size in 256M 16M 1M 64K 4K; do
+          while fallocate --length $size "$0/ballast.$((n = n + 1))" 2> /dev/null; do :; done
+        done""", root);
+  }
+
+  public void free() throws IOException, InterruptedException {
+    Shell.run("find", root, "-maxdepth", 1, "-name", "ballast.*", "-delete");
+  }
+
+  /**
+   * Discards everything that has not been flushed, as a power failure would. Killing the process would not, because the
+   * page cache survives it. The file system is unusable until {@link #remount}.
+   */
+  public void cutPower() throws IOException, InterruptedException {
+    Shell.run("xfs_io", "-x", "-c", "shutdown", root);
+  }
+
+  public void remount() throws IOException, InterruptedException {
+    Shell.run("umount", root);
+    mount();
+  }
+
+  private void mount() throws IOException, InterruptedException {
+    // The long commit interval keeps ext4 from saving what the node did not flush.
+    Shell.run("mount", "-o", "loop,noatime,commit=300", image, root);
+  }
+
+  void remove() throws IOException, InterruptedException {
+    Shell.run("umount", root);
+    Files.delete(image);
+  }
+}

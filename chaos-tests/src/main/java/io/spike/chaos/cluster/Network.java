@@ -1,0 +1,69 @@
+package io.spike.chaos.cluster;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+
+/**
+ * The bridge that connects the servers, and the packet filter on it. Rules name servers only, so clients still reach a
+ * partitioned node, which is where stale reads would appear.
+ */
+public final class Network {
+
+  static final String BRIDGE = "br0";
+  /** Part of the range that RFC 2544 reserves for tests. */
+  private static final String PREFIX = "198.18.50.";
+  static final String SUBNET = PREFIX + "0/24";
+  static final String GATEWAY = PREFIX + 1;
+  private static final String CHAIN = "bridge faults forward";
+  private static final Pattern COUNTER = Pattern.compile("counter packets (\\d+)");
+
+  private final AtomicInteger addresses = new AtomicInteger();
+
+  Network() throws IOException, InterruptedException {
+    Shell.run("nft", "add table bridge faults; add chain " + CHAIN + " { type filter hook forward priority 0; }");
+    heal();
+  }
+
+  String newAddress() {
+    return PREFIX + (2 + addresses.getAndIncrement() % 250);
+  }
+
+  /** Drops all packets between {@code server} and {@code others}. */
+  public void partition(Server server, List<Server> others) throws IOException, InterruptedException {
+    drop(between(List.of(server), others), between(others, List.of(server)));
+  }
+
+  /** Blocks the Raft connections that {@code from} opens to {@code to}. Those in the other direction keep working. */
+  public void blockOneWay(List<Server> from, List<Server> to) throws IOException, InterruptedException {
+    drop(between(from, to) + " tcp dport " + Server.RAFT_PORT);
+  }
+
+  public void lose(List<Server> servers, int percent) throws IOException, InterruptedException {
+    drop(between(servers, servers) + " numgen random mod 100 < " + percent);
+  }
+
+  /** Removes all rules, and returns the number of packets that they dropped. */
+  public long heal() throws IOException, InterruptedException {
+    String rules = Shell.run("nft", "list chain " + CHAIN);
+    Shell.run("nft", "flush chain " + CHAIN);
+    return COUNTER.matcher(rules).results().mapToLong(counter -> Long.parseLong(counter.group(1))).sum();
+  }
+
+  private static void drop(String... matches) throws IOException, InterruptedException {
+    StringBuilder rules = new StringBuilder();
+    for (String match : matches) {
+      rules.append("add rule ").append(CHAIN).append(' ').append(match).append(" counter drop;");
+    }
+    Shell.run("nft", rules);
+  }
+
+  private static String between(List<Server> from, List<Server> to) {
+    return "ip saddr " + set(from) + " ip daddr " + set(to);
+  }
+
+  private static String set(List<Server> servers) {
+    return "{ " + String.join(", ", servers.stream().map(Server::address).toList()) + " }";
+  }
+}

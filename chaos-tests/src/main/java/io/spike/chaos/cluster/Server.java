@@ -1,0 +1,204 @@
+package io.spike.chaos.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import io.spike.chaos.cluster.Backend.Instance;
+import io.spike.identity.dev.DevSocket;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A Nexus node or a Keeper, with what outlives its process: address, disk, clock and Workload API socket. */
+public final class Server {
+
+  static final int API_PORT = 8553;
+  static final int RAFT_PORT = 8555;
+  static final int TOKEN_PORT = 8200;
+  static final int HEALTH_PORT = 8080;
+  /** The user and group of the shipped image. */
+  static final String OWNER = "10001:10001";
+  private static final Pattern PEER_INDEX = Pattern.compile("eth0@if(\\d+)");
+
+  private final String name;
+  private final Path directory;
+  private final @Nullable Disk disk;
+  private final Identities identities;
+  private volatile DevSocket socket;
+  private volatile String address;
+  private volatile Path launcher;
+  private volatile @Nullable Instance instance;
+  private volatile boolean mayExit;
+
+  Server(String name, Path directory, String address, Path launcher, Identities identities)
+      throws IOException, InterruptedException {
+    this.name = name;
+    this.directory = directory;
+    this.address = address;
+    this.launcher = launcher;
+    Shell.run("chown", OWNER, Files.createDirectories(directory.resolve("tmp")));
+    disk = role().equals("nexus") ? new Disk(directory.resolveSibling(name + ".img"), directory.resolve("disk")) : null;
+    this.identities = identities;
+    socket = listen();
+    setClockOffset(Duration.ZERO);
+  }
+
+  public String name() {
+    return name;
+  }
+
+  String role() {
+    return name.substring(0, name.indexOf('-'));
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  String address() {
+    return address;
+  }
+
+  void moveTo(String address) {
+    this.address = address;
+  }
+
+  public URI api() {
+    return URI.create("https://" + address + ":" + API_PORT);
+  }
+
+  public URI tokenListener() {
+    return URI.create("https://" + address + ":" + TOKEN_PORT);
+  }
+
+  URI health() {
+    return URI.create("http://" + address + ":" + HEALTH_PORT);
+  }
+
+  public Disk disk() {
+    return requireNonNull(disk, "a Keeper has no disk");
+  }
+
+  String workloadApi() {
+    return socket.endpoint();
+  }
+
+  public void stopWorkloadApi() {
+    socket.close();
+  }
+
+  public void startWorkloadApi() throws IOException, InterruptedException {
+    socket = listen();
+  }
+
+  private DevSocket listen() throws IOException, InterruptedException {
+    return identities.listen(directory.resolve("api.sock"), "/spike/" + role());
+  }
+
+  public Path launcher() {
+    return launcher;
+  }
+
+  /** Selects the build for the next start. */
+  public void install(Path launcher) {
+    this.launcher = launcher;
+  }
+
+  Path clockFile() {
+    return directory.resolve("clock");
+  }
+
+  /** Takes effect within two seconds, if the server runs with libfaketime. */
+  public void setClockOffset(Duration offset) throws IOException {
+    Path next = Files.writeString(directory.resolve("clock.next"), "%+d".formatted(offset.toSeconds()));
+    Files.move(next, clockFile(), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Sets whether a fault gives the server a reason to exit. */
+  public void setMayExit(boolean mayExit) {
+    this.mayExit = mayExit;
+  }
+
+  public boolean mayExit() {
+    return mayExit;
+  }
+
+  public boolean isRunning() {
+    Instance current = instance;
+    return current != null && ProcessHandle.of(current.pid()).isPresent();
+  }
+
+  /** The exit code, if the last process has exited. */
+  OptionalInt exitCode() throws InterruptedException {
+    Instance current = instance;
+    return current == null || isRunning() ? OptionalInt.empty() : OptionalInt.of(current.awaitExit());
+  }
+
+  void start(Backend backend, Backend.Launch launch) throws IOException, InterruptedException {
+    release();
+    instance = backend.start(launch);
+  }
+
+  /** Sends a signal such as {@code STOP}. */
+  public void signal(String signal) throws IOException, InterruptedException {
+    Shell.run("sh", "-c", "kill -" + signal + " " + requireNonNull(instance).pid());
+  }
+
+  public void kill() throws InterruptedException {
+    Instance current = instance;
+    if (current != null) {
+      ProcessHandle.of(current.pid()).ifPresent(ProcessHandle::destroyForcibly);
+      current.awaitExit();
+    }
+  }
+
+  /** Stops the server with SIGTERM. */
+  public void stop() throws IOException, InterruptedException {
+    signal("TERM");
+    Await.until(name + " has stopped", () -> !isRunning());
+    requireNonNull(instance).awaitExit();
+  }
+
+  /** Disconnects the server until its next start, so that not even a TCP reset reaches its peers. */
+  public void unplug() throws IOException, InterruptedException {
+    Shell.line("ip link set " + bridgePort() + " down");
+  }
+
+  String bridgePort() throws IOException, InterruptedException {
+    Matcher index = PEER_INDEX.matcher(Shell.line("nsenter -n -t " + requireNonNull(instance).pid() + " ip -o link"));
+    if (!index.find()) {
+      throw new IOException(name + " has no network interface");
+    }
+    String prefix = index.group(1) + ": ";
+    return Shell.line("ip -o link").lines().filter(link -> link.startsWith(prefix))
+        .map(link -> link.substring(prefix.length(), link.indexOf('@'))).findFirst().orElseThrow();
+  }
+
+  /** Kills the server and releases its address. */
+  void release() throws IOException, InterruptedException {
+    kill();
+    Instance current = instance;
+    instance = null;
+    if (current != null) {
+      current.remove();
+    }
+  }
+
+  void remove() throws IOException, InterruptedException {
+    release();
+    if (disk != null) {
+      disk.remove();
+    }
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

@@ -1,0 +1,25 @@
+package io.spike.chaos.fault;
+
+import io.spike.chaos.cluster.Server;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+
+final class ClockFaults {
+
+  /** Offsets are powers of two, from two seconds to over two hours. */
+  private static final int MAX_EXPONENT = 13;
+
+  private ClockFaults() {}
+
+  static void jump(Step step, Server node, int direction) throws IOException, InterruptedException {
+    Duration offset = Duration.ofSeconds(direction * (1L << step.random().nextInt(1, MAX_EXPONENT + 1)));
+    step.note("%+d s".formatted(offset.toSeconds()));
+    node.setClockOffset(offset);
+    step.hold();
+    Duration observed = Duration.between(Instant.now(), step.environment().monitor().clock(node));
+    node.setClockOffset(Duration.ZERO);
+    Step.requireEffect(observed.multipliedBy(direction).compareTo(offset.abs().dividedBy(4)) > 0,
+        "the clock of " + node + " is off by " + observed);
+  }
+}

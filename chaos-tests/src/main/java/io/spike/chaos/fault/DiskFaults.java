@@ -1,0 +1,104 @@
+package io.spike.chaos.fault;
+
+import io.spike.chaos.cluster.Parallel;
+import io.spike.chaos.cluster.Server;
+import io.spike.chaos.cluster.Shell;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+final class DiskFaults {
+
+  /** The documented 50 ms, plus a margin for a flush that waits for the CPU. */
+  private static final Duration UNFLUSHED = Duration.ofSeconds(1);
+  /** Access records reach the log within a second, if the node has a leader; plus a margin. */
+  private static final Duration NOT_IN_LOG = Duration.ofSeconds(3);
+  private static final List<String> DAMAGEABLE = List.of("raft/.*/current/log_.*", "raft/.*/current/raft-meta.*",
+      "raft/.*/sm/snapshot.*/.*", "store/.*\\.sst", "store/(MANIFEST-.*|CURRENT)", "audit/.*(\\.sst|MANIFEST-.*)");
+
+  private DiskFaults() {}
+
+  static void fill(Step step) throws IOException, InterruptedException {
+    Server node = step.leaderOrFollower();
+    node.setMayExit(true);
+    node.disk().fill();
+    step.hold();
+    node.disk().free();
+  }
+
+  /** Damages a stopped node. The node may notice much later, when it reads the file, and then exits to repair it. */
+  static void flipBit(Step step) throws IOException, InterruptedException {
+    Server node = step.leaderOrFollower();
+    node.kill();
+    node.setMayExit(true);
+    Path data = node.disk().data();
+    int first = step.random().nextInt(DAMAGEABLE.size());
+    List<Path> files = List.of();
+    for (int i = 0; i < DAMAGEABLE.size() && files.isEmpty(); i++) {
+      files = files(data, DAMAGEABLE.get((first + i) % DAMAGEABLE.size()));
+    }
+    Path file = files.get(step.random().nextInt(files.size()));
+    step.note(data.relativize(file) + " at byte " + flipBit(file, step.random().nextDouble()));
+    step.cluster().start(node);
+  }
+
+  private static List<Path> files(Path data, String pattern) throws IOException {
+    try (Stream<Path> all = Files.walk(data)) {
+      return all.filter(file -> data.relativize(file).toString().matches(pattern) && Files.isRegularFile(file)
+          && file.toFile().length() > 0).sorted().toList();
+    }
+  }
+
+  /** Ignores the zeros that are preallocated at the end of a file. Returns the offset. */
+  private static int flipBit(Path file, double fraction) throws IOException {
+    byte[] content = Files.readAllBytes(file);
+    int length = content.length;
+    while (length > 1 && content[length - 1] == 0) {
+      length--;
+    }
+    long bit = (long) (fraction * length * Byte.SIZE);
+    int offset = (int) (bit / Byte.SIZE);
+    try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rwd")) {
+      open.seek(offset);
+      open.write(content[offset] ^ (1 << (bit % Byte.SIZE)));
+    }
+    return offset;
+  }
+
+  static void replace(Step step) throws IOException, InterruptedException {
+    Server node = step.leaderOrFollower();
+    node.kill();
+    step.journalLost(node, NOT_IN_LOG);
+    Shell.run("rm", "-r", node.disk().data());
+    step.cluster().start(node);
+  }
+
+  static void cutLeadersPower(Step step) throws IOException, InterruptedException {
+    List<Server> leader = List.of(step.leader());
+    cutPower(step, leader);
+    step.hold();
+    step.cluster().start(leader);
+  }
+
+  /** The Keepers keep running, as they would at another site. */
+  static void cutAllPower(Step step) throws IOException, InterruptedException {
+    step.outage();
+    cutPower(step, step.cluster().nodes());
+    step.cluster().start(step.cluster().nodes());
+  }
+
+  static void cutPower(Step step, List<Server> nodes) throws IOException, InterruptedException {
+    Parallel.forEach(nodes, node -> {
+      node.signal("STOP");
+      step.journalLost(node, UNFLUSHED);
+      node.disk().cutPower();
+      node.unplug();
+      node.kill();
+      node.disk().remount();
+    });
+  }
+}

@@ -1,0 +1,43 @@
+package io.spike.chaos.fault;
+
+import io.spike.chaos.cluster.Parallel;
+import io.spike.chaos.cluster.Server;
+import java.io.IOException;
+import java.util.List;
+
+final class KeeperFaults {
+
+  private KeeperFaults() {}
+
+  /** The node must unseal from the remaining two. */
+  static void restartNodeWithoutOneKeeper(Step step) throws IOException, InterruptedException {
+    Server keeper = step.oneOf(step.cluster().keepers());
+    keeper.kill();
+    Server node = step.leaderOrFollower();
+    node.kill();
+    step.cluster().start(node);
+    step.awaitServing(node);
+    step.cluster().start(keeper);
+  }
+
+  /** The leader restarts meanwhile, and stays sealed until the next leader has refilled the Keepers. */
+  static void loseAll(Step step) throws IOException, InterruptedException {
+    List<Server> keepers = step.cluster().keepers();
+    Parallel.forEach(keepers, Server::kill);
+    Server leader = step.leader();
+    leader.kill();
+    step.cluster().start(leader);
+    step.hold();
+    step.cluster().start(keepers);
+  }
+
+  /** Every machine loses power, so only the recovery shards can unseal the cluster. */
+  static void totalOutage(Step step) throws IOException, InterruptedException {
+    step.outage();
+    DiskFaults.cutPower(step, step.cluster().nodes());
+    Parallel.forEach(step.cluster().keepers(), Server::kill);
+    step.cluster().start(step.cluster().keepers());
+    step.cluster().start(step.cluster().nodes());
+    step.operator().restore();
+  }
+}

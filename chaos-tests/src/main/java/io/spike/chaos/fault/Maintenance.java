@@ -1,0 +1,105 @@
+package io.spike.chaos.fault;
+
+import io.spike.api.Position;
+import io.spike.chaos.cluster.Await;
+import io.spike.chaos.cluster.Cluster;
+import io.spike.chaos.cluster.Monitor;
+import io.spike.chaos.cluster.Operator;
+import io.spike.chaos.cluster.Server;
+import io.spike.chaos.cluster.Shell;
+import io.spike.chaos.history.Recording;
+import io.spike.chaos.http.Call;
+import io.spike.chaos.http.Response;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What operators do to a running cluster. */
+final class Maintenance {
+
+  private static final int CONFLICT = 409;
+
+  private Maintenance() {}
+
+  static void rotateRootKey(Step step) throws IOException, InterruptedException {
+    Operator operator = step.operator();
+    long before = operator.status().path("rootKey").path("epoch").asLong();
+    operator.require(Call.post("/v1/operator/rotate", Map.of("key", "root")));
+    Await.until("the root key rotation has completed", () -> {
+      JsonNode key = operator.status().path("rootKey");
+      if (key.path("recovery").asLong() < key.path("epoch").asLong()) {
+        operator.exportShards();
+      }
+      return key.path("epoch").asLong() > before && !key.hasNonNull("rotation");
+    });
+  }
+
+  /** Re-encryption continues in the background, and so overlaps the next fault. */
+  static void rotateTenantKeys(Step step) throws IOException, InterruptedException {
+    for (Recording recording : Recording.values()) {
+      step.operator().require(Call.post("/v1/operator/rotate", Map.of("key", "tenant", "tenant", recording.tenant())));
+    }
+  }
+
+  static void replaceMember(Step step) throws IOException, InterruptedException {
+    Server old = step.leaderOrFollower();
+    Server added = step.cluster().addNode();
+    step.note(added.name());
+    step.cluster().start(added);
+    change(step, "add", added, "voter");
+    old.setMayExit(true);
+    change(step, "remove", old, "");
+    Await.until("the removed " + old + " has exited", () -> !old.isRunning());
+    step.cluster().retire(old);
+  }
+
+  /** Repeats the change while the leader is not ready for it, until the node has {@code state}; empty for none. */
+  private static void change(Step step, String action, Server node, String state)
+      throws IOException, InterruptedException {
+    Await.until("'members " + action + " " + node + "' has completed", () -> {
+      Response members = step.operator().require(Call.get("/v1/cluster/members"));
+      if (state.equals(members.json().path("members").valueStream()
+          .filter(member -> member.path("name").asString().equals(node.name()))
+          .map(member -> member.path("state").asString()).findFirst().orElse(""))) {
+        return true;
+      }
+      Response response = step.operator()
+          .send(Call.post("/v1/cluster/members?action=" + action, Map.of("node", node.name())));
+      if (!response.isOk() && response.status() != CONFLICT) {
+        throw new IOException("cannot " + action + " " + node + ": " + response.error());
+      }
+      return false;
+    });
+  }
+
+  /** A follower stays down until the leader has purged the entries that it needs. */
+  static void installSnapshot(Step step) throws IOException, InterruptedException {
+    Monitor monitor = step.environment().monitor();
+    Server node = step.follower();
+    node.kill();
+    Server peer = step.cluster().nodesOtherThan(node).getFirst();
+    double purged = monitor.metric(peer, "spike_raft_applied_index")
+        + 4 * step.cluster().spec().compaction().snapshotEntries();
+    Await.until("the Raft log has been purged", () -> monitor.metric(peer, "spike_raft_applied_index") > purged);
+    step.cluster().start(node);
+    Await.until(node + " has installed a snapshot",
+        () -> monitor.metric(node, "spike_raft_snapshots_installed_total") > 0);
+  }
+
+  /** The file stays with the cluster's files, so that it is searched for plaintext too. */
+  static void backUp(Step step) throws IOException, InterruptedException {
+    Position before = Position
+        .parse(step.operator().require(Call.post("/v1/tenants?action=list", Map.of())).position());
+    Path file = Files.write(Cluster.DIRECTORY.resolve(before + ".backup"),
+        step.operator().require(Call.post("/v1/operator/backup/save", Map.of())
+            .withHeader("Content-Type", "application/octet-stream")).body());
+    String report = Shell.run(step.environment().launcher(), "operator", "backup", "inspect", "-f", "json", file);
+    Position saved = Position.parse(JsonMapper.shared().readTree(report).path("position").asString());
+    if (saved.sequence() < before.sequence()) {
+      throw new IOException("the backup ends at " + saved + ", but " + before + " was acknowledged before it started");
+    }
+  }
+}

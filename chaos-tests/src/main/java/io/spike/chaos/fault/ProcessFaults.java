@@ -1,0 +1,37 @@
+package io.spike.chaos.fault;
+
+import io.spike.chaos.cluster.Parallel;
+import io.spike.chaos.cluster.Server;
+import java.io.IOException;
+import java.util.List;
+
+final class ProcessFaults {
+
+  private ProcessFaults() {}
+
+  static void kill(Step step, Server node) throws IOException, InterruptedException {
+    node.kill();
+    step.hold();
+    step.cluster().start(node);
+  }
+
+  static void killAll(Step step) throws IOException, InterruptedException {
+    step.outage();
+    List<Server> nodes = step.cluster().nodes();
+    Parallel.forEach(nodes, Server::kill);
+    step.cluster().start(nodes);
+  }
+
+  static void stopLeader(Step step) throws IOException, InterruptedException {
+    Server leader = step.leader();
+    leader.stop();
+    step.cluster().start(leader);
+  }
+
+  static void pause(Step step, Server node) throws IOException, InterruptedException {
+    node.signal("STOP");
+    step.hold();
+    Step.requireEffect(!step.environment().monitor().isServing(node), node + " responded while it was paused");
+    node.signal("CONT");
+  }
+}

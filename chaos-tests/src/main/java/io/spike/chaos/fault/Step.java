@@ -1,0 +1,120 @@
+package io.spike.chaos.fault;
+
+import io.spike.chaos.check.ProgressChecker;
+import io.spike.chaos.cluster.Await;
+import io.spike.chaos.cluster.Cluster;
+import io.spike.chaos.cluster.Operator;
+import io.spike.chaos.cluster.Server;
+import io.spike.chaos.history.Event;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/** One injection of a fault: its random choices and duration, and what the history records about it. */
+final class Step {
+
+  private final Environment environment;
+  private final Duration duration;
+  private final Random random;
+  private final List<String> targets = new ArrayList<>();
+  private boolean outage;
+
+  Step(Environment environment, Duration duration, long seed, boolean overlapped) {
+    this.environment = environment;
+    this.duration = duration;
+    random = new Random(seed);
+    outage = overlapped;
+  }
+
+  void run(Fault fault) throws IOException, InterruptedException {
+    long start = now();
+    try {
+      fault.inject(this);
+    } catch (IOException e) {
+      throw new IOException(fault + ": " + e.getMessage(), e);
+    } finally {
+      environment.recorder().add(new Event.FaultWindow(start, now(), fault.toString(), List.copyOf(targets), outage));
+    }
+  }
+
+  Environment environment() {
+    return environment;
+  }
+
+  Cluster cluster() {
+    return environment.cluster();
+  }
+
+  Operator operator() {
+    return environment.operator();
+  }
+
+  Random random() {
+    return random;
+  }
+
+  Duration duration() {
+    return duration;
+  }
+
+  long now() {
+    return environment.recorder().now();
+  }
+
+  Server leader() throws IOException, InterruptedException {
+    return target(environment.monitor().leader());
+  }
+
+  Server follower() throws IOException, InterruptedException {
+    return oneOf(cluster().nodesOtherThan(environment.monitor().leader()));
+  }
+
+  Server leaderOrFollower() throws IOException, InterruptedException {
+    return random.nextBoolean() ? leader() : follower();
+  }
+
+  Server oneOf(List<Server> servers) {
+    return target(servers.get(random.nextInt(servers.size())));
+  }
+
+  private Server target(Server server) {
+    note(server.name());
+    return server;
+  }
+
+  void note(String detail) {
+    targets.add(detail);
+  }
+
+  /** Declares that the cluster cannot be expected to serve during this fault. */
+  void outage() {
+    outage = true;
+  }
+
+  /** Declares that the access records which {@code node} wrote during the last {@code period} may be lost. */
+  void journalLost(Server node, Duration period) {
+    environment.recorder().add(new Event.JournalLoss(now() - period.toNanos(), now(), node.name()));
+  }
+
+  /** Keeps the fault in force. Unless it is an outage, also waits for a write, so that healing cannot hide a stall. */
+  void hold() throws IOException, InterruptedException {
+    Thread.sleep(duration);
+    long end = now();
+    if (!outage) {
+      Await.within(ProgressChecker.LIMIT, () -> environment.recorder().hasProgressSince(end));
+    }
+  }
+
+  void awaitServing(Server node) throws IOException, InterruptedException {
+    Await.until(node + " is serving", () -> environment.monitor().isServing(node));
+  }
+
+  /** A fault that did not happen would make the run pass without testing anything. */
+  static void requireEffect(boolean effective, String problem) throws IOException {
+    if (!effective) {
+      throw new IOException("the fault had no effect: " + problem);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.spike.chaos.fault;
+
+import io.spike.chaos.cluster.Await;
+import io.spike.chaos.cluster.Server;
+import io.spike.chaos.http.Call;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/** The rolling upgrade of docs/install.md, from a cluster that started with a released build. */
+final class Upgrades {
+
+  private Upgrades() {}
+
+  static void upgradeNode(Step step) throws IOException, InterruptedException {
+    List<Server> old = nodes(step, false);
+    long start = readLog(step, 1).path("newest").asLong();
+    restart(step, step.oneOf(old), step.environment().launcher());
+    if (old.size() == 1) {
+      Await.until("the feature level has been raised", () -> !readLog(step, start).path("entries").isEmpty());
+    }
+  }
+
+  static void rollBackNode(Step step) throws IOException, InterruptedException {
+    restart(step, step.oneOf(nodes(step, true)), nodes(step, false).getFirst().launcher());
+  }
+
+  static void upgradeKeepers(Step step) throws IOException, InterruptedException {
+    for (Server keeper : step.cluster().keepers()) {
+      restart(step, keeper, step.environment().launcher());
+      Await.until(keeper + " holds its shard", () -> step.environment().monitor().isReady(keeper));
+    }
+  }
+
+  private static List<Server> nodes(Step step, boolean upgraded) {
+    return step.cluster().nodes().stream()
+        .filter(node -> node.launcher().equals(step.environment().launcher()) == upgraded).toList();
+  }
+
+  private static void restart(Step step, Server server, Path launcher) throws IOException, InterruptedException {
+    server.stop();
+    server.install(launcher);
+    step.cluster().start(server);
+  }
+
+  private static JsonNode readLog(Step step, long from) throws IOException, InterruptedException {
+    return step.operator().require(Call.post("/v1/audit/log", Map.of("from", from, "kind", "FeatureLevelRaised")))
+        .json();
+  }
+}

@@ -1,0 +1,5 @@
+package io.spike.chaos.history;
+
+public enum Api {
+  NATIVE, VAULT
+}

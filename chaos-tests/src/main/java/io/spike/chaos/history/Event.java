@@ -1,0 +1,73 @@
+package io.spike.chaos.history;
+
+import java.util.List;
+import java.util.Map;
+
+/** One line of a history. */
+public sealed interface Event {
+
+  /**
+   * A request with all its retries.
+   *
+   * @param node where the last attempt went
+   */
+  record Operation(long call, long end, String node, Request request, Result result) implements Event {
+
+    public boolean is(Action action) {
+      return request.action() == action;
+    }
+
+    public boolean is(Workload workload) {
+      return request.workload() == workload;
+    }
+
+    public boolean is(Outcome outcome) {
+      return result.outcome() == outcome;
+    }
+
+    public String key() {
+      return request.key();
+    }
+
+    @Override
+    public String toString() {
+      return "%s %s %s (request %s) on %s from %s to %s".formatted(request.api(), request.action(), key(), request.id(),
+          node, Seconds.of(call), Seconds.of(end));
+    }
+  }
+
+  /**
+   * The time during which a fault was in force.
+   *
+   * @param end when the cause was removed
+   * @param outage whether the fault may leave the cluster without a quorum or a key
+   */
+  record FaultWindow(long start, long end, String fault, List<String> targets, boolean outage) implements Event {}
+
+  /** All nodes and Keepers were healthy again, or {@code problem} says why not. */
+  record Recovery(long start, long end, String problem) implements Event {}
+
+  /** A fault may have destroyed the access records that this node wrote to its journal during the interval. */
+  record JournalLoss(long start, long end, String node) implements Event {}
+
+  record Elected(long time, String node) implements Event {}
+
+  /** A server exited without a signal from the harness. */
+  record Exit(long time, String server, int code, boolean expected) implements Event {}
+
+  /** A write, as reported by the watch on {@code prefix}. */
+  record Watched(String prefix, long position, String key, long version) implements Event {}
+
+  /** A watch on {@code prefix} ran from before the first write until after the last. */
+  record WatchClosed(String prefix) implements Event {}
+
+  /** A version of a register after the run; {@code data} is empty if the version could not be found. */
+  record StoredVersion(String key, long version, Map<String, String> data) implements Event {}
+
+  /** What one node held after the run: its Merkle tree head, and the registers that it serves without a quorum. */
+  record Replica(String node, String treeHead, Map<String, Map<String, String>> registers) implements Event {}
+
+  /** A record of the cluster's audit log; {@code outcome} is empty for success. */
+  record Audited(String actor, String operation, String key, long version, String outcome, String request,
+      long count) implements Event {}
+}

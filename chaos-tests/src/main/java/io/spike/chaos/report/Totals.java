@@ -1,0 +1,45 @@
+package io.spike.chaos.report;
+
+import io.spike.chaos.check.ProgressChecker;
+import io.spike.chaos.history.Event;
+import io.spike.chaos.history.Event.Operation;
+import io.spike.chaos.history.History;
+import io.spike.chaos.history.Outcome;
+import java.time.Duration;
+import java.util.Locale;
+
+/**
+ * The size of one or several runs.
+ *
+ * @param underLoad from the first request to the recovery from the last fault
+ * @param longestPause between acknowledged writes, not counting outages
+ */
+public record Totals(Duration underLoad, long operations, long succeeded, long unknown, long faults, long leaderChanges,
+    Duration longestPause) {
+
+  public static final Totals ZERO = new Totals(Duration.ZERO, 0, 0, 0, 0, 0, Duration.ZERO);
+
+  public static Totals of(History history) {
+    long start = history.operations().mapToLong(Operation::call).min().orElse(0);
+    long end = history.of(Event.Recovery.class).mapToLong(Event.Recovery::end).max().orElse(0);
+    return new Totals(Duration.ofNanos(start == 0 ? 0 : Math.max(0, end - start)), history.operations().count(),
+        history.operations().filter(operation -> operation.is(Outcome.OK)).count(),
+        history.operations().filter(operation -> operation.is(Outcome.UNKNOWN)).count(),
+        history.of(Event.FaultWindow.class).count(), history.leaderChanges(), Duration
+            .ofNanos(
+                ProgressChecker.pauses(history).stream().mapToLong(ProgressChecker.Pause::length).max().orElse(0)));
+  }
+
+  public Totals plus(Totals other) {
+    return new Totals(underLoad.plus(other.underLoad), operations + other.operations, succeeded + other.succeeded,
+        unknown + other.unknown, faults + other.faults, leaderChanges + other.leaderChanges,
+        longestPause.compareTo(other.longestPause) > 0 ? longestPause : other.longestPause);
+  }
+
+  @Override
+  public String toString() {
+    return String.format(Locale.ROOT,
+        "%d s under load, %d operations (%d succeeded, %d unknown), %d faults, %d leader changes, longest pause %.1f s",
+        underLoad.toSeconds(), operations, succeeded, unknown, faults, leaderChanges, longestPause.toMillis() / 1e3);
+  }
+}

@@ -1,0 +1,24 @@
+package io.spike.chaos.report;
+
+import java.util.List;
+import java.util.SequencedMap;
+
+/** The totals of a run, and the violations by the name of each checker that ran. */
+public record Verdict(Totals totals, SequencedMap<String, List<String>> violations) {
+
+  private static final int SHOWN_PER_CHECKER = 10;
+
+  /** The names of the checkers that found a violation. */
+  public List<String> failed() {
+    return violations.keySet().stream().filter(name -> !violations.getOrDefault(name, List.of()).isEmpty()).toList();
+  }
+
+  public String text() {
+    StringBuilder text = new StringBuilder(totals + "\n");
+    violations.forEach((checker, found) -> {
+      text.append(checker).append(found.isEmpty() ? ": passed\n" : ": FAILED (" + found.size() + ")\n");
+      found.stream().limit(SHOWN_PER_CHECKER).forEach(violation -> text.append("  ").append(violation).append('\n'));
+    });
+    return text.toString();
+  }
+}

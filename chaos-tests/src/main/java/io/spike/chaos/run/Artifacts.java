@@ -1,0 +1,53 @@
+package io.spike.chaos.run;
+
+import io.spike.chaos.check.Porcupine;
+import io.spike.chaos.cluster.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/** What runs need besides the distribution. Building it may download packages, so it happens outside the sandbox. */
+record Artifacts(Path root) {
+
+  /** The last release. */
+  private static final String RELEASE = "4454067";
+
+  Path launcher() {
+    return root.resolve("spike");
+  }
+
+  Path releasedLauncher() {
+    return root.resolve("target/released-" + RELEASE + "/spike");
+  }
+
+  Path image() {
+    return root.resolve("target/chaos/image.tar");
+  }
+
+  Path porcupine() {
+    return root.resolve("target/chaos/porcupine");
+  }
+
+  void build(Options options) throws IOException, InterruptedException {
+    Porcupine.build(root, porcupine());
+    if (options.docker() && (!Files.exists(image()) || Files.getLastModifiedTime(image())
+        .compareTo(Files.getLastModifiedTime(root.resolve("cli/target/dist/built"))) < 0)) {
+      System.out.println("building the image");
+      Path partial = root.resolve("target/chaos/image.partial");
+      String output = Shell.run(root.resolve("scripts/image.sh"), partial);
+      if (!Files.exists(partial)) {
+        throw new IOException(output);
+      }
+      Files.move(partial, image(), StandardCopyOption.REPLACE_EXISTING);
+    }
+    if (options.scenarios().contains(Scenario.UPGRADE)
+        && !Files.exists(releasedLauncher().resolveSibling("cli/target/dist/built"))) {
+      System.out.println("building release " + RELEASE);
+      Shell.run("bash", "-o", "pipefail", "-ec", """
+          mkdir -p "${2%/*}"
+          git -C "$0" archive "$1" | tar -x -C "${2%/*}"
+          "$2" version""", root, RELEASE, releasedLauncher());
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.spike.chaos.run;
+
+import java.io.IOException;
+
+/** The deliberate bugs that the harness must catch, with the scenario and the checker that do so. */
+enum Defect {
+
+  SKIP_FSYNC(Scenario.POWER, "durability"), UNCONFIRMED_READS(Scenario.ISOLATION,
+      "linearizability"), FORGET_REQUEST_IDS(Scenario.ISOLATION,
+          "exactly-once"), DROP_AUDIT_RECORD(Scenario.ISOLATION, "audit");
+
+  private final Scenario scenario;
+  private final String checker;
+
+  Defect(Scenario scenario, String checker) {
+    this.scenario = scenario;
+    this.checker = checker;
+  }
+
+  Scenario scenario() {
+    return scenario;
+  }
+
+  String checker() {
+    return checker;
+  }
+
+  void plant(BrokenBuild build) throws IOException {
+    switch (this) {
+      case SKIP_FSYNC -> build.flushOnlyOnClose("ratis-server",
+          "org/apache/ratis/server/raftlog/segmented/BufferedWriteChannel");
+      case UNCONFIRMED_READS -> build.edit("raft", "io/spike/raft/read/Reads", "if (self.equals(node.leader())) {",
+          "if (node.leader() != null) { return CompletableFuture.completedFuture(null); } if (self.equals(node.leader())) {");
+      case FORGET_REQUEST_IDS -> build.edit("store", "io/spike/store/log/Applier",
+          "Outcome earlier = repeated(proposal);", "Outcome earlier = null;");
+      // The client numbers its requests, so this drops one record in ten.
+      case DROP_AUDIT_RECORD -> build.edit("nexus", "io/spike/nexus/audit/Audit", "answers.keep(answer);",
+          "if (!answer.request().matches(\"r[0-9]*5\")) { answers.keep(answer); }");
+    }
+  }
+
+  @Override
+  public String toString() {
+    return Options.word(this);
+  }
+}

@@ -1,0 +1,138 @@
+package io.spike.chaos.run;
+
+import static java.util.stream.Collectors.joining;
+
+import io.spike.chaos.check.AuditChecker;
+import io.spike.chaos.check.CanaryChecker;
+import io.spike.chaos.check.Checker;
+import io.spike.chaos.check.ConvergenceChecker;
+import io.spike.chaos.check.CoverageChecker;
+import io.spike.chaos.check.DurabilityChecker;
+import io.spike.chaos.check.ExactlyOnceChecker;
+import io.spike.chaos.check.LinearizabilityChecker;
+import io.spike.chaos.check.ListChecker;
+import io.spike.chaos.check.Porcupine;
+import io.spike.chaos.check.ProgressChecker;
+import io.spike.chaos.check.ReleaseDefects;
+import io.spike.chaos.check.RevocationChecker;
+import io.spike.chaos.check.StatusChecker;
+import io.spike.chaos.check.WatchChecker;
+import io.spike.chaos.cluster.Backend;
+import io.spike.chaos.cluster.Cluster;
+import io.spike.chaos.cluster.Monitor;
+import io.spike.chaos.cluster.Operator;
+import io.spike.chaos.cluster.Shell;
+import io.spike.chaos.fault.Environment;
+import io.spike.chaos.fault.Nemesis;
+import io.spike.chaos.fault.Schedule;
+import io.spike.chaos.history.History;
+import io.spike.chaos.history.Recorder;
+import io.spike.chaos.report.LatencyPlot;
+import io.spike.chaos.report.Totals;
+import io.spike.chaos.report.Verdict;
+import io.spike.chaos.workload.Load;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SequencedMap;
+import java.util.UUID;
+
+/** One scenario with one seed on a new cluster. Writes its schedule, history, logs and plot to a directory. */
+final class Run {
+
+  private final Artifacts artifacts;
+  private final Scenario scenario;
+  private final long seed;
+  private final int rate;
+  private final Schedule schedule;
+  private final Path directory;
+  private final String canary = "canary-" + UUID.randomUUID();
+
+  Run(Artifacts artifacts, Scenario scenario, long seed, Options options, Path directory) {
+    this.artifacts = artifacts;
+    this.scenario = scenario;
+    this.seed = seed;
+    this.schedule = scenario.schedule(seed, options.rounds());
+    this.rate = options.rate();
+    this.directory = directory;
+  }
+
+  /** @param launcher the build that the servers start with */
+  Verdict execute(Backend backend, Path launcher) throws IOException, InterruptedException {
+    Files.writeString(directory.resolve("schedule.txt"),
+        schedule.entries().stream().map(entry -> entry + "\n").collect(joining()));
+    try (Recorder recorder = new Recorder(directory.resolve("history.jsonl"))) {
+      Cluster cluster = new Cluster(backend, scenario.cluster(launcher), recorder, directory.resolve("logs"));
+      try {
+        List<String> errors = exercise(cluster, recorder);
+        cluster.kill();
+        History history = recorder.history();
+        Files.writeString(directory.resolve("latency.svg"),
+            LatencyPlot.draw(history, "Latency in the " + scenario + " scenario, seed " + seed));
+        Verdict verdict = new Verdict(Totals.of(history), check(history, errors));
+        if (!verdict.failed().isEmpty()) {
+          Shell.run("tar", "-C", Cluster.DIRECTORY, "-czf", directory.resolve("data.tar.gz"), "--exclude=*.img",
+              "--exclude=*.sock", "--exclude=./*/tmp", "--exclude=ballast.*", ".");
+        }
+        return verdict;
+      } finally {
+        cluster.remove();
+      }
+    }
+  }
+
+  /** Returns why the run did not complete, or an empty list. */
+  private List<String> exercise(Cluster cluster, Recorder recorder) throws InterruptedException {
+    Operator operator = new Operator(cluster);
+    Monitor monitor = new Monitor(cluster, recorder);
+    Nemesis nemesis = new Nemesis(new Environment(cluster, monitor, operator, recorder, artifacts.launcher()));
+    try (Load load = new Load(cluster, operator, recorder, canary, rate)) {
+      cluster.bootstrap();
+      nemesis.awaitRecovery();
+      operator.exportShards();
+      load.start(new Random(seed));
+      nemesis.run(schedule);
+      load.stop();
+      nemesis.awaitRecovery();
+      load.recordFinalState();
+      return List.of();
+    } catch (IOException | RuntimeException e) {
+      return List.of(e instanceof IOException ? String.valueOf(e.getMessage()) : e + " at " + e.getStackTrace()[0]);
+    } finally {
+      monitor.stop();
+    }
+  }
+
+  private SequencedMap<String, List<String>> check(History history, List<String> errors)
+      throws IOException, InterruptedException {
+    SequencedMap<String, Checker> checkers = new LinkedHashMap<>();
+    checkers.put("completion", _ -> errors);
+    checkers.put("progress", new ProgressChecker());
+    checkers.put("status-codes", new ReleaseDefects(new StatusChecker()));
+    checkers.put("revocation", RevocationChecker.REVOKED);
+    checkers.put("destruction", RevocationChecker.DESTROYED);
+    checkers.put("lists", new ListChecker());
+    checkers.put("plaintext", new CanaryChecker(canary, List.of(Cluster.DIRECTORY, directory.resolve("logs"))));
+    // The others need the final state.
+    if (errors.isEmpty()) {
+      checkers.put("linearizability", new ReleaseDefects(new LinearizabilityChecker()));
+      checkers.put("porcupine", new ReleaseDefects(new Porcupine(artifacts.porcupine(), directory)));
+      checkers.put("durability", new DurabilityChecker());
+      checkers.put("exactly-once", new ExactlyOnceChecker());
+      checkers.put("audit", new AuditChecker());
+      checkers.put("watch", new WatchChecker());
+      checkers.put("convergence", new ConvergenceChecker());
+      checkers.put("coverage", new CoverageChecker(
+          schedule.entries().stream().mapToInt(entry -> entry.faults().size()).sum(), scenario.minimumLeaderChanges()));
+    }
+    SequencedMap<String, List<String>> violations = new LinkedHashMap<>();
+    for (Map.Entry<String, Checker> checker : checkers.entrySet()) {
+      violations.put(checker.getKey(), checker.getValue().check(history));
+    }
+    return violations;
+  }
+}

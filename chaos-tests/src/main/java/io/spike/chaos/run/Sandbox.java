@@ -1,0 +1,70 @@
+package io.spike.chaos.run;
+
+import io.spike.chaos.cluster.DockerBackend;
+import io.spike.chaos.cluster.Settings;
+import io.spike.chaos.cluster.Shell;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * New network, mount and PID namespaces around the whole harness. They have no route to anywhere, so no traffic can
+ * leave. When the harness ends, even by SIGKILL, the kernel removes its processes, mounts and devices.
+ */
+final class Sandbox {
+
+  private static final String INSIDE = "spike.chaos.sandboxed";
+  private static final List<String> PROGRAMS = List.of("unshare", "nsenter", "ip", "bridge", "tc", "nft", "mkfs.ext4",
+      "xfs_io", "fallocate", "go");
+  /** The shell stays as PID 1 to reap orphans. */
+  private static final String INIT = """
+      mount -t tmpfs -o mode=755 chaos /run
+      mount -t tmpfs chaos /dev/shm
+      ip link set lo up
+      "$@"
+      exit""";
+
+  private Sandbox() {}
+
+  static boolean isInside() {
+    return Boolean.getBoolean(INSIDE);
+  }
+
+  static void checkPrerequisites(Options options) throws IOException, InterruptedException {
+    if (!Shell.run("id", "-u").equals("0")) {
+      throw new IOException("root is required to create namespaces and mount disks; use sudo");
+    }
+    List<String> missing = new ArrayList<>(PROGRAMS);
+    if (options.docker()) {
+      missing.add("dockerd");
+    }
+    List<String> path = Arrays.asList(System.getenv().getOrDefault("PATH", "").split(":"));
+    missing.removeIf(program -> path.stream().anyMatch(directory -> Files.isExecutable(Path.of(directory, program))));
+    if (options.scenarios().stream().anyMatch(Scenario::needsFakeClocks) && !Files.exists(Settings.LIBFAKETIME)) {
+      missing.add(Settings.LIBFAKETIME.toString());
+    }
+    if (!missing.isEmpty()) {
+      throw new IOException(String.join(", ", missing) + " not found; see the requirements in docs/fault-testing.md");
+    }
+  }
+
+  /** Runs {@link Main} again inside, and returns its exit code. */
+  static int enter(List<String> arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(Shell.words("setpriv", "--pdeathsig", "KILL", "unshare", "--net", "--mount",
+        "--pid", "--mount-proc", "--kill-child", "bash", "-ec", INIT, "sandbox",
+        Path.of(System.getProperty("java.home"), "bin", "java"), "-D" + INSIDE + "=true", "-cp",
+        System.getProperty("java.class.path")));
+    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.add(Main.class.getName());
+    command.addAll(arguments);
+    ProcessBuilder sandbox = new ProcessBuilder(command).inheritIO();
+    // A developer's own settings must not reach the servers.
+    sandbox.environment().keySet().removeIf(name -> name.matches("(SPIFFE|DOCKER|SPIKE(?!_CI_MARK))_.*"));
+    sandbox.environment().putAll(DockerBackend.ENVIRONMENT);
+    return sandbox.start().waitFor();
+  }
+}

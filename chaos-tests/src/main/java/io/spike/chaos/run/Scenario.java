@@ -1,0 +1,80 @@
+package io.spike.chaos.run;
+
+import static io.spike.chaos.fault.Fault.*;
+
+import io.spike.chaos.cluster.ClusterSpec;
+import io.spike.chaos.cluster.ClusterSpec.Compaction;
+import io.spike.chaos.fault.Fault;
+import io.spike.chaos.fault.Schedule;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+
+/** The faults that a run injects, and the cluster that it needs. All scenarios run all workloads and checkers. */
+enum Scenario {
+
+  CRASH(KILL_LEADER, KILL_FOLLOWER, KILL_ALL, STOP_LEADER, PAUSE_LEADER, PAUSE_FOLLOWER), ISOLATION(
+      ISOLATE_LEADER), PARTITION(ISOLATE_FOLLOWER, BRIDGE, ONE_WAY_FROM_LEADER, ONE_WAY_TO_LEADER, FLAPPING), NETWORK(
+          PACKET_LOSS, PACKET_DELAY, MOVE_LEADER,
+          MOVE_FOLLOWER), CLOCK(LEADER_CLOCK_AHEAD, LEADER_CLOCK_BEHIND, FOLLOWER_CLOCK), POWER(POWER_LOSS_LEADER,
+              POWER_LOSS_ALL), DISK(DISK_FULL, BIT_FLIP, BIT_FLIP, DISK_REPLACED), KEEPERS(KEEPER_DOWN, KEEPERS_LOST,
+                  TOTAL_OUTAGE), IDENTITY(LEADER_SVID_EXPIRES, FOLLOWER_SVID_EXPIRES, CA_ROTATION), MAINTENANCE(
+                      ROOT_KEY_ROTATION, TENANT_KEY_ROTATION, REPLACE_MEMBER, SNAPSHOT_INSTALL, BACKUP, KILL_LEADER),
+  /** Each of these overlaps one of {@link #DURING_NETWORK_FAULTS}. */
+  MIXED(ISOLATE_LEADER, BRIDGE, ONE_WAY_FROM_LEADER, FLAPPING, PACKET_LOSS, PACKET_DELAY),
+  /** A sample of the other scenarios on one cluster, for CI. */
+  SMOKE(KILL_LEADER, PAUSE_LEADER, ISOLATE_LEADER, BRIDGE, ONE_WAY_FROM_LEADER, LEADER_CLOCK_AHEAD, POWER_LOSS_ALL,
+      DISK_FULL, BIT_FLIP, KEEPERS_LOST, ROOT_KEY_ROTATION, TENANT_KEY_ROTATION, REPLACE_MEMBER, SNAPSHOT_INSTALL,
+      BACKUP),
+  /** Starts from the last release, and runs once in this order. */
+  UPGRADE(UPGRADE_NODE, KILL_LEADER, UPGRADE_NODE, ISOLATE_LEADER, ROLL_BACK_NODE, UPGRADE_NODE, POWER_LOSS_ALL,
+      UPGRADE_NODE, UPGRADE_KEEPERS, KILL_ALL);
+
+  private static final List<Fault> DURING_NETWORK_FAULTS = List.of(KILL_LEADER, KILL_FOLLOWER, KILL_ALL, PAUSE_LEADER,
+      POWER_LOSS_LEADER, POWER_LOSS_ALL, ROOT_KEY_ROTATION, TENANT_KEY_ROTATION);
+  /** Longer than any clock jump. */
+  private static final Duration SVID_LIFETIME = Duration.ofDays(1);
+  private static final Duration SHORT_SVID_LIFETIME = Duration.ofSeconds(12);
+
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final List<Fault> faults;
+
+  Scenario(Fault... faults) {
+    this.faults = List.of(faults);
+  }
+
+  List<Fault> faults() {
+    return faults;
+  }
+
+  Schedule schedule(long seed, int rounds) {
+    // Random's first values are nearly equal for neighboring seeds.
+    Random random = new Random(new SplittableRandom(seed).nextLong());
+    return switch (this) {
+      case UPGRADE -> Schedule.ordered(faults, random);
+      case MIXED -> Schedule.shuffled(faults, rounds, random).overlappedWith(DURING_NETWORK_FAULTS, random);
+      default -> Schedule.shuffled(faults, rounds, random);
+    };
+  }
+
+  ClusterSpec cluster(Path launcher) {
+    return new ClusterSpec(launcher, this == IDENTITY ? SHORT_SVID_LIFETIME : SVID_LIFETIME, needsFakeClocks(),
+        this == POWER ? Compaction.RARE : faults.contains(SNAPSHOT_INSTALL) ? Compaction.FREQUENT : Compaction.NORMAL);
+  }
+
+  boolean needsFakeClocks() {
+    return faults.contains(LEADER_CLOCK_AHEAD);
+  }
+
+  /** The disk faults may all hit followers. */
+  int minimumLeaderChanges() {
+    return this == DISK ? 0 : 1;
+  }
+
+  @Override
+  public String toString() {
+    return Options.word(this);
+  }
+}

@@ -1,0 +1,87 @@
+package io.spike.chaos.run;
+
+import io.spike.chaos.cluster.Backend;
+import io.spike.chaos.cluster.Shell;
+import io.spike.chaos.report.Totals;
+import io.spike.chaos.report.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Executes the runs that the command line asks for, and prints one line for each. */
+final class Suite {
+
+  private final Options options;
+  private final Artifacts artifacts;
+  private final Backend backend;
+  private Totals totals = Totals.ZERO;
+  private int passed;
+  private int failed;
+
+  Suite(Options options, Artifacts artifacts, Backend backend) {
+    this.options = options;
+    this.artifacts = artifacts;
+    this.backend = backend;
+  }
+
+  /** Returns whether all runs passed. */
+  boolean execute() throws IOException, InterruptedException {
+    for (Defect defect : options.defects()) {
+      runBroken(defect);
+    }
+    List<Scenario> scenarios = options.scenarios();
+    // A soak ends at its first failure, because a cluster that cannot start would never accumulate time under load.
+    for (int i = 0; options.soak().isZero()
+        ? i < scenarios.size()
+        : failed == 0 && totals.underLoad().compareTo(options.soak()) < 0; i++) {
+      run(scenarios.get(i % scenarios.size()), options.seed() + i / scenarios.size());
+    }
+    System.out.println("total on " + options.backend() + ": " + totals);
+    System.out.println(passed + " passed, " + failed + " failed");
+    return failed == 0;
+  }
+
+  private void run(Scenario scenario, long seed) throws IOException, InterruptedException {
+    Path directory = directory(scenario + "-" + options.backend() + "-" + seed);
+    Verdict verdict = new Run(artifacts, scenario, seed, options, directory).execute(backend,
+        scenario == Scenario.UPGRADE ? artifacts.releasedLauncher() : artifacts.launcher());
+    report(verdict, verdict.failed().isEmpty(), scenario.toString(),
+        "--backend %s --scenario %s --seed %d".formatted(options.backend(), scenario, seed), directory);
+  }
+
+  private void runBroken(Defect defect) throws IOException, InterruptedException {
+    Path directory = directory(defect + "-" + options.seed());
+    Path build = Path.of("/run/broken");
+    Verdict verdict = new Run(artifacts, defect.scenario(), options.seed(), options, directory).execute(backend,
+        BrokenBuild.create(artifacts.root(), defect, build));
+    Shell.run("rm", "-r", build);
+    boolean caught = verdict.failed().contains(defect.checker());
+    report(verdict, caught,
+        defect + (caught ? " was caught by " + verdict.failed() : " was not caught by " + defect.checker()),
+        "--broken %s --seed %d".formatted(defect, options.seed()), directory);
+  }
+
+  private void report(Verdict verdict, boolean ok, String title, String arguments, Path directory) throws IOException {
+    String text = "scripts/chaos.sh %s --rounds %d --rate %d\n%s".formatted(arguments, options.rounds(), options.rate(),
+        verdict.text());
+    Files.writeString(directory.resolve("verdict.txt"), text);
+    totals = totals.plus(verdict.totals());
+    if (ok) {
+      passed++;
+      System.out.println("ok   " + title + ": " + verdict.totals());
+    } else {
+      failed++;
+      System.out.print("FAIL " + title + "; see " + directory + "\n" + text.indent(5));
+    }
+  }
+
+  /** Repeating a seed keeps the evidence of the earlier run. */
+  private Path directory(String name) throws IOException {
+    Path directory = options.output().resolve(name);
+    for (int repetition = 2; Files.exists(directory); repetition++) {
+      directory = options.output().resolve(name + "." + repetition);
+    }
+    return Files.createDirectories(directory);
+  }
+}

@@ -1,0 +1,49 @@
+package io.spike.chaos.workload;
+
+import io.spike.chaos.cluster.Await;
+import io.spike.chaos.cluster.Cluster;
+import io.spike.chaos.cluster.Operator;
+import io.spike.chaos.cluster.Parallel;
+import io.spike.chaos.cluster.Server;
+import io.spike.chaos.history.Event;
+import io.spike.chaos.history.Recorder;
+import io.spike.chaos.history.Recording;
+import io.spike.chaos.http.Call;
+import java.io.IOException;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/** Copies the cluster's audit records into the history. */
+record AuditLog(Cluster cluster, Operator operator, Recorder recorder) {
+
+  void record() throws IOException, InterruptedException {
+    Parallel.forEach(cluster.nodes(), this::awaitJournal);
+    String after = "";
+    do {
+      JsonNode page = query(Map.of("operation", "secret", "after", after));
+      for (JsonNode record : page.path("records")) {
+        recorder.add(new Event.Audited(record.path("actor").asString(), record.path("operation").asString(),
+            record.path("path").asString(), record.path("version").asLong(), record.path("outcome").asString(),
+            record.path("request").asString(), record.path("count").asLong()));
+      }
+      after = page.path("next").asString();
+    } while (!after.isEmpty());
+  }
+
+  /** A journal enters the log in order per tenant, so it has been emptied once a new read appears there. */
+  private void awaitJournal(Server node) throws IOException, InterruptedException {
+    Await.until("the access records of " + node + " are in the log", () -> {
+      boolean all = true;
+      for (Recording recording : Recording.values()) {
+        String marker = recording.prefix() + "markers/" + node;
+        cluster.identities().client(Operator.SUPERUSER).send(node.api(), SecretCalls.read(marker, 0));
+        all &= !query(Map.of("path", marker, "operation", "secret get")).path("records").isEmpty();
+      }
+      return all;
+    });
+  }
+
+  private JsonNode query(Map<String, ?> filter) throws IOException, InterruptedException {
+    return operator.require(Call.post("/v1/audit/query", filter)).json();
+  }
+}

@@ -1,0 +1,78 @@
+package io.spike.chaos.workload;
+
+import static java.util.stream.Collectors.joining;
+
+import io.spike.api.Headers;
+import io.spike.chaos.cluster.Await;
+import io.spike.chaos.cluster.Cluster;
+import io.spike.chaos.cluster.Operator;
+import io.spike.chaos.cluster.Parallel;
+import io.spike.chaos.cluster.Server;
+import io.spike.chaos.history.Event;
+import io.spike.chaos.history.Recorder;
+import io.spike.chaos.history.Workload;
+import io.spike.chaos.http.Call;
+import io.spike.chaos.http.Client;
+import io.spike.chaos.http.Response;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Reads the registers after the run, as a superuser, so that the audit log tells these reads from the workloads'. */
+final class FinalState {
+
+  private static final Duration CONVERGENCE = Duration.ofSeconds(30);
+
+  private final Cluster cluster;
+  private final Operator operator;
+  private final Recorder recorder;
+  private final SecretCalls secrets;
+  private final Client client;
+  private final Set<String> keys;
+
+  FinalState(Cluster cluster, Operator operator, Recorder recorder, SecretCalls secrets) {
+    this.cluster = cluster;
+    this.operator = operator;
+    this.recorder = recorder;
+    this.secrets = secrets;
+    client = cluster.identities().client(Operator.SUPERUSER);
+    keys = recorder.history().byKey(Workload.REGISTER).keySet();
+  }
+
+  void recordVersions() throws IOException, InterruptedException {
+    Parallel.forEach(keys, key -> {
+      long newest = operator.send(Call.post("/v1/secrets/details", Map.of("path", key))).json().path("currentVersion")
+          .asLong(0);
+      for (long version = 1; version <= newest; version++) {
+        recorder.add(
+            new Event.StoredVersion(key, version, secrets.data(operator.send(SecretCalls.read(key, version)).json())));
+      }
+    });
+  }
+
+  void recordReplicas() throws IOException, InterruptedException {
+    Map<Server, String> heads = new HashMap<>();
+    Await.within(CONVERGENCE, () -> {
+      for (Server node : cluster.nodes()) {
+        // The origin, size and root hash; the signatures follow.
+        heads.put(node, client.send(node.api(), Call.get("/v1/audit/checkpoint")).text().lines().limit(3)
+            .collect(joining(" ")));
+      }
+      return Set.copyOf(heads.values()).size() == 1;
+    });
+    for (Map.Entry<Server, String> head : heads.entrySet()) {
+      Map<String, Map<String, String>> registers = new TreeMap<>();
+      for (String key : keys) {
+        Response read = client.send(head.getKey().api(),
+            SecretCalls.read(key, 0).withHeader(Headers.CONSISTENCY, "local").withTimeout(CONVERGENCE));
+        if (read.isOk()) {
+          registers.put(key, secrets.data(read.json()));
+        }
+      }
+      recorder.add(new Event.Replica(head.getKey().name(), head.getValue(), registers));
+    }
+  }
+}
