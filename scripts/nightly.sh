@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the long forms of the fault tests, the benchmarks and the checks against third-party clients, and writes
-# target/nightly/report.md. With SPIRE_BIN set, it also runs scripts/spire.sh. Takes more than an hour on two cores.
+# target/nightly/report.md. With SPIRE_BIN set, it also runs scripts/spire.sh. Takes more than three hours on two cores.
 #
 # Usage: scripts/nightly.sh [STEP...]      Runs only the named steps, or else all; --help lists them.
 # Exits with 1 if a step failed, and with 2 for an unknown step. Throughput is reported, not enforced.
@@ -11,7 +11,7 @@ cd "$root"
 work=$root/target/nightly
 report=$work/report.md
 
-steps=(faults histories raft-files reads tenant-matrix write read cold-start vault-clients vault-import alert-rules gatekeeper image kubernetes what-happens spire)
+steps=(faults soak soak-docker histories raft-files reads tenant-matrix write read cold-start vault-clients vault-import alert-rules gatekeeper image kubernetes what-happens spire)
 for name in "$@"; do
   if [ "$name" = --help ]; then
     echo "Usage: scripts/nightly.sh [STEP...]"
@@ -57,7 +57,7 @@ section() {
 
 # Runs the integration tests $2 of module $1; further arguments go to Maven.
 tests() {
-  mvn -B -pl "$1" -am verify -Pfaults,packaging,clients -Dtier.default='none()' -Dit.test="$2" -Dfailsafe.failIfNoSpecifiedTests=false "${@:3}"
+  mvn -B -pl "$1" -am verify -Pfaults,packaging,clients,nightly -Dtier.default='none()' -Dit.test="$2" -Dfailsafe.failIfNoSpecifiedTests=false "${@:3}"
 }
 
 # Uses the image of the previous step, if that ran.
@@ -78,6 +78,8 @@ spire() {
 step build ./spike version
 step faults tests chaos-tests 'io.spike.chaos.*IT' -Dspike.chaos.nightly=true -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 \
   -Dspike.chaos.rotation-seconds=120 -Dspike.chaos.missed-writes=100000 -Dspike.chaos.pauses=3 -Dspike.chaos.pause-seconds=1260
+step soak scripts/chaos.sh --hours 1 --output "$work/soak"
+step soak-docker scripts/chaos.sh --hours 1 --backend docker --output "$work/soak"
 step histories tests store RandomHistoryIT,KilledAnywhereIT,DamagedFilesIT -Dspike.property.commands=100000 \
   -Dspike.property.seeds=1,2,"$(date +%s)" -Dspike.kill.images=20 -Dspike.damage.bits=40
 step raft-files tests raft DamagedRaftFilesIT -Dspike.damage.bits=40
@@ -110,6 +112,8 @@ grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z-]+: skipp
   if [ -z "$failed" ]; then echo "No step failed."; else echo "**Failed:$failed.**"; fi
   section 'Skipped' "$work/skipped.txt"
   section 'Faults, on real processes' chaos-tests/target/evidence.txt
+  section '`scripts/chaos.sh --hours 1`' "$work/soak.txt"
+  section '`scripts/chaos.sh --hours 1 --backend docker`' "$work/soak-docker.txt"
   section '`examples/what-happens-when.sh all`' "$work/what-happens.txt"
   section 'Reads while leaders are lost' "$work/stale.txt"
   section 'Tests' "$work/tests.txt"

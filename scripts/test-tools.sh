@@ -29,8 +29,12 @@ mkdir -p "$tools/bin"
 export PATH=$tools/bin:$PATH:/usr/sbin PYTHONPATH=$tools/python NODE_PATH=$tools/node/node_modules
 
 install_debian_packages ca-certificates fish rsyslog rsyslog-openssl shellcheck zsh
+# For scripts/chaos.sh.
+install_debian_packages docker.io e2fsprogs iproute2 libfaketime nftables xfsprogs
 python3 -m pip --version > /dev/null 2>&1 || install_debian_packages python3 python3-pip
 command -v npm > /dev/null || install_debian_packages nodejs npm
+install_conda_package go go-nocgo
+install_conda_package gofmt go-nocgo
 install_conda_package vault vault=2.0.1
 install_conda_package minio minio-server
 install_conda_package etcd etcd

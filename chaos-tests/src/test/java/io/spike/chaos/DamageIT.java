@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Bytes turn on the disk of a node that is down; it is started, and nobody does anything else. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
-@Tag("faults")
+@Tag("nightly")
 class DamageIT {
 
   private static final int CALLERS = 4;

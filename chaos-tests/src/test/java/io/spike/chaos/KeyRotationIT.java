@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rotations of the root key and of a tenant's on real processes: nobody is refused meanwhile, and whoever dies, nobody has to unseal. */
 @ExtendWith(SharedCluster.class)
-@Tag("faults")
+@Tag("nightly")
 class KeyRotationIT {
 
   private static final List<String> NODES = List.of("nexus-1", "nexus-2", "nexus-3");

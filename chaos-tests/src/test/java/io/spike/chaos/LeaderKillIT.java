@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** kill -9 of the leader under load. */
 @ExtendWith(SharedCluster.class)
-@Tag("faults")
+@Tag("nightly")
 class LeaderKillIT {
 
   private static final int CALLERS = 8;

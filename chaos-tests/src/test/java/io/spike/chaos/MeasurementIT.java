@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The measuring tools work, from one command each; what they measure is for the nightly run. */
 @ExtendWith(SharedCluster.class)
-@Tag("packaging")
+@Tag("nightly")
 class MeasurementIT {
 
   @ParameterizedTest

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A leader that stands still (SIGSTOP), is succeeded, and wakes up. */
 @ExtendWith(SharedCluster.class)
-@Tag("faults")
+@Tag("nightly")
 class PauseIT {
 
   private static final Duration RECOVERY = Duration.ofSeconds(30);

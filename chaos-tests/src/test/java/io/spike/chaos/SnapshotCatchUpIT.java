@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that was away for longer than the others keep their Raft log. */
-@Tag("faults")
+@Tag("nightly")
 class SnapshotCatchUpIT {
 
   private static final int CALLERS = 64;

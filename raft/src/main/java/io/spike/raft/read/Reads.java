@@ -65,7 +65,8 @@ public final class Reads {
    * @param executor completes the futures
    * @param timer times out rounds
    */
-  public Reads(PeerName self, Node node, LongSupplier committed, Map<String, PeerClient> clients, AppliedWaiters waiters,
+  public Reads(PeerName self, Node node, LongSupplier committed, Map<String, PeerClient> clients,
+      AppliedWaiters waiters,
       Submitter submitter, Executor executor, ScheduledExecutorService timer) {
     this.self = self.name();
     this.voter = self.toString().getBytes(StandardCharsets.UTF_8);
