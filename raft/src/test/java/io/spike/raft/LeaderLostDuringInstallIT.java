@@ -107,6 +107,28 @@ class LeaderLostDuringInstallIT {
     }
   }
 
+  @Test
+  void aLeaderThatNeedsTheLaggingNodeForAQuorumBringsItUpToDate(@TempDir Path directory) throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory,
+        settings -> settings.withSnapshots(1 << 30, 1_000_000, 0))) {
+      lead(cluster, "node-1");
+      cluster.write("node-1", "first");
+      cluster.awaitEqual(1);
+      cluster.kill("node-3");
+      cluster.write("node-1", "missed");
+      // A new term starts a new log file, so the snapshot ends at the first entry that the leader keeps.
+      lead(cluster, "node-2");
+      cluster.node("node-2").files().triggerSnapshot().join();
+      cluster.kill("node-1");
+
+      cluster.start("node-3");
+
+      await(() -> cluster.replica("node-3").size() == 2);
+      assertThat(cluster.replica("node-3").replacements()).isPositive();
+      assertThat(cluster.write(cluster.leader(), "after")).isEqualTo(3);
+    }
+  }
+
   private static void lead(TestCluster cluster, String name) {
     String leader = cluster.leader();
     if (!leader.equals(name)) {

@@ -29,9 +29,9 @@ public final class SnapshotInstall {
   private volatile @Nullable Thread fetching;
   /** Index of a fetched snapshot that the replica has not reached yet. */
   private volatile long fetched = -1;
-  /** The parameters of the latest request: the leader, if known, and the index to exceed. */
+  /** The parameters of the latest request: the leader, if known, and where its log begins. */
   private volatile @Nullable String asker;
-  private volatile long beyond;
+  private volatile long firstInLeadersLog;
   /**
    * The leadership under which a fetched snapshot was waiting at the last check, and under which Ratis was last
    * reminded; guarded by this.
@@ -49,18 +49,19 @@ public final class SnapshotInstall {
   /**
    * Fetches a snapshot on a separate thread.
    *
-   * @param moreThan the snapshot must cover a greater Raft index
+   * @param firstInLog the first Raft index that the leader still has
    * @param leader the leader that requested it
    * @param peers in the order in which to try them, the leader first
    */
-  public CompletableFuture<RaftPosition> begin(long moreThan, @Nullable String leader, List<String> peers) {
+  public CompletableFuture<RaftPosition> begin(long firstInLog, @Nullable String leader, List<String> peers) {
     asker = leader;
-    beyond = moreThan;
+    firstInLeadersLog = firstInLog;
     CompletableFuture<RaftPosition> done = new CompletableFuture<>();
     Thread fetch = Thread.ofVirtual().name("raft-fetch").unstarted(() -> {
       files.lock();
       try {
-        RaftPosition at = fetcher.fetch(moreThan, peers);
+        // One that ends just before the leader's log must do: without this node, it may be unable to commit more.
+        RaftPosition at = fetcher.fetch(Math.max(0, firstInLog - 2), peers);
         fetched = at.index();
         fetching = null;
         done.complete(at);
@@ -111,7 +112,7 @@ public final class SnapshotInstall {
     // Only once per leadership, since Ratis treats it as a sign that the leader is alive.
     if (waits && now != null && now.equals(waited) && !now.equals(recalled)) {
       recalled = now;
-      group.takeOver(now, beyond);
+      group.takeOver(now, firstInLeadersLog);
     }
     waited = waits ? now : null;
   }

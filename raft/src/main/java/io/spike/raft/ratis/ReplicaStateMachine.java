@@ -60,7 +60,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     /** A leader, possibly this node, became known; may be called repeatedly for the same leader. Must not block. */
     void leads(PeerName leader);
 
-    /** The leader no longer has the entries we need: fetch a snapshot that covers more than {@code index}. */
+    /** The leader no longer has the entries we need: fetch a snapshot that covers all before {@code index}. */
     CompletableFuture<RaftPosition> install(long index);
 
     /** The new members; a replacement appears under its predecessor's name. Must not block. */
@@ -274,7 +274,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     return events.install(firstInLog.getIndex()).handle((at, failure) -> {
       if (failure != null) {
         // Ratis asks again immediately for as long as it is needed; the partial download is kept.
-        LOG.warn("cannot fetch a snapshot newer than Raft index {}: {}", firstInLog.getIndex(), failure.getMessage());
+        LOG.warn("cannot fetch a snapshot of the entries before Raft index {}: {}", firstInLog.getIndex(),
+            failure.getMessage());
         events.installEnded();
         throw new IllegalStateException("snapshot could not be fetched", failure);
       }
