@@ -75,6 +75,11 @@ public final class SnapshotDirectory implements StateMachineStorage {
     return directory.resolve("snapshot." + at.term() + "_" + at.index());
   }
 
+  /** Lets all snapshots be deleted. A peer that is still reading one starts again with another. */
+  void releaseAll() {
+    lastUse.clear();
+  }
+
   /** Keeps the snapshot from being deleted for a while. */
   void use(RaftPosition at) {
     lastUse.put(at, System.nanoTime());

@@ -102,6 +102,18 @@ class SnapshotFetcherTest {
   }
 
   @Test
+  void aSnapshotThatAPeerReadRecentlyIsNotKeptAfterANewerOneWasFetched() throws IOException {
+    RaftPosition served = new RaftPosition(1, 100);
+    adopt(own, served, "file", random(10));
+    own.use(served);
+    adopt(source, AT, "file", random(20));
+
+    fetcher.fetch(400, List.of("a"));
+
+    assertThat(own.keepNewest()).isTrue();
+  }
+
+  @Test
   void whatThereIsOfAFileIsNotFetchedAgainAndWhatAnotherSnapshotLeftIsDeleted() throws IOException {
     byte[] big = random(3_500_000);
     Path theirs = adopt(source, AT, "deep/big", big);
