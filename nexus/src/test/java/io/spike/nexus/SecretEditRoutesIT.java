@@ -115,6 +115,16 @@ class SecretEditRoutesIT {
     assertThat(retriedAfter(WRITE, "{'path':'retry/base','patch':true,'values':{'b':'2'}}", "base", DESTROY,
         "{'path':'retry/%s','versions':[1]}")).startsWith("{'version':2,");
 
+    assertThat(retriedAfter(WRITE, "{'path':'retry/gone','patch':true,'values':{'b':'2'}}", "gone", DELETE,
+        "{'path':'retry/%s','all':true}")).startsWith("{'version':2,");
+
+    ok(METADATA, "{'path':'retry/elsewhere','maxVersions':3}");
+    String elsewhere = "{\"path\":\"retry/elsewhere\",\"maxVersions\":3}";
+    assertThat(pilot.post(WRITE, "{\"path\":\"retry/x\",\"values\":{}}", "X-Spike-Request-Id: x").status())
+        .isEqualTo(200);
+    ok(METADATA, "{'path':'retry/elsewhere','maxVersions':4}");
+    assertThat(pilot.post(METADATA, elsewhere, "X-Spike-Request-Id: x").status()).isEqualTo(409);
+
     Answer different = pilot.post(WRITE, "{\"path\":\"retry/patch\",\"patch\":true,\"values\":{\"b\":\"3\"}}",
         "X-Spike-Request-Id: retry-patch");
     assertThat(different.status()).isEqualTo(409);

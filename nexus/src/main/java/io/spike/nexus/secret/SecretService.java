@@ -343,8 +343,8 @@ public final class SecretService {
         }
       } catch (RefusedException e) {
         long first = log.firstEntry().filter(_ -> SecretLog.isReused(e)).orElseThrow(() -> e);
-        MetadataFields written = metadata.fields(store.notes().sequence(log.tenant(), name, first));
-        if (!update.of(written).equals(written)) {
+        if (store.notes().sequence(log.tenant(), name, first) != first
+            || !update.of(metadata.fields(first)).equals(metadata.fields(first))) {
           throw e;
         }
         // An earlier attempt of this request, whose response was lost, has applied the update.

@@ -65,13 +65,17 @@ record ValueWrite(SecretLog log, VersionSelection selection, OptionalLong cas, I
    */
   Optional<Result<Secret.Version>> patch(Patch patch, boolean mayRead) throws Exception {
     while (true) {
+      // Read first, so that an earlier attempt cannot be mistaken for another caller's change.
+      SecretState secret = log.state();
+      if (mayRead && log.firstEntry().isPresent()) {
+        return Optional.of(retriedPatch(patch).orElseThrow(() -> Failure.REQUEST_REUSED));
+      }
       try {
-        return patch(patch, log.state(), mayRead);
+        return patch(patch, secret, mayRead);
       } catch (RefusedException e) {
         if (!mayRead || !log.mayBeRetry(e)) {
           throw e;
         }
-        return Optional.of(retriedPatch(patch).orElseThrow(() -> e));
       } catch (Failure e) {
         requireRetryable(e);
       }
