@@ -4,7 +4,6 @@ import io.spike.chaos.history.Action;
 import io.spike.chaos.history.Event.Operation;
 import io.spike.chaos.history.History;
 import io.spike.chaos.history.Outcome;
-import io.spike.chaos.history.Workload;
 import java.util.List;
 
 /** Checks that a fault reaches clients only as 503 or as no response, never as an error that blames the request. */
@@ -22,10 +21,13 @@ public final class StatusChecker implements Checker {
     if (operation.is(Outcome.OK) || status == 0 || status == 503) {
       return true;
     }
-    if (!operation.is(Workload.REGISTER)) {
-      return status < 500;
-    }
-    // After an attempt with an unknown outcome, a patch can still find that the secret does not exist.
-    return Register.isObservation(operation) || (operation.is(Action.PATCH) && status == 404);
+    return switch (operation.request().workload()) {
+      // After an attempt with an unknown outcome, a patch can still find that the secret does not exist.
+      case REGISTER -> Register.isObservation(operation) || (operation.is(Action.PATCH) && status == 404);
+      case DESTROY -> status == 404;
+      case POLICY -> status == 404 || status == 401 || status == 403;
+      case TOKEN -> status == 404 || status == 403;
+      case SUSPENSION -> status == 404 || status == 423;
+    };
   }
 }

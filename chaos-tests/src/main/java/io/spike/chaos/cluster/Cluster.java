@@ -2,7 +2,6 @@ package io.spike.chaos.cluster;
 
 import static java.util.stream.Collectors.joining;
 
-import io.spike.chaos.history.Event;
 import io.spike.chaos.history.Recorder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
@@ -102,7 +100,8 @@ public final class Cluster {
 
   private Server create(String role) throws IOException, InterruptedException {
     String name = role + "-" + (servers.stream().filter(server -> server.role().equals(role)).count() + 1);
-    Server server = new Server(name, DIRECTORY.resolve(name), network.newAddress(), spec.launcher(), identities);
+    Server server = new Server(name, DIRECTORY.resolve(name), network.newAddress(), spec.launcher(), identities,
+        recorder);
     servers.add(server);
     publishAddresses();
     return server;
@@ -141,9 +140,7 @@ public final class Cluster {
   /** Acts as the service manager: records and restarts servers that have exited. Call it only between faults. */
   public void restartExited() throws IOException, InterruptedException {
     for (Server server : servers) {
-      OptionalInt code = server.exitCode();
-      if (code.isPresent()) {
-        recorder.add(new Event.Exit(recorder.now(), server.name(), code.getAsInt(), server.mayExit()));
+      if (server.recordExit()) {
         start(server);
       }
     }

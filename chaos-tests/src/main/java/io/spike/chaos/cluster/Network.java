@@ -22,7 +22,8 @@ public final class Network {
   private final AtomicInteger addresses = new AtomicInteger();
 
   Network() throws IOException, InterruptedException {
-    Shell.run("nft", "add table bridge faults; add chain " + CHAIN + " { type filter hook forward priority 0; }");
+    // At priority 0, br_netfilter can make packets skip the chain.
+    Shell.run("nft", "add table bridge faults; add chain " + CHAIN + " { type filter hook forward priority -200; }");
     heal();
   }
 

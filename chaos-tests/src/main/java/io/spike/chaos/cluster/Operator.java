@@ -100,6 +100,11 @@ public final class Operator {
         .forEach(server -> problems.add(server.toString()));
   }
 
+  /** The first page of log entries of one kind, and the newest sequence number. */
+  public JsonNode readLog(String kind, long from) throws IOException, InterruptedException {
+    return require(Call.post("/v1/audit/log", Map.of("from", from, "kind", kind))).json();
+  }
+
   /** Exports the recovery shards. Required after bootstrap, and to complete a root key rotation. */
   public void exportShards() throws IOException, InterruptedException {
     JsonNode exported = require("/spike/pilot/role/recover", Call.post("/v1/operator/recover", Map.of())).json();

@@ -40,6 +40,15 @@ public final class PacketDelay {
     Shell.line("bridge link set dev " + DEVICE + " learning off flood off mcast_flood off");
     Shell.line("ip link set " + DEVICE + " up");
     forwarder = Thread.ofPlatform().daemon().name(DEVICE).start(() -> forward(mean.toNanos(), new Random(seed)));
+    try {
+      redirect(servers);
+    } catch (IOException e) {
+      stop();
+      throw e;
+    }
+  }
+
+  private void redirect(List<Server> servers) throws IOException, InterruptedException {
     for (Server from : servers) {
       String port = from.bridgePort();
       ports.add(port);
@@ -67,12 +76,9 @@ public final class PacketDelay {
 
   /** Ends the delay, and returns the number of packets that were delayed. */
   public long stop() throws IOException, InterruptedException {
-    // A server that was restarted meanwhile has another port.
-    String existing = Shell.line("ip -o link");
     for (String port : ports) {
-      if (existing.contains(" " + port + "@")) {
-        Shell.line("tc qdisc delete dev " + port + " ingress");
-      }
+      // The port of a server that has restarted is gone.
+      Shell.run("sh", "-c", "tc qdisc delete dev $0 ingress || ! ip link show $0", port);
     }
     stopping = true;
     forwarder.join();

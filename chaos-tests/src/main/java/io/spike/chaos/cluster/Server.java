@@ -3,6 +3,8 @@ package io.spike.chaos.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.spike.chaos.cluster.Backend.Instance;
+import io.spike.chaos.history.Event;
+import io.spike.chaos.history.Recorder;
 import io.spike.identity.dev.DevSocket;
 import java.io.IOException;
 import java.net.URI;
@@ -10,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +32,17 @@ public final class Server {
   private final Path directory;
   private final @Nullable Disk disk;
   private final Identities identities;
+  private final Recorder recorder;
   private volatile DevSocket socket;
   private volatile String address;
   private volatile Path launcher;
   private volatile @Nullable Instance instance;
   private volatile boolean mayExit;
+  private final AtomicInteger unnoticedDamage = new AtomicInteger();
+  /** Whether the harness has ended the last process, or has recorded its exit. */
+  private volatile boolean exitKnown;
 
-  Server(String name, Path directory, String address, Path launcher, Identities identities)
+  Server(String name, Path directory, String address, Path launcher, Identities identities, Recorder recorder)
       throws IOException, InterruptedException {
     this.name = name;
     this.directory = directory;
@@ -45,6 +51,7 @@ public final class Server {
     Shell.run("chown", OWNER, Files.createDirectories(directory.resolve("tmp")));
     disk = role().equals("nexus") ? new Disk(directory.resolveSibling(name + ".img"), directory.resolve("disk")) : null;
     this.identities = identities;
+    this.recorder = recorder;
     socket = listen();
     setClockOffset(Duration.ZERO);
   }
@@ -125,8 +132,9 @@ public final class Server {
     this.mayExit = mayExit;
   }
 
-  public boolean mayExit() {
-    return mayExit;
+  /** Allows one exit at any later time: a node notices damage only when it reads the file. */
+  public void markDamaged() {
+    unnoticedDamage.incrementAndGet();
   }
 
   public boolean isRunning() {
@@ -134,15 +142,22 @@ public final class Server {
     return current != null && ProcessHandle.of(current.pid()).isPresent();
   }
 
-  /** The exit code, if the last process has exited. */
-  OptionalInt exitCode() throws InterruptedException {
+  /** Records it and returns true if the server has exited by itself. */
+  boolean recordExit() throws InterruptedException {
     Instance current = instance;
-    return current == null || isRunning() ? OptionalInt.empty() : OptionalInt.of(current.awaitExit());
+    if (current == null || exitKnown || isRunning()) {
+      return false;
+    }
+    exitKnown = true;
+    boolean expected = mayExit || unnoticedDamage.getAndUpdate(count -> Math.max(0, count - 1)) > 0;
+    recorder.add(new Event.Exit(recorder.now(), name, current.awaitExit(), expected));
+    return true;
   }
 
   void start(Backend backend, Backend.Launch launch) throws IOException, InterruptedException {
     release();
     instance = backend.start(launch);
+    exitKnown = false;
   }
 
   /** Sends a signal such as {@code STOP}. */
@@ -151,6 +166,8 @@ public final class Server {
   }
 
   public void kill() throws InterruptedException {
+    recordExit();
+    exitKnown = true;
     Instance current = instance;
     if (current != null) {
       ProcessHandle.of(current.pid()).ifPresent(ProcessHandle::destroyForcibly);
@@ -161,6 +178,7 @@ public final class Server {
   /** Stops the server with SIGTERM. */
   public void stop() throws IOException, InterruptedException {
     signal("TERM");
+    exitKnown = true;
     Await.until(name + " has stopped", () -> !isRunning());
     requireNonNull(instance).awaitExit();
   }

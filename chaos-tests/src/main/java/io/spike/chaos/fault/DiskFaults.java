@@ -17,6 +17,8 @@ final class DiskFaults {
   private static final Duration UNFLUSHED = Duration.ofSeconds(1);
   /** Access records reach the log within a second, if the node has a leader; plus a margin. */
   private static final Duration NOT_IN_LOG = Duration.ofSeconds(3);
+  /** The node may delete files just after its disk was filled. */
+  private static final long NEARLY_FULL = 32 << 20;
   private static final List<String> DAMAGEABLE = List.of("raft/.*/current/log_.*", "raft/.*/current/raft-meta.*",
       "raft/.*/sm/snapshot.*/.*", "store/.*\\.sst", "store/(MANIFEST-.*|CURRENT)", "audit/.*(\\.sst|MANIFEST-.*)");
 
@@ -26,6 +28,8 @@ final class DiskFaults {
     Server node = step.leaderOrFollower();
     node.setMayExit(true);
     node.disk().fill();
+    long free = Files.getFileStore(node.disk().data()).getUsableSpace();
+    Step.requireEffect(free < NEARLY_FULL, free + " bytes are still free");
     step.hold();
     node.disk().free();
   }
@@ -34,7 +38,7 @@ final class DiskFaults {
   static void flipBit(Step step) throws IOException, InterruptedException {
     Server node = step.leaderOrFollower();
     node.kill();
-    node.setMayExit(true);
+    node.markDamaged();
     Path data = node.disk().data();
     int first = step.random().nextInt(DAMAGEABLE.size());
     List<Path> files = List.of();

@@ -6,36 +6,53 @@ import java.util.Locale;
 /** Every fault that a scenario can name. Each one removes its cause before it returns. */
 public enum Fault {
 
-  KILL_LEADER(step -> ProcessFaults.kill(step, step.leader())), KILL_FOLLOWER(
-      step -> ProcessFaults.kill(step, step.follower())), KILL_ALL(ProcessFaults::killAll), STOP_LEADER(
-          ProcessFaults::stopLeader), PAUSE_LEADER(step -> ProcessFaults.pause(step, step.leader())), PAUSE_FOLLOWER(
-              step -> ProcessFaults.pause(step, step.follower())),
+  // @formatter:off
+  KILL_LEADER(step -> ProcessFaults.kill(step, step.leader())),
+  KILL_FOLLOWER(step -> ProcessFaults.kill(step, step.follower())),
+  KILL_ALL(ProcessFaults::killAll),
+  STOP_LEADER(ProcessFaults::stopLeader),
+  PAUSE_LEADER(step -> ProcessFaults.pause(step, step.leader())),
+  PAUSE_FOLLOWER(step -> ProcessFaults.pause(step, step.follower())),
 
-  ISOLATE_LEADER(step -> NetworkFaults.isolate(step, step.leader())), ISOLATE_FOLLOWER(
-      step -> NetworkFaults.isolate(step, step.follower())), BRIDGE(NetworkFaults::bridge), ONE_WAY_FROM_LEADER(
-          NetworkFaults::oneWayFromLeader), ONE_WAY_TO_LEADER(NetworkFaults::oneWayToLeader), FLAPPING(
-              NetworkFaults::flap), PACKET_LOSS(NetworkFaults::lose), PACKET_DELAY(NetworkFaults::delay), MOVE_LEADER(
-                  step -> NetworkFaults.vanishAndMove(step, step.leader())), MOVE_FOLLOWER(
-                      step -> NetworkFaults.vanishAndMove(step, step.follower())),
+  ISOLATE_LEADER(step -> NetworkFaults.isolate(step, step.leader())),
+  ISOLATE_FOLLOWER(step -> NetworkFaults.isolate(step, step.follower())),
+  BRIDGE(NetworkFaults::bridge),
+  ONE_WAY_FROM_LEADER(NetworkFaults::oneWayFromLeader),
+  ONE_WAY_TO_LEADER(NetworkFaults::oneWayToLeader),
+  FLAPPING(NetworkFaults::flap),
+  PACKET_LOSS(NetworkFaults::lose),
+  PACKET_DELAY(NetworkFaults::delay),
+  MOVE_LEADER(step -> NetworkFaults.vanishAndMove(step, step.leader())),
+  MOVE_FOLLOWER(step -> NetworkFaults.vanishAndMove(step, step.follower())),
 
-  LEADER_CLOCK_AHEAD(step -> ClockFaults.jump(step, step.leader(), 1)), LEADER_CLOCK_BEHIND(
-      step -> ClockFaults.jump(step, step.leader(), -1)), FOLLOWER_CLOCK(
-          step -> ClockFaults.jump(step, step.follower(), step.random().nextBoolean() ? 1 : -1)),
+  LEADER_CLOCK_AHEAD(step -> ClockFaults.jump(step, step.leader(), 1)),
+  LEADER_CLOCK_BEHIND(step -> ClockFaults.jump(step, step.leader(), -1)),
+  FOLLOWER_CLOCK(step -> ClockFaults.jump(step, step.follower(), step.random().nextBoolean() ? 1 : -1)),
 
-  DISK_FULL(DiskFaults::fill), BIT_FLIP(DiskFaults::flipBit), DISK_REPLACED(DiskFaults::replace), POWER_LOSS_LEADER(
-      DiskFaults::cutLeadersPower), POWER_LOSS_ALL(DiskFaults::cutAllPower),
+  DISK_FULL(DiskFaults::fill),
+  BIT_FLIP(DiskFaults::flipBit),
+  DISK_REPLACED(DiskFaults::replace),
+  POWER_LOSS_LEADER(DiskFaults::cutLeadersPower),
+  POWER_LOSS_ALL(DiskFaults::cutAllPower),
 
-  KEEPER_DOWN(KeeperFaults::restartNodeWithoutOneKeeper), KEEPERS_LOST(KeeperFaults::loseAll), TOTAL_OUTAGE(
-      KeeperFaults::totalOutage),
+  KEEPER_DOWN(KeeperFaults::restartNodeWithoutOneKeeper),
+  KEEPERS_LOST(KeeperFaults::loseAll),
+  TOTAL_OUTAGE(KeeperFaults::totalOutage),
 
-  LEADER_SVID_EXPIRES(step -> IdentityFaults.expire(step, step.leader())), FOLLOWER_SVID_EXPIRES(
-      step -> IdentityFaults.expire(step, step.follower())), CA_ROTATION(IdentityFaults::rotateAuthority),
+  LEADER_SVID_EXPIRES(step -> IdentityFaults.expire(step, step.leader())),
+  FOLLOWER_SVID_EXPIRES(step -> IdentityFaults.expire(step, step.follower())),
+  CA_ROTATION(IdentityFaults::rotateAuthority),
 
-  ROOT_KEY_ROTATION(Maintenance::rotateRootKey), TENANT_KEY_ROTATION(Maintenance::rotateTenantKeys), REPLACE_MEMBER(
-      Maintenance::replaceMember), SNAPSHOT_INSTALL(Maintenance::installSnapshot), BACKUP(Maintenance::backUp),
+  ROOT_KEY_ROTATION(Maintenance::rotateRootKey),
+  TENANT_KEY_ROTATION(Maintenance::rotateTenantKeys),
+  REPLACE_MEMBER(Maintenance::replaceMember),
+  SNAPSHOT_INSTALL(Maintenance::installSnapshot),
+  BACKUP(Maintenance::backUp),
 
-  UPGRADE_NODE(Upgrades::upgradeNode), ROLL_BACK_NODE(Upgrades::rollBackNode), UPGRADE_KEEPERS(
-      Upgrades::upgradeKeepers);
+  UPGRADE_NODE(Upgrades::upgradeNode),
+  ROLL_BACK_NODE(Upgrades::rollBackNode),
+  UPGRADE_KEEPERS(Upgrades::upgradeKeepers);
+  // @formatter:on
 
   @FunctionalInterface
   interface Injection {

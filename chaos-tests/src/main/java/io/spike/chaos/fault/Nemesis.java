@@ -51,6 +51,7 @@ public final class Nemesis {
       recovered = Await.within(Await.LIMIT.minus(SLOW), healthy);
     }
     environment.recorder().add(new Event.Recovery(start, environment.recorder().now(), String.join("; ", problems)));
+    environment.cluster().nodes().forEach(node -> node.setMayExit(false));
     if (!recovered) {
       throw new IOException("the cluster did not recover within " + Await.LIMIT.toSeconds() + " s");
     }

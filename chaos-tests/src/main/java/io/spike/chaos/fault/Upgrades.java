@@ -2,24 +2,24 @@ package io.spike.chaos.fault;
 
 import io.spike.chaos.cluster.Await;
 import io.spike.chaos.cluster.Server;
-import io.spike.chaos.http.Call;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import tools.jackson.databind.JsonNode;
 
 /** The rolling upgrade of docs/install.md, from a cluster that started with a released build. */
 final class Upgrades {
+
+  private static final String RAISED = "FeatureLevelRaised";
 
   private Upgrades() {}
 
   static void upgradeNode(Step step) throws IOException, InterruptedException {
     List<Server> old = nodes(step, false);
-    long start = readLog(step, 1).path("newest").asLong();
+    long start = step.operator().readLog(RAISED, 1).path("newest").asLong();
     restart(step, step.oneOf(old), step.environment().launcher());
     if (old.size() == 1) {
-      Await.until("the feature level has been raised", () -> !readLog(step, start).path("entries").isEmpty());
+      Await.until("the feature level has been raised",
+          () -> !step.operator().readLog(RAISED, start).path("entries").isEmpty());
     }
   }
 
@@ -43,10 +43,5 @@ final class Upgrades {
     server.stop();
     server.install(launcher);
     step.cluster().start(server);
-  }
-
-  private static JsonNode readLog(Step step, long from) throws IOException, InterruptedException {
-    return step.operator().require(Call.post("/v1/audit/log", Map.of("from", from, "kind", "FeatureLevelRaised")))
-        .json();
   }
 }

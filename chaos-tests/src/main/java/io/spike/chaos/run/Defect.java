@@ -5,7 +5,7 @@ import java.io.IOException;
 /** The deliberate bugs that the harness must catch, with the scenario and the checker that do so. */
 enum Defect {
 
-  SKIP_FSYNC(Scenario.POWER, "durability"), UNCONFIRMED_READS(Scenario.ISOLATION,
+  SKIP_FSYNC(Scenario.BLACKOUT, "durability"), UNCONFIRMED_READS(Scenario.ISOLATION,
       "linearizability"), FORGET_REQUEST_IDS(Scenario.ISOLATION,
           "exactly-once"), DROP_AUDIT_RECORD(Scenario.ISOLATION, "audit");
 
@@ -30,7 +30,7 @@ enum Defect {
       case SKIP_FSYNC -> build.flushOnlyOnClose("ratis-server",
           "org/apache/ratis/server/raftlog/segmented/BufferedWriteChannel");
       case UNCONFIRMED_READS -> build.edit("raft", "io/spike/raft/read/Reads", "if (self.equals(node.leader())) {",
-          "if (node.leader() != null) { return CompletableFuture.completedFuture(null); } if (self.equals(node.leader())) {");
+          "if (node.term() > 0) { return CompletableFuture.completedFuture(null); } if (self.equals(node.leader())) {");
       case FORGET_REQUEST_IDS -> build.edit("store", "io/spike/store/log/Applier",
           "Outcome earlier = repeated(proposal);", "Outcome earlier = null;");
       // The client numbers its requests, so this drops one record in ten.

@@ -17,8 +17,10 @@ import io.spike.chaos.check.ReleaseDefects;
 import io.spike.chaos.check.RevocationChecker;
 import io.spike.chaos.check.StatusChecker;
 import io.spike.chaos.check.WatchChecker;
+import io.spike.chaos.cluster.Await;
 import io.spike.chaos.cluster.Backend;
 import io.spike.chaos.cluster.Cluster;
+import io.spike.chaos.cluster.ClusterSpec.Compaction;
 import io.spike.chaos.cluster.Monitor;
 import io.spike.chaos.cluster.Operator;
 import io.spike.chaos.cluster.Shell;
@@ -95,6 +97,11 @@ final class Run {
       nemesis.awaitRecovery();
       operator.exportShards();
       load.start(new Random(seed));
+      if (cluster.spec().compaction().equals(Compaction.RARE)) {
+        // The first destroy starts an erasure at once, and that takes a snapshot.
+        Await.until("every node has erased",
+            () -> operator.readLog("NodeErased", 1).path("entries").size() >= cluster.nodes().size());
+      }
       nemesis.run(schedule);
       load.stop();
       nemesis.awaitRecovery();

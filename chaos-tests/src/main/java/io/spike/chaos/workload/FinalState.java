@@ -57,9 +57,9 @@ final class FinalState {
     Map<Server, String> heads = new HashMap<>();
     Await.within(CONVERGENCE, () -> {
       for (Server node : cluster.nodes()) {
-        // The origin, size and root hash; the signatures follow.
-        heads.put(node, client.send(node.api(), Call.get("/v1/audit/checkpoint")).text().lines().limit(3)
-            .collect(joining(" ")));
+        Response head = client.send(node.api(), Call.get("/v1/audit/checkpoint"));
+        // The origin, size and root hash; the signatures follow. An error never equals another node's.
+        heads.put(node, head.isOk() ? head.text().lines().limit(3).collect(joining(" ")) : node + ": " + head.error());
       }
       return Set.copyOf(heads.values()).size() == 1;
     });

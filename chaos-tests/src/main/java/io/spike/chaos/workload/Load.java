@@ -60,7 +60,9 @@ public final class Load implements AutoCloseable {
     }
     Registers registers = new Registers(requests, application);
     for (int node = 0; node < cluster.nodes().size(); node++) {
-      clients.start(registers.reader(node), random);
+      for (int tenant = 0; tenant < Recording.values().length; tenant++) {
+        clients.start(registers.reader(node, tenant), random);
+      }
       for (int writer = 0; writer < WRITERS_PER_NODE; writer++) {
         clients.start(registers.writer(node), random);
       }

@@ -25,7 +25,7 @@ final class Registers {
   private static final int WRITES_PER_KEY = 150;
   private static final List<Action> WRITES = List.of(Action.PUT, Action.CAS, Action.CAS, Action.PATCH);
   private static final List<String> FIELDS = List.of("a", "b");
-  private static final double READER_SHARE = 0.14;
+  private static final double READER_SHARE = 0.047;
   private static final double WRITER_SHARE = 0.05;
 
   private final Requests requests;
@@ -38,9 +38,9 @@ final class Registers {
     this.client = client;
   }
 
-  Activity reader(int node) {
+  /** One per tenant, because a strict tenant's reads wait for a quorum and would hold up the others. */
+  Activity reader(int node, int tenant) {
     return random -> {
-      int tenant = random.nextInt(writes.length());
       send(node, requests.request(Workload.REGISTER, Action.READ, api(random), key(tenant, writes.get(tenant))));
       requests.pace().pause(random, 1, READER_SHARE);
     };

@@ -24,6 +24,7 @@ final class Requests {
   private static final Duration BACKOFF = Duration.ofMillis(200);
   /** Every so many retryable writes, the client behaves as if the first response had been lost. */
   private static final int LOSE_EVERY = 10;
+  private static final int INTERNAL_ERROR = 500;
 
   @FunctionalInterface
   interface Attempt {
@@ -102,7 +103,9 @@ final class Requests {
         return record(start, node, request, result);
       }
       mayTakeEffect |= outcome == Outcome.UNKNOWN;
-      if (outcome == Outcome.REJECTED || recorder.now() - start > RETRY_FOR.toNanos()) {
+      // A retry would hide an internal error from the checkers.
+      if (outcome == Outcome.REJECTED || result.status() == INTERNAL_ERROR
+          || recorder.now() - start > RETRY_FOR.toNanos()) {
         return record(start, node, request,
             Result.failure(mayTakeEffect ? Outcome.UNKNOWN : outcome, result.status(), result.error()));
       }

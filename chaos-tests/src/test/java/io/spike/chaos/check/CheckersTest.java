@@ -195,6 +195,7 @@ class CheckersTest {
     accepts(checker, operation(0, Workload.REGISTER, Action.CAS, KEY, 409), put(0, "a", UNKNOWN, 0));
     finds("got 409", checker, operation(0, Workload.REGISTER, Action.PATCH, KEY, 409));
     finds("got 401", checker, operation(0, Workload.REGISTER, Action.READ, KEY, 401));
+    finds("got 400", checker, operation(0, Workload.POLICY, Action.GRANT, KEY, 400));
     finds("got 500", checker, operation(0, Workload.TOKEN, Action.READ, KEY, 500));
   }
 
