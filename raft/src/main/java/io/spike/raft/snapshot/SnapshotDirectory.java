@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -41,9 +42,12 @@ public final class SnapshotDirectory implements StateMachineStorage {
   private static final Pattern NAME = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
   /** A snapshot that a peer has read from within this time is not deleted. */
   private static final long IN_USE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  /** The same during an erasure, which a node may have to finish before it serves. The peer keeps what it has fetched. */
+  private static final long IN_USE_DURING_ERASURE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Path directory;
   private final Path temporary;
+  private final LongSupplier nanoTime;
   private final Map<RaftPosition, Long> lastUse = new ConcurrentHashMap<>();
   private final ReentrantLock deleting = new ReentrantLock();
   private volatile RaftPosition newest = RaftPosition.NONE;
@@ -53,6 +57,11 @@ public final class SnapshotDirectory implements StateMachineStorage {
 
   /** Scans for existing snapshots; neither directory need exist. */
   public SnapshotDirectory(Path directory, Path temporary) throws IOException {
+    this(directory, temporary, System::nanoTime);
+  }
+
+  SnapshotDirectory(Path directory, Path temporary, LongSupplier nanoTime) throws IOException {
+    this.nanoTime = nanoTime;
     this.directory = directory;
     this.temporary = temporary;
     refresh();
@@ -75,14 +84,9 @@ public final class SnapshotDirectory implements StateMachineStorage {
     return directory.resolve("snapshot." + at.term() + "_" + at.index());
   }
 
-  /** Lets all snapshots be deleted. A peer that is still reading one starts again with another. */
-  void releaseAll() {
-    lastUse.clear();
-  }
-
   /** Keeps the snapshot from being deleted for a while. */
   void use(RaftPosition at) {
-    lastUse.put(at, System.nanoTime());
+    lastUse.put(at, nanoTime.getAsLong());
   }
 
   /** Snapshots the replica's current state, unless the newest snapshot already covers it. */
@@ -115,7 +119,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
 
   /** Deletes all but the newest snapshot; false if another one remains because a peer is reading it. */
   boolean keepNewest() throws IOException {
-    retire(1);
+    retire(1, IN_USE_DURING_ERASURE_NANOS);
     deleteRetired();
     return list().size() <= 1;
   }
@@ -186,15 +190,15 @@ public final class SnapshotDirectory implements StateMachineStorage {
   /** Runs on the apply thread, so it only retires old snapshots; {@link #deleteRetired} deletes their files. */
   @Override
   public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
-    retire(Math.max(1, policy.getNumSnapshotsRetained()));
+    retire(Math.max(1, policy.getNumSnapshotsRetained()), IN_USE_NANOS);
   }
 
-  private synchronized void retire(int kept) throws IOException {
+  private synchronized void retire(int kept, long inUseNanos) throws IOException {
     List<RaftPosition> all = list();
-    long now = System.nanoTime();
+    long now = nanoTime.getAsLong();
     for (RaftPosition at : all.subList(0, Math.max(0, all.size() - kept))) {
       Long used = lastUse.get(at);
-      if (used == null || now - used > IN_USE_NANOS) {
+      if (used == null || now - used > inUseNanos) {
         Files.createDirectories(temporary);
         Files.move(path(at), temporary.resolve(RETIRED + retirements++), StandardCopyOption.ATOMIC_MOVE);
         lastUse.remove(at);

@@ -122,8 +122,6 @@ public final class SnapshotFetcher {
     }
     FileTrees.forceAll(target);
     snapshots.adopt(target, at);
-    // This node does not serve until an erasure has deleted its older snapshots, which are outdated for peers too.
-    snapshots.releaseAll();
     LOG.info("fetched snapshot {}: {} files, {} bytes over the network", snapshots.path(at), manifest.files().size(),
         pace.bytes);
     return at;

@@ -15,7 +15,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Server;
@@ -102,15 +104,18 @@ class SnapshotFetcherTest {
   }
 
   @Test
-  void aSnapshotThatAPeerReadRecentlyIsNotKeptAfterANewerOneWasFetched() throws IOException {
+  void anErasureWaitsOnlyBrieflyForAPeerThatHasStoppedReading() throws IOException {
+    AtomicLong now = new AtomicLong();
+    SnapshotDirectory snapshots = new SnapshotDirectory(directory.resolve("c/sm"), directory.resolve("c/tmp"),
+        now::get);
     RaftPosition served = new RaftPosition(1, 100);
-    adopt(own, served, "file", random(10));
-    own.use(served);
-    adopt(source, AT, "file", random(20));
+    adopt(snapshots, served, "file", random(10));
+    adopt(snapshots, AT, "file", random(20));
+    snapshots.use(served);
 
-    fetcher.fetch(400, List.of("a"));
-
-    assertThat(own.keepNewest()).isTrue();
+    assertThat(snapshots.keepNewest()).isFalse();
+    now.set(TimeUnit.SECONDS.toNanos(6));
+    assertThat(snapshots.keepNewest()).isTrue();
   }
 
   @Test
