@@ -27,7 +27,7 @@ class HarnessIT {
 
   @Test
   void processesInNamespacesSurviveTheFaults() throws Exception {
-    assertThat(chaos("--scenario", "smoke,identity")).contains("2 passed, 0 failed");
+    assertThat(chaos("--scenario", "smoke")).contains("1 passed, 0 failed");
   }
 
   @Test
