@@ -23,7 +23,7 @@ final class Requests {
   private static final Duration RETRY_FOR = Duration.ofSeconds(10);
   private static final Duration BACKOFF = Duration.ofMillis(200);
   /** Every so many retryable writes, the client behaves as if the first response had been lost. */
-  private static final int LOSE_EVERY = 10;
+  private static final int LOSE_EVERY = 4;
   private static final int INTERNAL_ERROR = 500;
 
   @FunctionalInterface
