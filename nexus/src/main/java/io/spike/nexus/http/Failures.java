@@ -13,6 +13,7 @@ import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.raft.model.UnavailableException;
 import io.spike.store.SealedException;
+import io.spike.store.log.StoreClosedException;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
@@ -53,6 +54,9 @@ final class Failures {
       case RefusedException e -> of(e.refusal(), e.part());
       case PositionException e -> of(e);
       case SealedException _ -> Failure.notReady(Reason.SEALED, "this node is sealed");
+      // A write may have committed before the store was closed.
+      case StoreClosedException _ ->
+        Failure.notReady(Reason.TIMEOUT, "this node is shutting down; retry on another node");
       case UnavailableException e -> of(e);
       case TimeoutException _ -> Failure.notReady(Reason.TIMEOUT, "the request timed out");
       default -> unexpected(failure);

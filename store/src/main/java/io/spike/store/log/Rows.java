@@ -80,7 +80,7 @@ final class Rows {
 
   private Database open() {
     if (database == null) {
-      throw new IllegalStateException("store " + directory + " is closed");
+      throw new StoreClosedException("store " + directory + " is closed");
     }
     return database;
   }

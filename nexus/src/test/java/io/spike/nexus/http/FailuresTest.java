@@ -1,0 +1,24 @@
+package io.spike.nexus.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.spike.api.Reason;
+import io.spike.store.EventStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FailuresTest {
+
+  @Test
+  void aRequestThatFindsTheStoreClosedCanBeRetried(@TempDir Path directory) throws IOException {
+    EventStore store = EventStore.open(directory);
+    store.close();
+
+    Throwable thrown = catchThrowable(() -> store.log().erasures());
+
+    assertThat(Failures.of(thrown).reason()).isEqualTo(Reason.TIMEOUT);
+  }
+}
