@@ -28,6 +28,15 @@ public record CoverageChecker(int faults, int leaderChanges) implements Checker 
     require(history.leaderChanges(), leaderChanges, "leader changes", missing);
     require(succeeded(history, operation -> operation.is(Workload.REGISTER)),
         (long) REGISTER_OPERATIONS_PER_FAULT * faults, "successful operations on registers", missing);
+    missing.addAll(missingKinds(history));
+    require(history.of(Event.WatchClosed.class).count(), 1, "watches", missing);
+    require(history.of(Event.Replica.class).count(), 3, "compared replicas", missing);
+    return missing;
+  }
+
+  /** The kinds of request that have not succeeded yet. */
+  public static List<String> missingKinds(History history) {
+    List<String> missing = new ArrayList<>();
     for (Api api : Api.values()) {
       for (Action action : List.of(Action.READ, Action.PUT, Action.CAS, Action.PATCH)) {
         require(succeeded(history, operation -> operation.is(Workload.REGISTER) && operation.is(action)
@@ -43,8 +52,6 @@ public record CoverageChecker(int faults, int leaderChanges) implements Checker 
               operation -> operation.is(workload) && (operation.is(Action.REVOKE) || operation.is(Action.DESTROY))),
           1, "revocations in the " + workload + " workload", missing);
     }
-    require(history.of(Event.WatchClosed.class).count(), 1, "watches", missing);
-    require(history.of(Event.Replica.class).count(), 3, "compared replicas", missing);
     return missing;
   }
 

@@ -5,33 +5,43 @@ import io.spike.chaos.history.Event;
 import io.spike.chaos.history.Event.Operation;
 import io.spike.chaos.history.History;
 import io.spike.chaos.history.Outcome;
-import io.spike.chaos.history.Result;
-import java.io.IOException;
-import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
-/**
- * Runs a checker without the two known defects of release 4454067, for as long as a node ran that release: a read can
- * be older than an earlier read, and a retried patch can get 409. Reads must still reflect every acknowledged write.
- */
-public record ReleaseDefects(Checker checker) implements Checker {
+/** Makes checkers tolerate the known defects of release 4454067, for as long as a node ran that release. */
+public final class ReleaseDefects {
 
-  @Override
-  public List<String> check(History history) throws IOException, InterruptedException {
-    long upgraded = history.of(Event.FaultWindow.class).filter(fault -> fault.fault().equals("upgrade-node"))
-        .mapToLong(Event.FaultWindow::end).max().orElse(0);
-    return checker.check(new History(history.events().stream().map(
-        event -> event instanceof Operation operation && operation.call() < upgraded
-            ? excuse(operation, upgraded)
-            : event)
-        .toList()));
+  private ReleaseDefects() {}
+
+  /** A read can be older than an earlier read. It must still reflect every acknowledged write. */
+  public static Checker withUnorderedReads(Checker checker) {
+    return adjust(checker, (operation, upgraded) -> Stream.of(operation.is(Action.READ)
+        ? new Operation(operation.call(), Math.max(operation.end(), upgraded), operation.node(), operation.request(),
+            operation.result())
+        : operation));
   }
 
-  private static Operation excuse(Operation operation, long upgraded) {
-    boolean retriedPatch = operation.is(Action.PATCH) && operation.is(Outcome.UNKNOWN)
-        && operation.result().status() == 409;
-    return new Operation(operation.call(),
-        operation.is(Action.READ) ? Math.max(operation.end(), upgraded) : operation.end(),
-        operation.node(), operation.request(),
-        retriedPatch ? Result.failure(Outcome.UNKNOWN, 0, "") : operation.result());
+  /** For Porcupine, whose search would try every subset of unordered reads. */
+  public static Checker withoutReads(Checker checker) {
+    return adjust(checker, (operation, _) -> Stream.<Event>of(operation).filter(_ -> !operation.is(Action.READ)));
+  }
+
+  /** A retried patch can get 409. */
+  public static Checker withoutRetriedPatches(Checker checker) {
+    return adjust(checker, (operation, _) -> Stream.<Event>of(operation)
+        .filter(
+            _ -> !(operation.is(Action.PATCH) && operation.is(Outcome.UNKNOWN) && operation.result().status() == 409)));
+  }
+
+  private static Checker adjust(Checker checker, BiFunction<Operation, Long, Stream<Event>> change) {
+    return history -> {
+      long upgraded = history.of(Event.FaultWindow.class).filter(fault -> fault.fault().equals("upgrade-node"))
+          .mapToLong(Event.FaultWindow::end).max().orElse(0);
+      return checker.check(new History(history.events().stream()
+          .flatMap(event -> event instanceof Operation operation && operation.call() < upgraded
+              ? change.apply(operation, upgraded)
+              : Stream.of(event))
+          .toList()));
+    };
   }
 }

@@ -41,7 +41,12 @@ public final class Monitor {
       while (true) {
         leaders.retainAll(cluster.nodes());
         for (Server node : cluster.nodes()) {
-          if (status(node) != LEADER) {
+          int status = status(node);
+          if (status == 0 && node.isRunning()) {
+            // A partitioned leader that missed one poll would otherwise count as elected again.
+            continue;
+          }
+          if (status != LEADER) {
             leaders.remove(node);
           } else if (!leaders.contains(node)) {
             leaders.add(node);

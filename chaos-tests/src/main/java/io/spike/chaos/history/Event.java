@@ -50,6 +50,9 @@ public sealed interface Event {
   /** A fault may have destroyed the access records that this node wrote to its journal during the interval. */
   record JournalLoss(long start, long end, String node) implements Event {}
 
+  /** Time zero, in UTC like the servers' logs. */
+  record Started(String utc) implements Event {}
+
   record Elected(long time, String node) implements Event {}
 
   /** A server exited without a signal from the harness. */

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ public final class Recorder implements AutoCloseable {
 
   public Recorder(Path file) throws IOException {
     this.file = Files.newBufferedWriter(file);
+    add(new Event.Started(Instant.now().toString()));
   }
 
   public long now() {

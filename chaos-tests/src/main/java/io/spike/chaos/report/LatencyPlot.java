@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 /** Draws the latency of each operation on a register over time, with fault windows and leader changes, as SVG. */
 public final class LatencyPlot {
 
+  private static final long SECOND = 1_000_000_000;
   private static final int LEFT = 60;
   private static final int TOP = 140;
   private static final int HEIGHT = 280;
@@ -71,9 +72,9 @@ public final class LatencyPlot {
       add("<path d='M%d %dh%d' stroke='#ccc'/><text x='%d' y='%d' text-anchor='end'>%s</text>", LEFT, y, width,
           LEFT - 6, y + 4, LATENCIES.get(decade));
     }
-    for (long second = 0; second <= seconds; second += seconds > 120 ? 30 : 10) {
-      add("<text x='%d' y='%d' text-anchor='middle'>%d s</text>", x(start + second * 1_000_000_000), BOTTOM + 18,
-          second);
+    long interval = (seconds > 120 ? 30 : 10) * SECOND;
+    for (long time = Math.ceilDiv(start, interval) * interval; x(time) <= LEFT + width; time += interval) {
+      add("<text x='%d' y='%d' text-anchor='middle'>%d s</text>", x(time), BOTTOM + 18, time / SECOND);
     }
   }
 

@@ -36,7 +36,7 @@ public final class Main {
     try {
       if (!Sandbox.isInside()) {
         Sandbox.checkPrerequisites(options);
-        Files.createDirectories(options.output());
+        createOutput(options.output());
         artifacts.build(options);
         return Sandbox.enter(arguments);
       }
@@ -48,6 +48,14 @@ public final class Main {
     } catch (IOException e) {
       System.err.println("chaos: " + e.getMessage());
       return UNUSABLE;
+    }
+  }
+
+  private static void createOutput(Path output) throws IOException {
+    try {
+      Files.createDirectories(output);
+    } catch (IOException e) {
+      throw new IOException("cannot create " + output + " (" + e + "); choose another directory with --output", e);
     }
   }
 }

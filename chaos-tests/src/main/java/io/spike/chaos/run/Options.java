@@ -46,7 +46,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
           --broken NAME,...|all   test the harness instead: run broken builds, and expect a violation in each
           --output DIR            write the results to DIR (default: target/chaos/runs)
 
-        Scenarios:
+        Scenarios, with their faults:
         %s
         Broken builds:
         %s

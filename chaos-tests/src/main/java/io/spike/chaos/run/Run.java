@@ -103,6 +103,8 @@ final class Run {
             () -> operator.readLog("NodeErased", 1).path("entries").size() >= cluster.nodes().size());
       }
       nemesis.run(schedule);
+      // A short schedule at a low rate can end before the slower workloads have completed a cycle.
+      Await.within(ProgressChecker.LIMIT, () -> CoverageChecker.missingKinds(recorder.history()).isEmpty());
       load.stop();
       nemesis.awaitRecovery();
       load.recordFinalState();
@@ -119,15 +121,15 @@ final class Run {
     SequencedMap<String, Checker> checkers = new LinkedHashMap<>();
     checkers.put("completion", _ -> errors);
     checkers.put("progress", new ProgressChecker());
-    checkers.put("status-codes", new ReleaseDefects(new StatusChecker()));
+    checkers.put("status-codes", ReleaseDefects.withoutRetriedPatches(new StatusChecker()));
     checkers.put("revocation", RevocationChecker.REVOKED);
     checkers.put("destruction", RevocationChecker.DESTROYED);
     checkers.put("lists", new ListChecker());
     checkers.put("plaintext", new CanaryChecker(canary, List.of(Cluster.DIRECTORY, directory.resolve("logs"))));
     // The others need the final state.
     if (errors.isEmpty()) {
-      checkers.put("linearizability", new ReleaseDefects(new LinearizabilityChecker()));
-      checkers.put("porcupine", new ReleaseDefects(new Porcupine(artifacts.porcupine(), directory)));
+      checkers.put("linearizability", ReleaseDefects.withUnorderedReads(new LinearizabilityChecker()));
+      checkers.put("porcupine", ReleaseDefects.withoutReads(new Porcupine(artifacts.porcupine(), directory)));
       checkers.put("durability", new DurabilityChecker());
       checkers.put("exactly-once", new ExactlyOnceChecker());
       checkers.put("audit", new AuditChecker());

@@ -82,6 +82,7 @@ final class Suite {
     for (int repetition = 2; Files.exists(directory); repetition++) {
       directory = options.output().resolve(name + "." + repetition);
     }
+    System.out.println("run  " + directory.getFileName());
     return Files.createDirectories(directory);
   }
 }

@@ -52,7 +52,7 @@ class CheckersTest {
 
   @Test
   void aReadMayGoBackOnlyBeforeAnUpgradeHasFinished() throws Exception {
-    Checker checker = new ReleaseDefects(new LinearizabilityChecker());
+    Checker checker = ReleaseDefects.withUnorderedReads(new LinearizabilityChecker());
     Event upgrade = new Event.FaultWindow(0, 20 * SECOND, "upgrade-node", List.of(), false);
     Event first = put(0, "a", OK, 1);
     Event second = put(2, "b", UNKNOWN, 0);
