@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The part of docs/fault-testing.md that fits into ten minutes. */
+/** The part of docs/fault-testing.md that CI has time for. */
 @Tag("chaos")
 class HarnessIT {
 
