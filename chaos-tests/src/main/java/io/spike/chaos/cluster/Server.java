@@ -142,7 +142,7 @@ public final class Server {
     return current != null && ProcessHandle.of(current.pid()).isPresent();
   }
 
-  /** Records it and returns true if the server has exited by itself. */
+  /** If the server has exited unexpectedly or because of a fault, records the exit once and returns true. */
   boolean recordExit() throws InterruptedException {
     Instance current = instance;
     if (current == null || exitKnown || isRunning()) {

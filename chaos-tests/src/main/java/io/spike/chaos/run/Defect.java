@@ -5,9 +5,12 @@ import java.io.IOException;
 /** The deliberate bugs that the harness must catch, with the scenario and the checker that do so. */
 enum Defect {
 
-  SKIP_FSYNC(Scenario.BLACKOUT, "durability"), UNCONFIRMED_READS(Scenario.ISOLATION,
-      "linearizability"), FORGET_REQUEST_IDS(Scenario.ISOLATION,
-          "exactly-once"), DROP_AUDIT_RECORD(Scenario.ISOLATION, "audit");
+  // @formatter:off
+  SKIP_FSYNC(Scenario.BLACKOUT, "durability"),
+  UNCONFIRMED_READS(Scenario.ISOLATION, "linearizability"),
+  FORGET_REQUEST_IDS(Scenario.ISOLATION, "exactly-once"),
+  DROP_AUDIT_RECORD(Scenario.ISOLATION, "audit");
+  // @formatter:on
 
   private final Scenario scenario;
   private final String checker;

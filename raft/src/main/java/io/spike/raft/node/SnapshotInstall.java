@@ -60,7 +60,8 @@ public final class SnapshotInstall {
     Thread fetch = Thread.ofVirtual().name("raft-fetch").unstarted(() -> {
       files.lock();
       try {
-        // One that ends just before the leader's log must do: without this node, it may be unable to commit more.
+        // Accept a snapshot that ends at firstInLog - 1; the bound is exclusive. A leader that needs this node for its
+        // quorum cannot commit entries for a newer one.
         RaftPosition at = fetcher.fetch(Math.max(0, firstInLog - 2), peers);
         fetched = at.index();
         fetching = null;
