@@ -53,6 +53,11 @@ final class DenialWindows {
     private final Map<Denial.Key, Denial> overflows = new LinkedHashMap<>();
     private final Map<Denial.Key, Denial> pathless = new LinkedHashMap<>();
 
+    /** Also true if the clock was set back, which would otherwise extend the window by the length of the step. */
+    boolean isOver(long now) {
+      return Math.abs(now - begin) >= SECOND;
+    }
+
     Stream<Denial> folds() {
       return Stream.of(aggregates, overflows, pathless).flatMap(folds -> folds.values().stream());
     }
@@ -67,7 +72,7 @@ final class DenialWindows {
   synchronized boolean admit(Denial denial) {
     Window window = window(denial);
     if (window != null) {
-      if (denial.last() - window.begin >= SECOND) {
+      if (window.isOver(denial.last())) {
         window.begin = denial.last();
         window.recorded = 0;
       }
@@ -132,7 +137,7 @@ final class DenialWindows {
   /** Returns and resets the aggregates; forgets callers with no denial in the last second. */
   synchronized List<Denial> takeFolds(long now) {
     List<Denial> folds = folds();
-    windows.values().removeIf(window -> window.folds().findAny().isEmpty() && now - window.begin >= SECOND);
+    windows.values().removeIf(window -> window.folds().findAny().isEmpty() && window.isOver(now));
     for (Window window : windows.values()) {
       window.aggregates.clear();
       window.overflows.clear();

@@ -24,9 +24,16 @@ final class RejectionBudget {
 
   private static final class Bucket {
     private Instant full = Instant.EPOCH;
+    private Instant last = Instant.EPOCH;
     private long skipped;
 
-    synchronized OptionalLong take(Instant now) {
+    synchronized OptionalLong take(InstantSource clock) {
+      Instant now = clock.instant();
+      if (now.isBefore(last)) {
+        // Setting the clock back must not use up the budget.
+        full = full.minus(Duration.between(now, last));
+      }
+      last = now;
       Instant next = (full.isAfter(now) ? full : now).plus(REFILL);
       if (next.isAfter(now.plus(REFILL.multipliedBy(BURST)))) {
         skipped++;
@@ -49,6 +56,6 @@ final class RejectionBudget {
    * @return how many rejections were skipped since the last record; empty if this one must be skipped too
    */
   OptionalLong take(String issuer, boolean signed) {
-    return buckets.computeIfAbsent(new Key(issuer, signed), _ -> new Bucket()).take(clock.instant());
+    return buckets.computeIfAbsent(new Key(issuer, signed), _ -> new Bucket()).take(clock);
   }
 }

@@ -51,6 +51,15 @@ class DenialWindowsTest {
   }
 
   @Test
+  void denials_are_recorded_individually_after_the_clock_was_set_back() {
+    windows.admit(denial("a", 7200 * SECOND));
+
+    for (int second = 1; second <= 2 * DenialWindows.SINGLE; second++) {
+      assertThat(windows.admit(denial("a", second * SECOND))).isTrue();
+    }
+  }
+
+  @Test
   void a_fold_that_could_not_be_written_is_not_lost() {
     for (int i = 0; i < 12; i++) {
       windows.admit(denial("a", SECOND + i));

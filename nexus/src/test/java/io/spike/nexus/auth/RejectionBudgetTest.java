@@ -25,6 +25,14 @@ class RejectionBudgetTest {
   }
 
   @Test
+  void setting_the_clock_back_does_not_change_the_budget() {
+    assertThat(recorded("ci", false, 10)).isEqualTo(10);
+
+    now = now.minusSeconds(7200);
+    assertThat(recorded("ci", false, 1000)).isEqualTo(RejectionBudget.BURST - 10);
+  }
+
+  @Test
   void forged_jwts_do_not_use_up_other_budgets() {
     assertThat(recorded("ci", false, 1000)).isEqualTo(RejectionBudget.BURST);
 
