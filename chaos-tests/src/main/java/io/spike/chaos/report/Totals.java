@@ -5,13 +5,14 @@ import io.spike.chaos.history.Event;
 import io.spike.chaos.history.Event.Operation;
 import io.spike.chaos.history.History;
 import io.spike.chaos.history.Outcome;
+import io.spike.chaos.history.Workload;
 import java.time.Duration;
 import java.util.Locale;
 
 /**
  * The size of one or several runs.
  *
- * @param underLoad from the first request to the recovery from the last fault
+ * @param underLoad from the first request to the last request on a register
  * @param longestPause between acknowledged writes, not counting outages
  */
 public record Totals(Duration underLoad, long operations, long succeeded, long unknown, long faults, long leaderChanges,
@@ -21,7 +22,8 @@ public record Totals(Duration underLoad, long operations, long succeeded, long u
 
   public static Totals of(History history) {
     long start = history.operations().mapToLong(Operation::call).min().orElse(0);
-    long end = history.of(Event.Recovery.class).mapToLong(Event.Recovery::end).max().orElse(0);
+    long end = history.operations().filter(operation -> operation.is(Workload.REGISTER)).mapToLong(Operation::call)
+        .max().orElse(0);
     return new Totals(Duration.ofNanos(start == 0 ? 0 : Math.max(0, end - start)), history.operations().count(),
         history.operations().filter(operation -> operation.is(Outcome.OK)).count(),
         history.operations().filter(operation -> operation.is(Outcome.UNKNOWN)).count(),

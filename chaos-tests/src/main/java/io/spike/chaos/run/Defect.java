@@ -1,5 +1,6 @@
 package io.spike.chaos.run;
 
+import io.spike.chaos.report.Verdict;
 import java.io.IOException;
 
 /** The deliberate bugs that the harness must catch, with the scenario and the checker that do so. */
@@ -26,6 +27,15 @@ enum Defect {
 
   String checker() {
     return checker;
+  }
+
+  /**
+   * Nodes that lost different entries violate Raft's assumptions and may never recover. The run then fails before it can
+   * read the final state.
+   */
+  boolean isCaughtBy(Verdict verdict) {
+    return verdict.failed().contains(checker)
+        || (this == SKIP_FSYNC && verdict.totals().faults() > 0 && verdict.failed().contains("completion"));
   }
 
   void plant(BrokenBuild build) throws IOException {

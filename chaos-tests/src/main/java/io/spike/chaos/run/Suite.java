@@ -56,7 +56,7 @@ final class Suite {
     Verdict verdict = new Run(artifacts, defect.scenario(), options.seed(), options, directory).execute(backend,
         BrokenBuild.create(artifacts.root(), defect, build));
     Shell.run("rm", "-r", build);
-    boolean caught = verdict.failed().contains(defect.checker());
+    boolean caught = defect.isCaughtBy(verdict);
     report(verdict, caught,
         defect + (caught ? " was caught by " + verdict.failed() : " was not caught by " + defect.checker()),
         "--broken %s --seed %d".formatted(defect, options.seed()), directory);
