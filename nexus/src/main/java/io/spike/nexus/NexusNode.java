@@ -49,6 +49,7 @@ import io.spike.nexus.http.Router;
 import io.spike.nexus.inspect.Grants;
 import io.spike.nexus.journal.AccessJournal;
 import io.spike.nexus.journal.Journal;
+import io.spike.nexus.journal.JournalDrain;
 import io.spike.nexus.journal.JournalTask;
 import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.log.Reader;
@@ -181,6 +182,7 @@ public final class NexusNode implements AutoCloseable {
     RecordingMode.OfTenant modes = tenant -> RecordingMode.of(store.state(), tenant);
     JournalTask recording = parts
         .add(new JournalTask(journal, store, writer, clock, self.name(), id, modes));
+    JournalDrain drain = new JournalDrain(raft, recording);
 
     // Keys: from Keepers, or from recovery shards.
     KeeperClient keepers = parts.add(new KeeperClient(identity, config.roles(), config.keepers()));
@@ -188,6 +190,7 @@ public final class NexusNode implements AutoCloseable {
     UnsealLoop unsealing = parts.add(new UnsealLoop(store, reader, collector));
     HoldersShards holders = parts.add(new HoldersShards(store, raft, reader, writer, id));
     Restoration restoration = parts.add(new Restoration(store, raft, reader, writer, holders));
+    raft.doTasks(request -> JournalDrain.isRequest(request) ? drain.handle() : restoration.doTask(request));
 
     // Periodic tasks.
     parts.add(new CheckpointTask(store, raft, clock, id));
@@ -238,7 +241,7 @@ public final class NexusNode implements AutoCloseable {
         KeyFeature.routes(node, collector, unsealing, restoration, rotations, tenantRotations, tenants),
         ClusterRoutes.of(state,
             new ClusterReport(state, raft, config.keepers(), comparisons::suspicion, backupTask::status, store.log()),
-            new Membership(store, raft, candidates, reader, writer, state)),
+            new Membership(store, raft, candidates, reader, writer, state, drain)),
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups))).flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
     metrics.zones(zones::warning);

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.MemberDetails;
 import io.spike.api.MembersAnswer;
 import io.spike.api.wire.MemberCodecs;
+import io.spike.store.EventStore;
+import io.spike.store.audit.AccessRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,9 +15,13 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An operator makes a cluster of one node one of three, and takes the first one out, without a pause for anybody. */
 @Tag("faults")
@@ -84,6 +90,48 @@ class MembershipIT {
       assertThat(change(cluster, 1, "remove", "nexus-9").status()).isEqualTo(409);
       assertThat(cluster.client(1, TestCluster.SUPERUSER).post("/v1/audit/log", "{\"kind\":\"MemberChanged\"}").body())
           .contains("node nexus-2 joins", "node nexus-3 joins", "node nexus-1 leaves", TestCluster.SUPERUSER);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,true", "false,false"})
+  void aRemovedNodeLosesNoAccessRecords(boolean leader, boolean throughItself, @TempDir Path data) throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 3)) {
+      int removed = (cluster.leader() + (leader ? 0 : 1)) % 3;
+      int other = (removed + 1) % 3;
+      put(cluster, other, "read");
+      AtomicInteger served = new AtomicInteger();
+      RawHttps reader = cluster.client(removed, TestCluster.SUPERUSER);
+      Thread reads = Thread.ofPlatform().start(() -> readUntilUnavailable(reader, served));
+      await("reads are served", () -> served.get() > 20);
+
+      // The removed node may exit before it has responded.
+      try {
+        change(cluster, throughItself ? removed : other, "remove", "nexus-" + (removed + 1));
+      } catch (IOException e) {
+        assertThat(throughItself).as(e.toString()).isTrue();
+      }
+      await("the node has exited", () -> cluster.halts().containsKey(removed));
+      reads.interrupt();
+      reads.join();
+
+      put(cluster, other, "after");
+      EventStore store = cluster.shown();
+      assertThat(LongStream.rangeClosed(1, store.state().sequence()).mapToObj(store.log()::requireEntry)
+          .flatMap(entry -> store.accesses().in(entry).stream()).filter(record -> record.path().equals("read"))
+          .mapToLong(AccessRecord::count).sum()).isGreaterThanOrEqualTo(served.get());
+    }
+  }
+
+  private static void readUntilUnavailable(RawHttps client, AtomicInteger served) {
+    try {
+      while (!Thread.interrupted()) {
+        if (client.post("/v1/store/secrets?action=get", "{\"path\":\"read\"}").status() == 200) {
+          served.incrementAndGet();
+        }
+      }
+    } catch (IOException _) {
+      // The node has exited.
     }
   }
 }

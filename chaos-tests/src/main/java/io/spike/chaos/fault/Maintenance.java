@@ -51,11 +51,8 @@ final class Maintenance {
     step.cluster().start(added);
     change(step, "add", added, "voter");
     old.setMayExit(true);
-    long removing = step.now();
     change(step, "remove", old, "");
     Await.until("the removed " + old + " has exited", () -> !old.isRunning());
-    // A documented limit: a removed node cannot submit what is left in its journal.
-    step.journalLost(old, DiskFaults.NOT_IN_LOG.plusNanos(step.now() - removing));
     step.cluster().retire(old);
   }
 

@@ -6,6 +6,7 @@ import io.spike.api.Reason;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.journal.JournalDrain;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
@@ -37,15 +38,17 @@ public final class Membership {
   private final Reader reader;
   private final Writer writer;
   private final NodeState node;
+  private final JournalDrain journals;
 
   public Membership(EventStore store, RaftNode raft, TransferCandidates candidates, Reader reader, Writer writer,
-      NodeState node) {
+      NodeState node, JournalDrain journals) {
     this.store = store;
     this.raft = raft;
     this.candidates = candidates;
     this.reader = reader;
     this.writer = writer;
     this.node = node;
+    this.journals = journals;
   }
 
   /** Queries the voters and the nodes waiting to join. */
@@ -130,6 +133,9 @@ public final class Membership {
       throw notReady;
     }
     order(call, order.asTrial(true));
+    if (order.kind() == MembershipRequest.Kind.REMOVE) {
+      journals.drain(order.node());
+    }
     Caller caller = call.permissions().on(store.state());
     Outcome outcome = writer.control(
         () -> store.control().memberChanged(caller, order.kind() == MembershipRequest.Kind.ADD, order.node()),

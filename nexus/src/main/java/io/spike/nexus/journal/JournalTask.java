@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -60,7 +61,10 @@ public final class JournalTask implements AutoCloseable {
   private final RecordingMode.OfTenant modes;
   /** Tenants whose keys are unavailable although this node is unsealed, and since when. */
   private final Map<Integer, Instant> closed = new HashMap<>();
+  /** Held while records are submitted. */
+  private final ReentrantLock submitting = new ReentrantLock();
   private final RunningTask running;
+  private volatile long drainingUntil = System.nanoTime();
 
   /**
    * Starts immediately.
@@ -83,10 +87,26 @@ public final class JournalTask implements AutoCloseable {
   }
 
   private void bring(Supplier<Instant> deadline) throws Exception {
-    Set<Integer> behind = new HashSet<>();
-    for (JournalFile file : journal.ended()) {
-      bring(file, behind, deadline);
+    submitting.lockInterruptibly();
+    try {
+      Set<Integer> behind = new HashSet<>();
+      for (JournalFile file : journal.ended()) {
+        bring(file, behind, deadline);
+      }
+    } finally {
+      submitting.unlock();
     }
+  }
+
+  /** Submits all pending records now, and stays {@linkplain #isDraining draining} for {@code period}. */
+  void drain(Duration period, Instant deadline) throws Exception {
+    drainingUntil = System.nanoTime() + period.toNanos();
+    bring(() -> deadline);
+  }
+
+  /** Whether responses must wait for {@link #bringNow}. Ask after appending, so that a drain misses no record. */
+  boolean isDraining() {
+    return drainingUntil - System.nanoTime() > 0;
   }
 
   /**

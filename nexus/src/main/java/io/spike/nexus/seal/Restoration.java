@@ -76,7 +76,6 @@ public final class Restoration implements AutoCloseable {
     this.holders = holders;
     this.news = new RestoreShardCount(raft);
     this.running = PeriodicTask.every("restore", TICK, this::goOn).start();
-    raft.doTasks(this::doTask);
   }
 
   /** This node's collection progress, as a clause; empty if it holds no shard. Never blocks. */
@@ -128,7 +127,7 @@ public final class Restoration implements AutoCloseable {
   }
 
   /** Handles a request from a peer. */
-  private byte[] doTask(byte[] bytes) {
+  public byte[] doTask(byte[] bytes) {
     SealTask task;
     try {
       task = SealTask.decode(bytes);
