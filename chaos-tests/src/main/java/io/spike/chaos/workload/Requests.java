@@ -87,7 +87,8 @@ final class Requests {
   /** Retries a write with the same request ID on one node after another, as the CLI and the Java client do. */
   Operation retrying(Client client, int first, Request request, Call call) throws InterruptedException {
     long start = recorder.now();
-    boolean loseResponse = retryable.incrementAndGet() % LOSE_EVERY == 0;
+    // Only a repeated put shows as a duplicate version, and a short run has few.
+    boolean loseResponse = request.action() == Action.PUT || retryable.incrementAndGet() % LOSE_EVERY == 0;
     boolean mayTakeEffect = false;
     for (int attempt = 0;; attempt++) {
       Server node = cluster.node(first + attempt);
