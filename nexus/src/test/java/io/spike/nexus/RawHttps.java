@@ -240,7 +240,7 @@ final class RawHttps {
     sent(parts).close();
   }
 
-  private SSLSocket sent(byte[]... parts) throws IOException {
+  SSLSocket sent(byte[]... parts) throws IOException {
     SSLSocket socket = (SSLSocket) tls.get().getSocketFactory()
         .createSocket(InetAddress.getLoopbackAddress(), port);
     socket.setSSLParameters(Tls.parameters());

@@ -26,11 +26,15 @@ public final class ReleaseDefects {
     return adjust(checker, (operation, _) -> Stream.<Event>of(operation).filter(_ -> !operation.is(Action.READ)));
   }
 
-  /** A retried patch can get 409. */
-  public static Checker withoutRetriedPatches(Checker checker) {
-    return adjust(checker, (operation, _) -> Stream.<Event>of(operation)
-        .filter(
-            _ -> !(operation.is(Action.PATCH) && operation.is(Outcome.UNKNOWN) && operation.result().status() == 409)));
+  /** A retried patch can get 409, and a node that is shutting down can respond with 400. */
+  public static Checker withoutWrongStatuses(Checker checker) {
+    return adjust(checker, (operation, _) -> Stream.<Event>of(operation).filter(_ -> !hasKnownWrongStatus(operation)));
+  }
+
+  private static boolean hasKnownWrongStatus(Operation operation) {
+    int status = operation.result().status();
+    return (status == 409 && operation.is(Action.PATCH) && operation.is(Outcome.UNKNOWN))
+        || (status == 400 && operation.result().error().contains("the request body could not be read"));
   }
 
   private static Checker adjust(Checker checker, BiFunction<Operation, Long, Stream<Event>> change) {

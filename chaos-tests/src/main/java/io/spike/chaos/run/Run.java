@@ -121,7 +121,7 @@ final class Run {
     SequencedMap<String, Checker> checkers = new LinkedHashMap<>();
     checkers.put("completion", _ -> errors);
     checkers.put("progress", new ProgressChecker());
-    checkers.put("status-codes", ReleaseDefects.withoutRetriedPatches(new StatusChecker()));
+    checkers.put("status-codes", ReleaseDefects.withoutWrongStatuses(new StatusChecker()));
     checkers.put("revocation", RevocationChecker.REVOKED);
     checkers.put("destruction", RevocationChecker.DESTROYED);
     checkers.put("lists", new ListChecker());

@@ -41,6 +41,8 @@ final class Failures {
       case BadMessageException e -> Failure.badRequest(String.valueOf(e.getMessage()));
       case BodyTooLargeException e -> Failure.badRequest(String.valueOf(e.getMessage()));
       case StreamingBody.LimitException e -> Failure.badRequest(String.valueOf(e.getMessage()));
+      case UnreadBodyException e when e.isShuttingDown() ->
+        Failure.notReady(Reason.LAGGING, "this node is shutting down; retry on another node");
       case UnreadBodyException _ -> Failure.of(ErrorCode.DATA_READ_FAILURE, "the request body could not be read");
       case IOException e -> outOfReach(e);
       case UncheckedIOException e -> outOfReach(e);

@@ -100,7 +100,7 @@ final class JettyRequest implements HttpRequest {
     } catch (BodyTooLargeException e) {
       throw e;
     } catch (IOException | TimeoutException e) {
-      throw new UnreadBodyException("the request body was not received", e);
+      throw new UnreadBodyException("the request body was not received", e, request);
     }
   }
 

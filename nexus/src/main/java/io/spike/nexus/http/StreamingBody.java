@@ -143,7 +143,7 @@ public final class StreamingBody extends BulkInputStream {
       }
     }
     if (Content.Chunk.isFailure(chunk)) {
-      throw new UnreadBodyException("the client disconnected", chunk.getFailure());
+      throw new UnreadBodyException("the client disconnected", chunk.getFailure(), source);
     }
     return chunk;
   }
@@ -155,7 +155,7 @@ public final class StreamingBody extends BulkInputStream {
     try {
       there.get(Math.max(nanos, 0), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      throw new UnreadBodyException("timed out reading the request body", e);
+      throw new UnreadBodyException("timed out reading the request body", e, source);
     } catch (ExecutionException e) {
       throw new IOException(e);
     } catch (InterruptedException e) {

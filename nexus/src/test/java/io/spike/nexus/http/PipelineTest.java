@@ -79,7 +79,8 @@ class PipelineTest {
     public byte[] body() throws IOException {
       steps.add("body");
       if (body.length == 0) {
-        throw new UnreadBodyException("the client went away", new IOException("reset"));
+        throw new UnreadBodyException("the client went away", new IOException("reset"),
+            Content.Source.from(ByteBuffer.allocate(0)));
       }
       return body;
     }
