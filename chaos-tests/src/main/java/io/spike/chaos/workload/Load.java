@@ -47,8 +47,9 @@ public final class Load implements AutoCloseable {
   public void start(Random random) throws IOException, InterruptedException {
     for (Recording recording : Recording.values()) {
       operator.require(Call.post("/v1/tenants", Map.of("name", recording.tenant())));
-      operator
-          .require(Call.post("/v1/audit/recording", Map.of("tenant", recording.tenant(), "mode", recording.tenant())));
+      Call setMode = Call.post("/v1/audit/recording", Map.of("tenant", recording.tenant(), "mode", recording.tenant()));
+      // In a build with stale reads, the next node may not know the tenant yet.
+      Await.until("tenant " + recording.tenant() + " has its recording mode", () -> operator.send(setMode).isOk());
     }
     Position start = Position.parse(operator.require(Call.post("/v1/acl/policy",
         Map.of("name", "application", "spiffeidPattern", Revocations.exactly(Identities.spiffeId(APPLICATION)),
