@@ -26,10 +26,12 @@ class Invariant07DenialsOnRecordIT {
       Operation.SECRET_NAMES, Operation.WATCH, Operation.LOGIN, Operation.LOGIN_OPTIONS, Operation.TOKEN_CHANGE,
       Operation.OFFER_READ);
 
-  private static List<AuditEvent.AccessDenied> denialsSince(EventStore store, long sequence) {
+  /** Filters by caller, because the cluster is shared and aggregates of earlier tests can arrive late. */
+  private static List<AuditEvent.AccessDenied> denialsSince(EventStore store, long sequence, String actorPrefix) {
     List<AuditEvent.AccessDenied> denials = new ArrayList<>();
     for (long at = sequence + 1; at <= store.state().sequence(); at++) {
-      if (store.log().entry(at).map(Entry::event).orElseThrow() instanceof AuditEvent.AccessDenied denial) {
+      if (store.log().entry(at).map(Entry::event).orElseThrow() instanceof AuditEvent.AccessDenied denial
+          && store.descriptor(at).orElseThrow().actor().startsWith(actorPrefix)) {
         denials.add(denial);
       }
     }
@@ -50,7 +52,7 @@ class Invariant07DenialsOnRecordIT {
     long before = store.state().sequence();
 
     Answer put = stranger.post("/v1/store/secrets", "{\"path\":\"a\",\"values\":{}}");
-    assertThat(denialsSince(cluster.shown(), before)).hasSize(1);
+    assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/one")).hasSize(1);
     Answer get = stranger.post("/v1/store/secrets?action=get", "{\"path\":\"a\"}");
     Answer list = stranger.post("/v1/store/secrets?action=list", "{}");
     Answer verify = stranger.post("/v1/bootstrap/verify", "{}");
@@ -63,7 +65,7 @@ class Invariant07DenialsOnRecordIT {
     assertThat(list.body()).isEqualTo("{\"keys\":null,\"err\":\"access_unauthorized\"}");
     assertThat(verify.body()).isEqualTo("{\"hash\":\"\",\"err\":\"access_unauthorized\"}");
     assertThat(nodes.status()).isEqualTo(401);
-    assertThat(denialsSince(cluster.shown(), before)).hasSize(5);
+    assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/one")).hasSize(5);
   }
 
   @Test
@@ -85,7 +87,7 @@ class Invariant07DenialsOnRecordIT {
       assertThat(answer.status()).as(target).isEqualTo(401);
       assertThat(answer.body()).as(target).contains("\"err\":\"access_unauthorized\"");
       assertThat(answer.header("X-Spike-Message")).as("no reason").isEqualTo("permission denied");
-      assertThat(denialsSince(cluster.shown(), before)).as(target).isNotEmpty();
+      assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/all/")).as(target).isNotEmpty();
       List<OpenedDescriptor> told = describedSince(cluster.shown(), before, id);
       assertThat(told).as(target).hasSize(1);
       assertThat(told.getFirst().operation()).as(target).isEqualTo(route.operation().word());
@@ -124,8 +126,9 @@ class Invariant07DenialsOnRecordIT {
     }
 
     TestCluster.await("all are on record",
-        () -> denialsSince(cluster.shown(), before).stream().mapToInt(AuditEvent.AccessDenied::count).sum() == calls);
-    assertThat(denialsSince(cluster.shown(), before)).hasSizeLessThan(calls);
+        () -> denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/flood").stream()
+            .mapToInt(AuditEvent.AccessDenied::count).sum() == calls);
+    assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/flood")).hasSizeLessThan(calls);
   }
 
   @Test
@@ -135,6 +138,6 @@ class Invariant07DenialsOnRecordIT {
     long before = store.state().sequence();
 
     assertThat(stranger.post("/v1/store/secrets?action=delete", "{\"path\":\"a\"}").status()).isEqualTo(401);
-    assertThat(denialsSince(cluster.shown(), before)).hasSize(1);
+    assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/three")).hasSize(1);
   }
 }
