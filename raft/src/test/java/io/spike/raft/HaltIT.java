@@ -2,8 +2,8 @@ package io.spike.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.store.files.FileTrees;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
@@ -43,8 +43,8 @@ class HaltIT {
   void aLogThatCannotBeWrittenEndsTheProcess(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, settings -> settings.withSegmentBytes(64 << 10))) {
       String name = cluster.follower();
-      FileTrees.delete(
-          directory.resolve(name).resolve("raft").resolve(cluster.settings(name).groupId().toString()));
+      // One rename, because a recursive delete races with the files that the running node creates.
+      Files.move(directory.resolve(name).resolve("raft").resolve(cluster.settings(name).groupId().toString()), directory.resolve("lost"));
       // Sooner or later Ratis needs a new file in the directory that is gone.
       for (int i = 0; i < 100; i++) {
         cluster.submit(cluster.leader(), "r" + i, 3000).join();
