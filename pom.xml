@@ -27,6 +27,7 @@
     <module>cli</module>
     <module>dev</module>
     <module>sync</module>
+    <module>spring-boot-starter</module>
     <module>bench</module>
     <module>chaos-tests</module>
   </modules>

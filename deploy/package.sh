@@ -3,23 +3,24 @@
 #   spike-VERSION-linux-ARCH.tar.gz  the command and the servers, with a bundled JVM
 #   spike_VERSION_ARCH.deb           the same with systemd units, users, settings in /etc/spike and shell completion; requires dpkg-deb
 #   spike-client-VERSION.tar.gz      the command without the servers, for any architecture; uses an installed JDK 25
-#   repository/                      the Java client as a Maven repository
+#   repository/                      the Java client and the Spring Boot starter as a Maven repository
 # ARCH is this machine's architecture.
-# Usage: deploy/package.sh [--client] [DIRECTORY]      default: target/package; output of an earlier run is replaced
+# Usage: deploy/package.sh [--client | --repository] [DIRECTORY]      default: target/package; output of an earlier run is replaced
 # --client: build only the client archive
+# --repository: build only the Maven repository
 # SPIKE_PACKAGE_CACHES=no: omit the AOT caches, for tests; packaging is faster and startup is slower
 set -euo pipefail
 umask 022
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 dist=$root/cli/target/dist
-only_client=
-if [ "${1-}" = --client ]; then
-  only_client=yes
+only=
+if [ "${1-}" = --client ] || [ "${1-}" = --repository ]; then
+  only=$1
   shift
 fi
 if [ $# -gt 1 ] || [[ ${1-} == -* ]]; then
-  echo "Usage: spike package [--client] [DIRECTORY]" >&2
+  echo "Usage: spike package [--client | --repository] [DIRECTORY]" >&2
   exit 1
 fi
 to=$(realpath -m "${1:-$root/target/package}")
@@ -80,10 +81,21 @@ add_artifact() { # artifact, module
   mkdir -p "$place"
   cp "$root/$2/pom.xml" "$file.pom"
   if [ "$2" != . ]; then
-    cp "$dist/lib/$1-$maven_version.jar" "$file.jar"
+    cp "$root/$2/target/$1-$maven_version.jar" "$file.jar"
     "$jdk/bin/jar" --create --file "$file-sources.jar" -C "$root/$2/src/main/java" .
   fi
   (cd "$place" && for each in *; do sha1sum "$each" | cut -d ' ' -f 1 > "$each.sha1"; done)
+}
+
+make_repository() {
+  note "building the Maven repository"
+  rm -rf "$to/repository"
+  add_artifact spike .
+  add_artifact spike-api api
+  add_artifact spike-identity identity
+  add_artifact spike-client client
+  add_artifact spike-spring-boot-starter spring-boot-starter
+  open_to_all "$to/repository"
 }
 
 make_deb() {
@@ -106,11 +118,15 @@ make_deb() {
   rm -r "$stage"
 }
 
-[ -n "$only_client" ] || rm -rf "$image" "$to"/{spike-*.tar.gz,spike_*.deb,deb,repository}
+if [ "$only" = --repository ]; then
+  make_repository
+  exit 0
+fi
+[ -n "$only" ] || rm -rf "$image" "$to"/{spike-*.tar.gz,spike_*.deb,deb}
 mkdir -p "$to"
 note "building the client archive"
 make_client
-if [ -n "$only_client" ]; then
+if [ -n "$only" ]; then
   (cd "$to" && du -sh --apparent-size "spike-client-$version.tar.gz")
   exit 0
 fi
@@ -124,11 +140,6 @@ if command -v dpkg-deb > /dev/null; then
 else
   note "skipping the Debian package: dpkg-deb is not installed"
 fi
-note "building the client's Maven repository"
-add_artifact spike .
-add_artifact spike-api api
-add_artifact spike-identity identity
-add_artifact spike-client client
-open_to_all "$to/repository"
+make_repository
 rm -r "$image"
 (cd "$to" && du -sh --apparent-size -- *)

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -68,6 +69,7 @@ public final class Watch implements AutoCloseable {
   /** The last position consumed. */
   private volatile @Nullable Position position;
   private volatile boolean closed;
+  private volatile @Nullable SpikeException reconnectFailure;
 
   private record Arrived(@Nullable Change change, @Nullable SpikeException failure) {}
 
@@ -131,6 +133,11 @@ public final class Watch implements AutoCloseable {
     return position;
   }
 
+  /** Returns why the last attempt to reconnect failed; empty once a node has responded again. For any thread. */
+  public Optional<SpikeException> reconnectFailure() {
+    return Optional.ofNullable(reconnectFailure);
+  }
+
   /** Stops the watch. Idempotent. */
   @Override
   public void close() {
@@ -151,6 +158,7 @@ public final class Watch implements AutoCloseable {
               options.withRequestId(id));
         } catch (SpikeException e) {
           failure = !lines.any && (!begun || isFinal(e)) ? e : null;
+          reconnectFailure = lines.any ? null : e;
         } catch (RuntimeException | Error e) {
           // Otherwise the consumer would wait forever.
           failure = broken(e, id);
@@ -227,6 +235,7 @@ public final class Watch implements AutoCloseable {
         WatchLine told = WatchCodecs.LINE.decode(line.toByteArray());
         line.reset();
         any = true;
+        reconnectFailure = null;
         switch (told) {
           case Change change -> put(new Arrived(change, null));
           case WatchEnd last -> end = last;

@@ -1,0 +1,99 @@
+package io.spike.spring;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.spike.client.SpikeClient;
+import java.util.Map;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** A {@link SpikeClient} bean, refreshes and a health indicator, for applications that set {@code spike.addr}. */
+@AutoConfiguration
+@Conditional(SpikeAutoConfiguration.HasAddress.class)
+public final class SpikeAutoConfiguration {
+
+  static final class HasAddress implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return Binder.get(context.getEnvironment()).bind("spike.addr", String[].class).isBound();
+    }
+  }
+
+  /** Spring reads an import before the profile's files, whose settings could name another cluster. */
+  @Bean
+  SpikeConnection spikeConnection(ConfigurableEnvironment environment) {
+    SpikeSettings settings = SpikeSettings.bind(Binder.get(environment));
+    for (SecretPropertySource source : SecretPropertySource.in(environment)) {
+      if (!source.getSource().settings.equals(settings)) {
+        throw new SpikeStartupException(source.getName() + " was read with spike.* settings that a later file overrides.",
+            "Put the import and its settings in the same file, or set them in the environment.", null);
+      }
+    }
+    return SpikeConnection.open(settings);
+  }
+
+  @Bean(destroyMethod = "")
+  @ConditionalOnMissingBean
+  SpikeClient spikeClient(SpikeConnection connection) {
+    return connection.client();
+  }
+
+  @Bean
+  @ConditionalOnBooleanProperty(name = "spike.watch", matchIfMissing = true)
+  SecretWatcher spikeSecretWatcher(SpikeConnection connection, ConfigurableEnvironment environment,
+      ApplicationEventPublisher events) {
+    return new SecretWatcher(connection.client(), environment, events);
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(HealthIndicator.class)
+  static final class HealthConfiguration {
+
+    @Bean
+    @ConditionalOnEnabledHealthIndicator("spike")
+    @ConditionalOnMissingBean(name = "spikeHealthIndicator")
+    HealthIndicator spikeHealthIndicator(SpikeConnection connection, ConfigurableEnvironment environment,
+        ObjectProvider<SecretWatcher> watcher) {
+      return new SpikeHealthIndicator(connection.client(), environment,
+          () -> watcher.stream().findAny().map(SecretWatcher::problems).orElseGet(Map::of));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(HikariDataSource.class)
+  static final class HikariConfiguration {
+
+    @Bean
+    @Lazy(false)
+    DataSourceRefresher spikeDataSourceRefresher(ConfigurableEnvironment environment,
+        ObjectProvider<HikariDataSource> pools) {
+      return new DataSourceRefresher(environment, pools);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(EnvironmentChangeEvent.class)
+  static final class SpringCloudConfiguration {
+
+    @Bean
+    SpringCloudRefresher spikeSpringCloudRefresher(ApplicationContext context) {
+      return new SpringCloudRefresher(context);
+    }
+  }
+}

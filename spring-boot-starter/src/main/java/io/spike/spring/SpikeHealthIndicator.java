@@ -1,0 +1,44 @@
+package io.spike.spring;
+
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** Down if the cluster does not accept the application's credential, or an import could not be refreshed. */
+final class SpikeHealthIndicator implements HealthIndicator {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  private final SpikeClient client;
+  private final ConfigurableEnvironment environment;
+  private final Supplier<Map<String, String>> problems;
+
+  SpikeHealthIndicator(SpikeClient client, ConfigurableEnvironment environment,
+      Supplier<Map<String, String>> problems) {
+    this.client = client.with(client.options().withDeadline(TIMEOUT));
+    this.environment = environment;
+    this.problems = problems;
+  }
+
+  @Override
+  public Health health() {
+    Health.Builder health = Health.up().withDetail("versions", SecretPropertySource.in(environment).stream()
+        .collect(Collectors.toMap(SecretPropertySource::getName, SecretPropertySource::version)));
+    Map<String, String> outdated = problems.get();
+    if (!outdated.isEmpty()) {
+      health.down().withDetail("outdated", outdated);
+    }
+    try {
+      health.withDetail("spiffeId", client.whoAmI().spiffeId());
+    } catch (SpikeException e) {
+      health.down().withDetail("error", String.valueOf(e.getMessage()));
+    }
+    return health.build();
+  }
+}

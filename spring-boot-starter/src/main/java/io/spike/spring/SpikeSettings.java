@@ -1,0 +1,92 @@
+package io.spike.spring;
+
+import io.spike.identity.Role;
+import io.spike.identity.Roles;
+import io.spike.identity.SvidConfig;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+
+/**
+ * The {@code spike.*} properties. They are named so that Spring also finds them in the CLI's environment variables.
+ *
+ * @param trustRoot empty to use the trust domain of the SVID or the CA bundle
+ * @param token empty for none
+ */
+record SpikeSettings(List<String> addresses, String trustRoot, String nexusTrustRoots, Map<String, String> svidVariables, String caBundle,
+    String token, Login login, Duration timeout) {
+
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
+
+  /** @param issuer empty for no login */
+  record Login(String tenant, String issuer, String role, String jwtFile) {}
+
+  static SpikeSettings bind(Binder binder) {
+    List<String> addresses = binder.bind("spike.addr", Bindable.listOf(String.class)).orElseGet(List::of);
+    if (addresses.isEmpty()) {
+      throw invalid("spike.addr is not set",
+          "Set it, or SPIKE_ADDR, to the addresses of the Nexus nodes. For a development cluster, run: "
+              + "eval \"$(./spike dev env)\"");
+    }
+    Login login = new Login(text(binder, "spike.login.tenant"), text(binder, "spike.login.issuer"),
+        text(binder, "spike.login.role"), text(binder, "spike.login.jwt-file"));
+    if (!login.equals(new Login("", "", "", "")) && (login.issuer.isEmpty() || login.jwtFile.isEmpty())) {
+      throw invalid("the login settings are incomplete", "Set both spike.login.issuer and spike.login.jwt-file.");
+    }
+    SpikeSettings settings = new SpikeSettings(addresses, text(binder, "spike.trust-root"),
+        text(binder, "spike.trust-root-nexus"), svidVariables(binder), text(binder, "spike.ca-bundle"),
+        text(binder, "spike.token"), login,
+        binder.bind("spike.timeout", Duration.class).orElseGet(() -> DEFAULT_TIMEOUT));
+    if (!settings.token.isEmpty() && !login.issuer.isEmpty()) {
+      throw invalid("spike.token and spike.login.issuer are both set", "Remove one of them.");
+    }
+    if (settings.usesToken() && settings.caBundle.isEmpty()) {
+      throw invalid("spike.ca-bundle is not set", "Set it to a PEM file with the cluster's CA certificates.");
+    }
+    return settings;
+  }
+
+  /** Whether Spring's relaxed binding could take this property for one of the settings. */
+  static boolean isSetting(String property) {
+    return property.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.\\[]", "").matches("(spike|spiffe)[.\\[].*");
+  }
+
+  boolean usesToken() {
+    return !token.isEmpty() || !login.issuer.isEmpty();
+  }
+
+  /** @param ownTrustDomain used if no trust root is set */
+  Roles roles(String ownTrustDomain) {
+    String root = trustRoot.isEmpty() ? ownTrustDomain : trustRoot;
+    return Roles
+        .from(
+            Map.of(Roles.TRUST_ROOT, root, Role.NEXUS.variable(), nexusTrustRoots.isEmpty() ? root : nexusTrustRoots));
+  }
+
+  private static Map<String, String> svidVariables(Binder binder) {
+    Map<String, String> variables = new HashMap<>();
+    Map.of("SPIFFE_ENDPOINT_SOCKET", "spiffe.endpoint-socket", SvidConfig.CERT_FILE, "spike.svid.cert-file",
+        SvidConfig.KEY_FILE, "spike.svid.key-file", SvidConfig.BUNDLE_FILE, "spike.svid.bundle-file",
+        SvidConfig.FEDERATED_BUNDLES, "spike.svid.federated-bundles")
+        .forEach((variable, property) -> variables.put(variable, text(binder, property)));
+    return Map.copyOf(variables);
+  }
+
+  private static String text(Binder binder, String name) {
+    return binder.bind(name, String.class).orElseGet(() -> "").strip();
+  }
+
+  private static SpikeStartupException invalid(String problem, String action) {
+    return new SpikeStartupException("SPIKE is not configured correctly: " + problem + ".", action, null);
+  }
+
+  /** Omits the token. */
+  @Override
+  public String toString() {
+    return "SpikeSettings" + addresses;
+  }
+}
