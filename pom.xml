@@ -23,6 +23,7 @@
     <module>store</module>
     <module>keeper</module>
     <module>raft</module>
+    <module>console</module>
     <module>nexus</module>
     <module>cli</module>
     <module>dev</module>
@@ -90,6 +91,7 @@
       <dependency><groupId>io.spike</groupId><artifactId>spike-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-raft</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-cli</artifactId><version>${project.version}</version></dependency>

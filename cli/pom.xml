@@ -14,6 +14,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-console</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>

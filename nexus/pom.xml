@@ -18,6 +18,7 @@
     <dependency><groupId>io.spike</groupId><artifactId>spike-store</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-raft</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-console</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-alpn-java-server</artifactId></dependency>

@@ -28,11 +28,22 @@ install_conda_package() {
 mkdir -p "$tools/bin"
 export PATH=$tools/bin:$PATH:/usr/sbin PYTHONPATH=$tools/python NODE_PATH=$tools/node/node_modules
 
-install_debian_packages ca-certificates fish rsyslog rsyslog-openssl shellcheck zsh
+install_debian_packages ca-certificates chromium curl fish rsyslog rsyslog-openssl shellcheck zsh
 # For scripts/chaos.sh.
 install_debian_packages docker.io e2fsprogs iproute2 libfaketime nftables xfsprogs
 python3 -m pip --version > /dev/null 2>&1 || install_debian_packages python3 python3-pip
-command -v npm > /dev/null || install_debian_packages nodejs npm
+# Outside the checkout, because the server runs as nobody. Debian's package would start a cluster.
+if [ ! -x "$(pg_config --bindir 2> /dev/null)/initdb" ]; then
+  [ -x /opt/spike-test-postgresql/bin/initdb ] || micromamba create -q -y -p /opt/spike-test-postgresql -c conda-forge postgresql=15
+  ln -sf /opt/spike-test-postgresql/bin/pg_config "$tools/bin"
+fi
+# Debian 12's Node.js is too old for Playwright.
+if ! node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)' 2> /dev/null; then
+  [ -x "$tools/nodejs/bin/node" ] || micromamba create -q -y -p "$tools/nodejs" -c conda-forge nodejs=20
+  ln -sf "$tools"/nodejs/bin/{node,npm} "$tools/bin"
+  hash -r
+fi
+[ -d console/node_modules ] || npm ci --silent --ignore-scripts --prefix console
 install_conda_package go go-nocgo
 install_conda_package gofmt go-nocgo
 install_conda_package vault vault=2.0.1
@@ -46,7 +57,7 @@ install_conda_package helm kubernetes-helm=4.2.0
 install_conda_package kustomize kustomize=5.8.1
 [ -d "$PYTHONPATH/dotenv" ] || python3 -m pip install -q --target "$PYTHONPATH" hvac==2.4.0 python-dotenv==1.2.4
 [ -d "$NODE_PATH/dotenv" ] || npm install --silent --ignore-scripts --prefix "$tools/node" dotenv@18.0.10
-# Version 9 needs a newer Node.js than Debian 12 has.
+# Version 9 needs Node.js 22.
 [ -d "$NODE_PATH/oidc-provider" ] || npm install --silent --ignore-scripts --prefix "$tools/node" oidc-provider@8.8.1
 
 export SPIKE_REQUIRE_TOOLS=true

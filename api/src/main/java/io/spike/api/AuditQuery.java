@@ -33,14 +33,14 @@ public record AuditQuery(@Nullable String tenant, String actor, String path, Str
     long from, long to, String after, @JsonField(min = 0, max = Limits.MAX_AUDIT_RECORDS) long limit,
     @JsonField(oneOf = {
         "", "all", "actor", "login", "path", "tenant", "operation", "outcome", "policy", "node", "day",
-        "hour"}) String groupBy,
+        "hour", "minute"}) String groupBy,
     String login) {
 
   /** Counts all records as one group. */
   public static final String ALL = "all";
   /** The fields that records can be grouped by. */
   public static final List<String> GROUPS = List.of(ALL, "actor", "login", "path", "tenant", "operation",
-      "outcome", "policy", "node", "day", "hour");
+      "outcome", "policy", "node", "day", "hour", "minute");
 
   /** Everything, newest first. */
   public static final AuditQuery EVERYTHING = new AuditQuery(null, "", "", "", "", "", "", "", "", null, null, 0, 0, "",

@@ -184,6 +184,10 @@ public final class Routes {
   public static final String ACTION_ADD = "add";
   /** {@code action=remove}, of members. */
   public static final String ACTION_REMOVE = "remove";
+  /** Starts a login to the console. */
+  public static final String ACTION_AUTHORIZE = "authorize";
+  /** Finishes a login to the console. */
+  public static final String ACTION_CODE = "code";
 
   private Routes() {}
 

@@ -1,4 +1,4 @@
-// An OpenID Connect provider on loopback, whose development login page accepts any user. Usage: node oidc-provider.cjs PORT
+// An OpenID Connect provider on loopback, whose development login page accepts any user. Usage: node oidc-provider.cjs PORT [CONSOLE_URL]
 const issuer = `http://127.0.0.1:${process.argv[2]}`;
 
 // Unlike import, require.resolve honors NODE_PATH.
@@ -10,6 +10,10 @@ import(require.resolve('oidc-provider')).then(({ default: Provider }) => {
       token_endpoint_auth_method: 'none',
       grant_types: ['authorization_code', 'urn:ietf:params:oauth:grant-type:device_code'],
       redirect_uris: ['http://127.0.0.1:8250/callback'],
+    }, {
+      client_id: 'console',
+      token_endpoint_auth_method: 'none',
+      redirect_uris: [process.argv[3] ?? 'https://localhost/ui/'],
     }],
     features: { deviceFlow: { enabled: true } },
   });

@@ -23,6 +23,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.login.Login;
 import io.spike.cli.login.Logout;
 import io.spike.cli.login.WhoAmI;
+import io.spike.cli.ui.Ui;
 import io.spike.cli.watch.WatchChanges;
 
 /**
@@ -54,6 +55,7 @@ public final class CommandTree {
       .add("watch", () -> new WatchChanges())
       .add("why", () -> new Why())
       .add("status", () -> new Status())
+      .add("ui", () -> new Ui())
       .add("bootstrap", () -> new Bootstrap())
       .add("completion", () -> new Completion())
       .add("version", () -> new Version());

@@ -247,19 +247,20 @@ final class DevCluster implements AutoCloseable {
 
   private void serve(PrintWriter out) throws IOException, DevException {
     Path socket = directory.socket("control.sock");
-    try (ControlServer _ = ControlServer.start(socket, new DevRequests(this))) {
+    try (ControlServer _ = ControlServer.start(socket, new DevRequests(this));
+        DevConsole console = DevConsole.start(addresses(), identities)) {
       Readiness readiness = new Readiness(() -> Readiness.voters(addresses(), identities), System::nanoTime);
       boolean ready = !bringUp() || awaitMembers(readiness);
       writeFile();
       if (ready)
-        DevGreeting.print(out, directory.root(), layout);
+        DevGreeting.print(out, directory.root(), layout, console.proxy().link());
       SleepWatch sleep = new SleepWatch(InstantSource.system(), System::nanoTime);
       Optional<Position> known = Optional.empty();
       while (true) {
         shutdown.await(RECOVERY_CHECK);
         if (!ready && readiness.pending(notServing()).isEmpty()) {
           ready = true;
-          DevGreeting.print(out, directory.root(), layout);
+          DevGreeting.print(out, directory.root(), layout, console.proxy().link());
         }
         if (sleep.hasSlept())
           identities.renew();

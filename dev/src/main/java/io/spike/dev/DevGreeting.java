@@ -11,7 +11,7 @@ final class DevGreeting {
   private DevGreeting() {}
 
   /** Prints {@code ready} and the next steps. */
-  static void print(PrintWriter out, Path data, Layout layout) {
+  static void print(PrintWriter out, Path data, Layout layout, String consoleLink) {
     boolean usual = data.equals(Path.of(DevFile.DEFAULT_DIRECTORY).toAbsolutePath().normalize());
     String option = usual ? "" : " --data " + ShellWord.of(data.toString());
     out.println("ready");
@@ -26,6 +26,9 @@ final class DevGreeting {
     out.println("  ./spike secret get tenants/acme/db/creds");
     out.println("  ./spike dev kill leader" + option + "      # then read and write again");
     out.println("  ./spike dev ps" + option);
+    out.println();
+    out.println("Web console: " + consoleLink);
+    out.println("The link works once; './spike ui' prints another.");
     out.println();
     out.println("For development only: the shards that unseal this cluster are stored in "
         + data.resolve("dev-recovery") + ".");

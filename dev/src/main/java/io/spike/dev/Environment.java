@@ -45,7 +45,8 @@ final class Environment {
 
   /** For the node that accepts Vault clients, which present no certificate. */
   static Map<String, String> vault(int port) {
-    return Map.of("SPIKE_NEXUS_VAULT_PORT", "127.0.0.1:" + port, "SPIKE_NEXUS_TOKEN_TTL", "24h");
+    return Map.of("SPIKE_NEXUS_VAULT_PORT", "127.0.0.1:" + port, "SPIKE_NEXUS_TOKEN_TTL", "24h",
+        "SPIKE_NEXUS_CONSOLE_URL", "https://localhost:" + port);
   }
 
   private static Map<String, String> shareSet(Layout layout) {

@@ -45,6 +45,7 @@ import io.spike.nexus.feature.NodeContext;
 import io.spike.nexus.feature.PolicyFeature;
 import io.spike.nexus.feature.SecretFeature;
 import io.spike.nexus.feature.TenantFeature;
+import io.spike.nexus.http.ConsoleHandler;
 import io.spike.nexus.http.Router;
 import io.spike.nexus.inspect.Grants;
 import io.spike.nexus.journal.AccessJournal;
@@ -270,7 +271,9 @@ public final class NexusNode implements AutoCloseable {
         ? Optional.empty()
         : Optional.of(parts.add(MtlsServer.start(MtlsServer.Settings
             .of("nexus-vault", config.logins().vaultBind(), identity, _ -> true, Limits.MAX_BODY_BYTES)
-            .withStrangers(), router.beside(List.of(vault, spike.forTokenListener())))));
+            .withStrangers(),
+            ConsoleHandler.before(router.beside(List.of(vault, spike.forTokenListener())),
+                config.logins().console()))));
     // Closed before the port, which waits for all responses to finish.
     parts.add(secrets.watches());
     parts.add(probes.attach(state, metrics));

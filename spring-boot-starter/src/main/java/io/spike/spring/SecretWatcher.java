@@ -47,7 +47,8 @@ final class SecretWatcher implements SmartLifecycle {
   Map<String, String> problems() {
     Map<String, String> all = new HashMap<>(listenerFailures);
     watches.forEach(
-        (location, watch) -> watch.reconnectFailure().ifPresent(e -> all.put(location, String.valueOf(e.getMessage()))));
+        (location, watch) -> watch.reconnectFailure()
+            .ifPresent(e -> all.put(location, String.valueOf(e.getMessage()))));
     all.putAll(problems);
     return all;
   }

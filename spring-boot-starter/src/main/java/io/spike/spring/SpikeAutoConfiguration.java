@@ -41,7 +41,8 @@ public final class SpikeAutoConfiguration {
     SpikeSettings settings = SpikeSettings.bind(Binder.get(environment));
     for (SecretPropertySource source : SecretPropertySource.in(environment)) {
       if (!source.getSource().settings.equals(settings)) {
-        throw new SpikeStartupException(source.getName() + " was read with spike.* settings that a later file overrides.",
+        throw new SpikeStartupException(
+            source.getName() + " was read with spike.* settings that a later file overrides.",
             "Put the import and its settings in the same file, or set them in the environment.", null);
       }
     }

@@ -17,7 +17,8 @@ import org.springframework.boot.context.properties.bind.Binder;
  * @param trustRoot empty to use the trust domain of the SVID or the CA bundle
  * @param token empty for none
  */
-record SpikeSettings(List<String> addresses, String trustRoot, String nexusTrustRoots, Map<String, String> svidVariables, String caBundle,
+record SpikeSettings(List<String> addresses, String trustRoot, String nexusTrustRoots,
+    Map<String, String> svidVariables, String caBundle,
     String token, Login login, Duration timeout) {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);

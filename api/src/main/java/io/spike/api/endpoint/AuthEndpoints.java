@@ -1,5 +1,8 @@
 package io.spike.api.endpoint;
 
+import io.spike.api.AuthorizeRequest;
+import io.spike.api.AuthorizeResponse;
+import io.spike.api.CodeLoginRequest;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.EmptyRequest;
 import io.spike.api.IssuerRequest;
@@ -21,6 +24,15 @@ public final class AuthEndpoints {
   /** Get the OpenID Connect settings of an issuer that allows interactive login. Needs no credential. */
   public static final Endpoint<IssuerRequest, LoginOptionsAnswer> LOGIN_OPTIONS = Endpoint
       .read(Routes.LOGIN_OPTIONS, IssuerRequest.class, LoginOptionsAnswer.class, "login options");
+
+  /** Get the URL at which a user of the console signs in to an issuer. Needs no credential. */
+  public static final Endpoint<AuthorizeRequest, AuthorizeResponse> AUTHORIZE = Endpoint
+      .read(Routes.LOGIN, AuthorizeRequest.class, AuthorizeResponse.class, "login options")
+      .withAction(Routes.ACTION_AUTHORIZE);
+
+  /** Exchange the authorization code of a console login for a token. Needs no other credential. */
+  public static final Endpoint<CodeLoginRequest, LoginAnswer> CODE_LOGIN = Endpoint
+      .read(Routes.LOGIN, CodeLoginRequest.class, LoginAnswer.class, "login").withAction(Routes.ACTION_CODE);
 
   /** Revoke the token that authenticates this request. */
   public static final Endpoint<EmptyRequest, EmptyAnswer> LOGOUT = Endpoint

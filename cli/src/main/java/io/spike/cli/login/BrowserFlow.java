@@ -1,16 +1,10 @@
 package io.spike.cli.login;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
-import io.spike.cli.CallersEnvironment;
+import io.spike.api.Pkce;
+import io.spike.cli.Browser;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
-import io.spike.cli.context.ActiveContext;
-import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Map;
@@ -32,12 +26,12 @@ final class BrowserFlow {
     try (CallbackServer callback = CallbackServer.start(port, state)) {
       String url = page + (page.getRawQuery() == null ? "?" : "&") + provider.form(Map.of("response_type", "code",
           "scope", provider.scope(), "redirect_uri", callback.uri(), "state", state, "nonce", nonce, "code_challenge",
-          challenge(verifier), "code_challenge_method", "S256"));
+          Pkce.challenge(verifier), "code_challenge_method", "S256"));
       console.err()
           .println("To log in, open this URL in a browser on this machine, or run 'spike login " + Login.DEVICE + "':");
       console.err().println("  " + url);
       if (openBrowser)
-        open(url, console);
+        Browser.open(url, console);
       OAuthResponse redirect = callback.await();
       // RFC 9207: a code from another provider must not be sent to this one.
       if (!redirect.get("iss").isEmpty() && !redirect.get("iss").equals(provider.issuer()))
@@ -63,32 +57,9 @@ final class BrowserFlow {
     }
   }
 
-  private static void open(String url, Console console) {
-    String program = console.variable("BROWSER");
-    if (program.isEmpty())
-      program = System.getProperty("os.name").startsWith("Mac") ? "open" : "xdg-open";
-    ProcessBuilder browser = new ProcessBuilder(program, url).redirectErrorStream(true)
-        .redirectOutput(Redirect.DISCARD);
-    CallersEnvironment.giveBack(browser.environment());
-    browser.environment().remove(ActiveContext.TOKEN);
-    try {
-      browser.start().getOutputStream().close();
-    } catch (IOException _) {
-      console.hint("cannot start '" + program + "'; open the URL yourself, or set BROWSER");
-    }
-  }
-
   private static String random() {
     byte[] bytes = new byte[32];
     new SecureRandom().nextBytes(bytes);
     return BASE64.encodeToString(bytes);
-  }
-
-  private static String challenge(String verifier) {
-    try {
-      return BASE64.encodeToString(MessageDigest.getInstance("SHA-256").digest(verifier.getBytes(US_ASCII)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
-    }
   }
 }

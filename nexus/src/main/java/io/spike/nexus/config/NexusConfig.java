@@ -5,9 +5,11 @@ import io.spike.api.Validation;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Option;
 import io.spike.api.config.Sources;
+import io.spike.console.ConsoleSite;
 import io.spike.identity.Roles;
 import io.spike.keeper.process.ServerSetting;
 import io.spike.keeper.process.ServerSettings;
+import io.spike.nexus.issuer.IssuerNames;
 import io.spike.store.tenant.TenantPath;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -95,9 +97,10 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    * @param tokenLife the token TTL
    * @param jwtAudience the audience of JWT-SVIDs accepted for login; empty to disable
    * @param jwtTenant the tenant to which JWT logins are confined
+   * @param console the web console on the token listener; null to disable
    */
   public record Logins(@Nullable InetSocketAddress vaultBind, Duration tokenLife, String jwtAudience,
-      String jwtTenant) {}
+      String jwtTenant, @Nullable ConsoleSite console) {}
 
   private static Logins logins(Sources sources) throws ConfigException {
     String audience = Objects.requireNonNullElse(sources.get(Setting.JWT_AUDIENCE), "");
@@ -116,7 +119,28 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     }
     return new Logins(
         sources.get(Setting.VAULT_PORT) == null ? null : ServerSettings.address(sources, Setting.VAULT_PORT),
-        sources.duration(Setting.TOKEN_TTL), audience, tenant);
+        sources.duration(Setting.TOKEN_TTL), audience, tenant, console(sources));
+  }
+
+  private static @Nullable ConsoleSite console(Sources sources) throws ConfigException {
+    String url = sources.get(Setting.CONSOLE_URL);
+    String issuer = Objects.requireNonNullElse(sources.get(Setting.CONSOLE_ISSUER), "");
+    if (url == null && issuer.isEmpty()) {
+      return null;
+    }
+    if (url == null || sources.get(Setting.VAULT_PORT) == null) {
+      throw new ConfigException("the web console needs " + Setting.CONSOLE_URL.variable() + " and the token listener, "
+          + Setting.VAULT_PORT.variable());
+    }
+    if (!issuer.isEmpty() && !IssuerNames.isIssuer(issuer)) {
+      throw new ConfigException(sources.nameOf(Setting.CONSOLE_ISSUER) + " is '" + issuer
+          + "'; use a name from 'spike auth issuer list'");
+    }
+    try {
+      return ConsoleSite.withOidcLogin(HttpsUrl.parse(url), issuer);
+    } catch (IllegalArgumentException e) {
+      throw new ConfigException(sources.nameOf(Setting.CONSOLE_URL) + ": " + e.getMessage());
+    }
   }
 
   /**

@@ -228,6 +228,7 @@ public final class AuditTrail {
       case "node" -> record.node();
       case "day" -> Clocks.instant(what.last()).toString().substring(0, "2026-01-02".length());
       case "hour" -> Clocks.instant(what.last()).toString().substring(0, "2026-01-02T03".length()) + ":00Z";
+      case "minute" -> Clocks.instant(what.last()).toString().substring(0, "2026-01-02T03:04".length()) + "Z";
       default -> AuditQuery.ALL;
     };
   }

@@ -46,6 +46,18 @@ class NexusConfigTest {
   }
 
   @Test
+  void the_console_is_off_by_default_and_needs_the_token_listener() throws Exception {
+    Map<String, String> listener = Map.of("SPIKE_NEXUS_VAULT_PORT", ":8200");
+    assertThat(read(listener).logins().console()).isNull();
+    assertThat(read(listener, "--console-url=https://a.example.org/").logins().console()).isNotNull();
+    assertThatThrownBy(() -> read(Map.of(), "--console-url=https://a")).hasMessageContaining("SPIKE_NEXUS_VAULT_PORT");
+    assertThatThrownBy(() -> read(listener, "--console-issuer=sso")).hasMessageContaining("SPIKE_NEXUS_CONSOLE_URL");
+    assertThatThrownBy(() -> read(listener, "--console-url=https://a/ui/")).hasMessageStartingWith("--console-url");
+    assertThatThrownBy(() -> read(listener, "--console-url=https://a", "--console-issuer=\""))
+        .hasMessageStartingWith("--console-issuer");
+  }
+
+  @Test
   void an_unknown_variable_of_ours_is_refused_by_name_and_those_of_others_are_not() throws Exception {
     assertThatThrownBy(() -> read(Map.of("SPIKE_NEXUS_BOGUS", "1"))).isInstanceOf(ConfigException.class)
         .hasMessageContaining("SPIKE_NEXUS_BOGUS");

@@ -1,5 +1,8 @@
 package io.spike.nexus.api.spike;
 
+import io.spike.api.AuthorizeRequest;
+import io.spike.api.AuthorizeResponse;
+import io.spike.api.CodeLoginRequest;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.Issuer;
 import io.spike.api.LoginAnswer;
@@ -17,6 +20,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.issuer.CodeFlow;
 import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.token.Token;
 import io.spike.nexus.token.Tokens;
@@ -32,20 +36,26 @@ public final class SessionRoutes {
 
   private final Logins logins;
   private final Tokens tokens;
+  private final CodeFlow codes;
 
-  private SessionRoutes(Logins logins, Tokens tokens) {
+  private SessionRoutes(Logins logins, Tokens tokens, CodeFlow codes) {
+    this.codes = codes;
     this.logins = logins;
     this.tokens = tokens;
   }
 
-  public static List<SpikeRoute<?>> of(Logins logins, Tokens tokens) {
-    SessionRoutes routes = new SessionRoutes(logins, tokens);
+  public static List<SpikeRoute<?>> of(Logins logins, Tokens tokens, CodeFlow codes) {
+    SessionRoutes routes = new SessionRoutes(logins, tokens, codes);
     return List.of(
         SpikeRoute.sourced(AuthEndpoints.LOGIN, routes::verify, (_, login) -> routes.login(login))
             .on(Logins.Verified::resource).authenticatedBy(login -> Optional.of(login.credential())),
         SpikeRoute.rawRoute(AuthEndpoints.LOGIN_OPTIONS,
             (_, request) -> options(routes.issuer(request.tenant(), request.name()).definition()))
             .authenticatedBy(_ -> Optional.empty()),
+        SpikeRoute.rawRoute(AuthEndpoints.AUTHORIZE, (_, request) -> routes.authorize(request))
+            .authenticatedBy(_ -> Optional.empty()),
+        SpikeRoute.sourced(AuthEndpoints.CODE_LOGIN, routes::redeem, (_, login) -> routes.login(login))
+            .on(Logins.Verified::resource).authenticatedBy(login -> Optional.of(login.credential())),
         SpikeRoute.sourced(AuthEndpoints.LOGOUT, (request, _) -> {
           var _ = Route.body(AuthEndpoints.LOGOUT.requestCodec()::decode).of(request, Map.of());
           return request;
@@ -63,6 +73,25 @@ public final class SessionRoutes {
       throw Failure.badRequest("jwt is required");
     }
     return logins.verify(request, issuer(login.tenant(), login.issuer()), login.role(), login.jwt());
+  }
+
+  private HttpResponse authorize(AuthorizeRequest request) throws Exception {
+    if (request.state().isEmpty() || request.codeChallenge().isEmpty()) {
+      throw Failure.badRequest("state and codeChallenge are required");
+    }
+    Issuer issuer = issuer(request.tenant(), request.issuer()).definition();
+    return json(AuthEndpoints.AUTHORIZE, new AuthorizeResponse(
+        codes.authorizationUrl(issuer, request.state(), request.codeChallenge()), issuer.issuer(), null));
+  }
+
+  private Logins.Verified redeem(HttpRequest request, Map<String, String> variables) throws Exception {
+    CodeLoginRequest login = Route.body(AuthEndpoints.CODE_LOGIN.requestCodec()::decode).of(request, variables);
+    if (login.code().isEmpty() || login.codeVerifier().isEmpty()) {
+      throw Failure.badRequest("code and codeVerifier are required");
+    }
+    TrustedIssuer issuer = issuer(login.tenant(), login.issuer());
+    return logins.verify(request, issuer, login.role(),
+        codes.idToken(issuer.definition(), login.code(), login.codeVerifier()));
   }
 
   private HttpResponse login(Logins.Verified login) {

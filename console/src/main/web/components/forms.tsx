@@ -1,0 +1,83 @@
+import type { ComponentChildren, InputHTMLAttributes, SelectHTMLAttributes } from "preact";
+import { useId, useLayoutEffect, useRef } from "preact/hooks";
+import { navigate, type Params, type Route } from "../lib/route";
+
+export function Input({ label, wide, ...input }: InputHTMLAttributes & { label: string; wide?: boolean }) {
+  const id = useId();
+  return (
+    <div class={wide ? "field wide" : "field"}>
+      <label for={id}>{label}</label>
+      <input id={id} autocomplete="off" spellcheck={false} {...input} />
+    </div>
+  );
+}
+
+/** `options` maps values to labels. */
+export function Select(props: SelectHTMLAttributes & { label: string; options: Record<string, string> }) {
+  const { label, options, ...select } = props;
+  const id = useId();
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      <select id={id} {...select}>
+        {Object.entries(options).map(([value, text]) => (
+          <option key={value} value={value}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+export function Checkbox({ label, ...input }: InputHTMLAttributes & { label: string }) {
+  return (
+    <label class="check">
+      <input type="checkbox" {...input} />
+      {label}
+    </label>
+  );
+}
+
+export function Form(props: { class: string; onSubmit(values: Params): void; children: ComponentChildren }) {
+  return (
+    <form
+      class={props.class}
+      onSubmit={(event) => {
+        event.preventDefault();
+        props.onSubmit(Object.fromEntries(fields(event.currentTarget).map((field) => [field.name, fieldValue(field)])));
+      }}
+    >
+      {props.children}
+    </form>
+  );
+}
+
+function fields(parent: Element): (HTMLInputElement | HTMLSelectElement)[] {
+  return [...parent.querySelectorAll<HTMLInputElement | HTMLSelectElement>("input[name], select[name]")];
+}
+
+function fieldValue(field: HTMLInputElement | HTMLSelectElement): string {
+  return field instanceof HTMLInputElement && field.type === "checkbox" && !field.checked ? "" : field.value;
+}
+
+/** A form whose fields are the URL's parameters of the same names. Other parameters are kept. */
+export function Filters(props: { route: Route; submit: string; children: ComponentChildren }) {
+  const { page, params } = props.route;
+  const container = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    for (const field of container.current ? fields(container.current) : []) {
+      const value = params[field.name] ?? "";
+      if (field instanceof HTMLInputElement && field.type === "checkbox") field.checked = value !== "";
+      else field.value = value;
+    }
+  }, [params]);
+  return (
+    <div ref={container}>
+      <Form class="filters" onSubmit={(values) => navigate(page, { ...params, ...values })}>
+        {props.children}
+        <button type="submit">{props.submit}</button>
+      </Form>
+    </div>
+  );
+}

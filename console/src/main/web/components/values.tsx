@@ -1,0 +1,38 @@
+import { useCaller } from "../lib/caller";
+import { href } from "../lib/route";
+
+export function Time({ value }: { value: string }) {
+  return <time dateTime={value}>{value.slice(0, 19).replace("T", " ")}</time>;
+}
+
+/** Lets a long path wrap after its slashes. */
+export function wrappable(path: string) {
+  // biome-ignore lint/suspicious/noArrayIndexKey: the breaks have no state
+  return path.split(/(?<=\/)/).flatMap((segment, index) => [segment, <wbr key={index} />]);
+}
+
+export function Identity({ id }: { id: string }) {
+  return useCaller().seesAudit && id.startsWith("spiffe://") ? (
+    <a class="mono" href={href("incident", { actor: id })}>
+      {wrappable(id)}
+    </a>
+  ) : (
+    <code>{wrappable(id)}</code>
+  );
+}
+
+export function SecretLink({ path, asOf }: { path: string; asOf?: string }) {
+  return (
+    <a class="mono" href={href("secret", { path, asOf })}>
+      {wrappable(path)}
+    </a>
+  );
+}
+
+export function Labels({ labels = {} }: { labels?: Record<string, string> }) {
+  return Object.entries(labels).map(([key, value]) => (
+    <div key={key}>
+      <code>{key}</code> = <code>{value}</code>
+    </div>
+  ));
+}

@@ -1,0 +1,44 @@
+import { api, type Schema } from "./api";
+import type { Loader } from "./load";
+import { mergePages, type Page } from "./pages";
+
+export type Use = Schema["SecretUse"];
+export type Group = Schema["AuditPageGroup"];
+export type Effect = Schema["SimulateAnswerEffect"];
+
+export function loadUses(request: Schema["SecretUsesRequest"]): Loader<Page<Use>> {
+  return mergePages(
+    async (after, signal) => {
+      const { uses, next, gaps } = await api.uses({ ...request, after }, { signal });
+      return { items: uses, next, gaps };
+    },
+    (use) => [use.path, use.actor, use.version, use.read, use.exported, use.tokenOf],
+    (a, b) => ({
+      ...(Date.parse(b.last) > Date.parse(a.last) ? b : a),
+      first: Date.parse(b.first) < Date.parse(a.first) ? b.first : a.first,
+      count: a.count + b.count,
+    }),
+  );
+}
+
+export function loadCounts(query: Schema["AuditQuery"]): Loader<Page<Group>> {
+  return mergePages(
+    async (after, signal) => {
+      const { groups = [], next, gaps } = await api.query({ ...query, after }, { signal });
+      return { items: groups, next, gaps };
+    },
+    (group) => group.key,
+    (a, b) => ({ key: a.key, count: a.count + b.count }),
+  );
+}
+
+export function loadEffects(request: Schema["SimulateRequest"]): Loader<Page<Effect>> {
+  return mergePages(
+    async (after, signal) => {
+      const { effects, next, gaps } = await api.simulate({ ...request, after }, { signal });
+      return { items: effects, next, gaps };
+    },
+    (effect) => [effect.actor, effect.operation, effect.path],
+    (newer, older) => ({ ...newer, count: newer.count + older.count }),
+  );
+}

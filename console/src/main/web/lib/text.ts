@@ -1,0 +1,37 @@
+import { options } from "preact";
+
+const INVISIBLE = /[^\P{Cc}\n\t]|[\p{Cf}\p{Zl}\p{Zp}]/gu;
+
+function escapeChild(child: unknown): unknown {
+  if (Array.isArray(child)) return child.map(escapeChild);
+  return typeof child === "string"
+    ? child.replace(INVISIBLE, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`)
+    : child;
+}
+
+/** Shows control and formatting characters as escapes in all text, so that one name cannot pose as another. */
+export function escapeInvisibleCharacters(): void {
+  options.vnode = ({ type, props }) => {
+    if (typeof type === "string" && "children" in props) {
+      Object.assign(props, { children: escapeChild(props.children) });
+    }
+  };
+}
+
+export function number(value: number): string {
+  return value.toLocaleString("en-US");
+}
+
+export function count(value: number, singular: string, plural = `${singular}s`): string {
+  return `${number(value)} ${value === 1 ? singular : plural}`;
+}
+
+export function bytes(value: number): string {
+  const power = Math.min(4, Math.floor(Math.log2(Math.max(1, value)) / 10));
+  return `${Number((value / 1024 ** power).toFixed(1))} ${["B", "KiB", "MiB", "GiB", "TiB"][power]}`;
+}
+
+/** Turns one of the API's clauses into a sentence. */
+export function sentence(clause: string): string {
+  return `${clause.charAt(0).toUpperCase()}${clause.slice(1)}${/[.?]$/.test(clause) ? "" : "."}`;
+}

@@ -1,0 +1,111 @@
+import { AsOfBanner } from "../components/as-of";
+import { Filters, Input, Select } from "../components/forms";
+import { Facts, Heading, Panel } from "../components/layout";
+import { Gaps, Loaded, Notice } from "../components/states";
+import { Table } from "../components/tables";
+import { Identity, Time } from "../components/values";
+import { api, type Schema } from "../lib/api";
+import { useCaller } from "../lib/caller";
+import { useLoad } from "../lib/load";
+import type { Params, Route } from "../lib/route";
+import { sentence } from "../lib/text";
+import { asOfHeader } from "../lib/time";
+
+const NO_NEAR_POLICY = "No policy that you may see fails on only one condition.";
+
+export function AccessPage({ route }: { route: Route }) {
+  const { request, actor, path } = route.params;
+  const { seesAudit } = useCaller();
+  return (
+    <>
+      <Heading title="Explain access" />
+      {seesAudit && (
+        <Panel title="Why was a request denied?">
+          <Filters route={route} submit="Explain">
+            <Input label="Request ID, from the error or the audit record" name="request" required wide />
+          </Filters>
+          {request && <Why reference={request.trim()} />}
+        </Panel>
+      )}
+      <Panel title="Is an identity allowed?">
+        <Filters route={route} submit="Check">
+          <Input label="Identity" name="actor" placeholder="spiffe://…" required wide />
+          <Select
+            label="Action"
+            name="action"
+            options={{ "": "read", list: "list", put: "put", write: "write", execute: "execute", super: "super" }}
+          />
+          <Input label="Path" name="path" required wide />
+          <Input label="As of (UTC)" name="asOf" type="datetime-local" step={1} />
+        </Filters>
+        <AsOfBanner route={route} />
+        {actor && path && <Check params={route.params} />}
+      </Panel>
+    </>
+  );
+}
+
+function Why({ reference }: { reference: string }) {
+  const load = useLoad(reference, (signal) => api.why({ reference }, { signal }));
+  return (
+    <Loaded load={load}>
+      {({ lost, ...why }) => (
+        <>
+          <Gaps gaps={why.gaps} />
+          <Facts
+            facts={{
+              Reason: sentence(why.rule),
+              "Time (UTC)": <Time value={why.time} />,
+              Identity: <Identity id={why.actor} />,
+              Login: why.login && <code>{why.login}</code>,
+              Operation: why.operation,
+              Path: <code>{why.path}</code>,
+              "Access lost": lost && (
+                <>
+                  Policy <code>{lost.policy}</code> had allowed it, until <Identity id={lost.author} />{" "}
+                  {lost.change === "shut out" ? "closed the tenant" : `${lost.change} it`} at <Time value={lost.time} />
+                  .
+                </>
+              ),
+              "Allowed now": why.allowedNow ? "Yes" : "No",
+            }}
+          />
+          <Table
+            rows={why.near}
+            empty={NO_NEAR_POLICY}
+            columns={{
+              "Closest policy": (near) => <code>{near.policy}</code>,
+              "Why not": (near) => `It ${near.missing}`,
+              Identities: (near) => <code>{near.spiffeidPattern}</code>,
+              Paths: (near) => <code>{near.pathPattern}</code>,
+              Author: (near) => <Identity id={near.author} />,
+            }}
+          />
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+function Check({ params: { actor = "", path = "", action = "read", asOf } }: { params: Params }) {
+  const request = { spiffeid: actor, path, action: action as Schema["ExplainRequest"]["action"] };
+  const load = useLoad([request, asOf], async (signal) => api.explain(request, { signal, asOf: asOfHeader(asOf) }));
+  return (
+    <Loaded load={load}>
+      {({ allowed, reason, near }) => (
+        <>
+          <Notice tone={allowed ? "good" : "warning"} title={allowed ? "Allowed" : "Denied"}>
+            {sentence(reason)}
+          </Notice>
+          {!allowed && (
+            <Table
+              rows={near}
+              empty={NO_NEAR_POLICY}
+              columns={{ "Closest policy": (row) => <code>{row.name}</code>, "Why not": (row) => `It ${row.missing}` }}
+            />
+          )}
+        </>
+      )}
+    </Loaded>
+  );
+}

@@ -1,0 +1,101 @@
+import { useEffect } from "preact/hooks";
+import { Badge, Facts, Heading, Panel, Tile } from "../components/layout";
+import { Loaded, Notice } from "../components/states";
+import { Table } from "../components/tables";
+import { api, type Schema } from "../lib/api";
+import { useLoad } from "../lib/load";
+import { count, number, sentence } from "../lib/text";
+import { warnings } from "./cluster-warnings";
+
+const REFRESH_MILLIS = 5000;
+
+export function ClusterPage() {
+  const load = useLoad("cluster", async (signal) => {
+    const [cluster, { members }] = await Promise.all([api.cluster({ signal }), api.members({ signal })]);
+    return { cluster, members };
+  });
+  const { loading, reload } = load;
+  useEffect(() => {
+    if (loading) return;
+    const timer = setInterval(() => document.hidden || reload(), REFRESH_MILLIS);
+    return () => clearInterval(timer);
+  }, [loading, reload]);
+  return (
+    <>
+      <Heading title="Cluster" />
+      <Loaded load={load}>{(status) => <Status {...status} />}</Loaded>
+    </>
+  );
+}
+
+function Status({ cluster, members }: { cluster: Schema["ClusterAnswer"]; members: Schema["MemberDetails"][] }) {
+  const { nodes, keepers, rootKey } = cluster;
+  const zone = (name: string) => members.find((member) => member.name === name)?.zone ?? "";
+  const unsealed = nodes.filter((node) => node.seal === "unsealed").length;
+  const holding = keepers.filter((keeper) => keeper.state === "holds-shard").length;
+  const problems = warnings(cluster, members);
+  return (
+    <>
+      <dl class="tiles">
+        <Tile label="Leader" bad={!cluster.leader}>
+          {cluster.leader ?? "None"}
+        </Tile>
+        <Tile label="Unsealed nodes" bad={unsealed < nodes.length}>
+          {unsealed} of {nodes.length}
+        </Tile>
+        <Tile label="Keepers with a shard" bad={holding < keepers.length}>
+          {holding} of {keepers.length}
+        </Tile>
+        <Tile label="Log position">{cluster.position ?? "None"}</Tile>
+      </dl>
+      {problems.length === 0 && <Notice tone="good" title="No warnings" />}
+      {problems.map(({ title, remedy }) => (
+        <Notice key={title} tone="warning" title={title}>
+          {remedy}
+        </Notice>
+      ))}
+      <Panel title="Nodes">
+        <Table
+          rows={nodes.toSorted((a, b) => zone(a.name).localeCompare(zone(b.name)) || a.name.localeCompare(b.name))}
+          empty="No nodes are known."
+          columns={{
+            Zone: (node) => zone(node.name) || <span class="muted">Unknown</span>,
+            Node: (node) => node.name,
+            Role: ({ role }) => (
+              <Badge tone={role === "leader" ? "info" : role === "follower" ? undefined : "bad"}>{role}</Badge>
+            ),
+            Seal: ({ seal }) => <Badge tone={seal === "unsealed" ? "good" : "bad"}>{seal}</Badge>,
+            Lag: ({ lag }) => (lag < 0 ? "Unknown" : count(lag, "entry", "entries")),
+            "Clock offset": ({ clockOffset }) => (clockOffset == null ? "Unknown" : `${number(clockOffset)} ms`),
+            Version: (node) => node.version,
+            Address: (node) => <code>{node.address}</code>,
+          }}
+        />
+      </Panel>
+      <div class="columns">
+        <Panel title="Keepers">
+          <Table
+            rows={keepers}
+            empty="No Keepers are configured."
+            columns={{
+              Keeper: (keeper) => keeper.name,
+              State: ({ state }) => <Badge tone={state === "holds-shard" ? "good" : "bad"}>{state}</Badge>,
+              Address: (keeper) => <code>{keeper.address}</code>,
+            }}
+          />
+        </Panel>
+        <Panel title="Storage and keys">
+          <Facts
+            facts={{
+              Backup: cluster.backup ? sentence(cluster.backup) : "None is scheduled.",
+              Store: cluster.store && sentence(cluster.store),
+              "Root key": rootKey && `Epoch ${rootKey.epoch}${rootKey.rotation ? `; ${rootKey.rotation}` : ""}`,
+              Term: cluster.term,
+              "Cluster ID": cluster.clusterId && <code>{cluster.clusterId}</code>,
+            }}
+          />
+        </Panel>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,133 @@
+import { useMemo } from "preact/hooks";
+import { Filters, Input } from "../components/forms";
+import { Heading, Panel, Tile } from "../components/layout";
+import { Failure, Notice } from "../components/states";
+import { Report } from "../components/tables";
+import { Timeline } from "../components/timeline";
+import { identityColumn, newestFirst, secretColumn, useColumns } from "../components/uses";
+import type { Schema } from "../lib/api";
+import { useLoad } from "../lib/load";
+import { loadUses, type Use } from "../lib/reports";
+import { href, type Params, type Route } from "../lib/route";
+import { count, number } from "../lib/text";
+import { fromInput, iso, MINUTE } from "../lib/time";
+
+type Request = Schema["SecretUsesRequest"];
+
+/** Rejects what is not a SPIFFE ID, for which an empty result would be misleading. */
+function toRequest({ actor, since, ignore = "" }: Params): Request | Error {
+  try {
+    if (actor && !/^spiffe:\/\/[a-z0-9._-]+(\/[\w.-]+)*$/.test(actor)) {
+      throw new Error(`'${actor}' is not a SPIFFE ID such as spiffe://example.org/workload/shop`);
+    }
+    const ignoreKeys = ignore.split(",").map((key) => key.trim());
+    return { actor, since: since ? iso(fromInput(since)) : undefined, ignoreKeys: ignoreKeys.filter(Boolean) };
+  } catch (error) {
+    return error as Error;
+  }
+}
+
+export function IncidentPage({ route }: { route: Route }) {
+  const request = toRequest(route.params);
+  const { actor, since } = route.params;
+  return (
+    <>
+      <Heading
+        title="Incident"
+        actions={actor && <a href={href("audit", { actor, since, last: "30d" })}>Audit records</a>}
+      />
+      <Filters route={route} submit="Investigate">
+        <Input label="Compromised identity" name="actor" placeholder="spiffe://…" wide />
+        <Input label="Since (UTC)" name="since" type="datetime-local" step={1} />
+        <Input label="Keys that are not secret" name="ignore" placeholder="user, host" />
+      </Filters>
+      {request instanceof Error && <Failure error={request} />}
+      {!(request instanceof Error) && (actor ? <BlastRadius request={request} /> : <RotationDebt request={request} />)}
+    </>
+  );
+}
+
+/** Keeps the first use of each secret. */
+function onePerSecret(uses: Use[]): Use[] {
+  const seen = new Set<string>();
+  return uses.filter(({ path }) => !seen.has(path) && seen.add(path));
+}
+
+function BlastRadius({ request }: { request: Request }) {
+  const load = useLoad(request, loadUses(request));
+  const items = load.data?.items;
+  const { all, exposed, current, readable, range } = useMemo(() => {
+    const uses = newestFirst(items ?? []);
+    const until = Date.now() + MINUTE;
+    const first = uses.reduce((earliest, use) => Math.min(earliest, Date.parse(use.first)), until - 30 * MINUTE);
+    return {
+      all: uses,
+      exposed: onePerSecret(uses),
+      current: onePerSecret(uses.filter((use) => use.state === "current")),
+      readable: onePerSecret(uses.filter((use) => use.allowed)),
+      range: { since: first - MINUTE, until },
+    };
+  }, [items]);
+  const partial = load.loading || Boolean(load.data?.gaps?.length) || exposed.some((use) => use.version === 0);
+  const figure = (uses: Use[]) => `${partial ? "≥ " : ""}${number(uses.length)}`;
+  const rules = [...new Set(readable.map((use) => use.policy))];
+  const since = request.since ? Math.min(Date.parse(request.since), range.until - MINUTE) : range.since;
+  if (load.error) return <Failure error={load.error} retry={load.reload} />;
+  return (
+    <>
+      <dl class="tiles">
+        <Tile label="Secrets exposed">{figure(exposed)}</Tile>
+        <Tile label="Left to rotate" bad={current.length > 0}>
+          {figure(current)}
+        </Tile>
+        <Tile label="Still readable by this identity" bad={readable.length > 0}>
+          {figure(readable)}
+        </Tile>
+      </dl>
+      {readable.length > 0 && (
+        <Notice tone="warning" title="Revoke its access before you rotate">
+          This identity can still read {count(readable.length, "exposed secret")}, and would learn the new values. It
+          last used: {rules.slice(0, 5).join("; ")}
+          {rules.length > 5 && ` and ${rules.length - 5} more`}. <a href={href("policies")}>Open policies</a>
+        </Notice>
+      )}
+      {!load.loading && (
+        <Timeline query={{ actor: request.actor }} range={{ ...range, since }} params={{ actor: request.actor }} />
+      )}
+      <Panel title="Left to rotate">
+        <Report
+          load={load}
+          select={() => current}
+          empty="Nothing is left to rotate: no current version has a value that this identity knows."
+          columns={{ ...secretColumn, ...useColumns }}
+        />
+      </Panel>
+      <Panel title="Blast radius">
+        <Report
+          load={load}
+          select={() => all}
+          empty="No secrets are recorded as exposed to this identity."
+          columns={{ ...secretColumn, ...useColumns }}
+        />
+      </Panel>
+    </>
+  );
+}
+
+function RotationDebt({ request }: { request: Request }) {
+  const load = useLoad(request, loadUses(request));
+  return (
+    <Panel title="Rotation debt">
+      <p class="muted">
+        Secrets whose current values are known to an identity that has lost access. Enter an identity above to see
+        everything that it knows.
+      </p>
+      <Report
+        load={load}
+        select={newestFirst}
+        empty="No secrets need rotation."
+        columns={{ ...secretColumn, ...identityColumn, ...useColumns }}
+      />
+    </Panel>
+  );
+}

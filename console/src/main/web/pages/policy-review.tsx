@@ -1,0 +1,73 @@
+import { useMemo } from "preact/hooks";
+import { Badge, Panel } from "../components/layout";
+import { Failure, Notice } from "../components/states";
+import { Report } from "../components/tables";
+import { Identity, Time } from "../components/values";
+import { api, type Schema } from "../lib/api";
+import { useCaller } from "../lib/caller";
+import { ApiError } from "../lib/http";
+import { useAction, useLoad } from "../lib/load";
+import { loadEffects } from "../lib/reports";
+import { navigate } from "../lib/route";
+import { number, sentence } from "../lib/text";
+import { DAY, iso } from "../lib/time";
+
+export type Draft = Schema["PutPolicyRequest"];
+export type Change = { put: Draft; delete?: never } | { put?: never; delete: string };
+
+/** Shows what a change would do, and then offers to make it. `cas` is the version that was edited; 0 for none. */
+export function Review({ change, cas }: { change: Change; cas: number }) {
+  const { seesAudit, hasRole } = useCaller();
+  const since = useMemo(() => iso(Date.now() - 30 * DAY), []);
+  const policies = change.put ? [change.put] : [];
+  const effects = useLoad(
+    change,
+    seesAudit
+      ? loadEffects({ policies, deleted: change.put ? [] : [change.delete], since })
+      : () => Promise.reject(new Error("only those who may read the audit log can simulate a change")),
+  );
+  const findings = useLoad(change, async (signal) =>
+    change.put && hasRole ? (await api.lint({ policies }, { signal })).findings : [],
+  );
+  const isInvalid = effects.error instanceof ApiError && effects.error.status === 400;
+  const action = useAction();
+  const apply = async () => {
+    await (change.put ? api.putPolicy({ ...change.put, cas }) : api.deletePolicy({ id: change.delete, cas }));
+    navigate("policies");
+  };
+  return (
+    <Panel title="Effect on the requests of the last 30 days">
+      {findings.data?.map(({ rule, text }) => (
+        <Notice key={rule + text} tone="warning" title={`Likely mistake: ${rule}`}>
+          {sentence(text)}
+        </Notice>
+      ))}
+      {!effects.error && <Failure error={findings.error} retry={findings.reload} />}
+      <Report
+        load={effects}
+        select={(all) => all}
+        empty="No recorded request would be decided differently. Lists and watches are not simulated."
+        columns={{
+          Effect: ({ gains }) => <Badge tone={gains ? "warning" : "bad"}>{gains ? "gains" : "loses"} access</Badge>,
+          Identity: (effect) => <Identity id={effect.actor} />,
+          Operation: (effect) => effect.operation,
+          Path: (effect) => <code>{effect.path}</code>,
+          Requests: (effect) => number(effect.count),
+          "Last (UTC)": (effect) => <Time value={effect.last} />,
+        }}
+      />
+      <Failure error={action.error} />
+      <div class="row">
+        <button
+          type="button"
+          class={change.put ? "primary" : "danger"}
+          disabled={effects.loading || findings.loading || isInvalid}
+          onClick={() => action.run(apply)}
+        >
+          {change.put ? "Save policy" : "Delete policy"}
+          {effects.error && !isInvalid ? " without a simulation" : ""}
+        </button>
+      </div>
+    </Panel>
+  );
+}

@@ -1,0 +1,105 @@
+import { useState } from "preact/hooks";
+import { Checkbox, Form, Input } from "../components/forms";
+import { Badge, Heading, Panel } from "../components/layout";
+import { Loaded } from "../components/states";
+import { CursorTable } from "../components/tables";
+import { Identity, Time } from "../components/values";
+import { api, type Schema } from "../lib/api";
+import { useLoad } from "../lib/load";
+import type { Route } from "../lib/route";
+import { type Change, type Draft, Review } from "./policy-review";
+
+const PERMISSIONS: Draft["permissions"] = ["read", "list", "put", "write", "execute", "super"];
+
+export function PolicyPage({ route }: { route: Route }) {
+  const { name } = route.params;
+  return (
+    <>
+      <Heading title={name ? "Policy" : "New policy"}>{name && `Policy ${name}`}</Heading>
+      {name ? <ExistingPolicy key={name} name={name} /> : <Editor />}
+    </>
+  );
+}
+
+function ExistingPolicy({ name }: { name: string }) {
+  const load = useLoad(name, (signal) => api.policy({ id: name }, { signal }));
+  return (
+    <>
+      <Loaded load={load}>{(policy) => <Editor stored={policy} />}</Loaded>
+      <Panel title="History">
+        <CursorTable
+          input={name}
+          fetch={async (after, _limit, signal) => {
+            const { changes, next } = await api.policyHistory({ name, from: Number(after) }, { signal });
+            return { items: changes, next: next ? String(next) : "" };
+          }}
+          empty="No changes are recorded."
+          columns={{
+            Version: (change) => change.version,
+            Change: (change) => (change.deleted ? <Badge tone="warning">deleted</Badge> : "Written"),
+            "Time (UTC)": (change) => <Time value={change.time} />,
+            By: (change) => <Identity id={change.actor} />,
+          }}
+        />
+      </Panel>
+    </>
+  );
+}
+
+function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
+  const [draft, setDraft] = useState<Draft>({
+    name: stored?.name ?? "",
+    spiffeidPattern: stored?.spiffiedPattern ?? "",
+    pathPattern: stored?.pathPattern ?? "",
+    permissions: PERMISSIONS.filter((permission) => stored?.permissions?.includes(permission)),
+  });
+  const [change, setChange] = useState<Change>();
+  const edit = (fields: Partial<Draft>) => {
+    setDraft({ ...draft, ...fields });
+    // Only what was simulated can be saved.
+    setChange(undefined);
+  };
+  const field = (name: "name" | "spiffeidPattern" | "pathPattern") => ({
+    required: true,
+    class: "mono",
+    value: draft[name],
+    onInput: (event: { currentTarget: HTMLInputElement }) => edit({ [name]: event.currentTarget.value }),
+  });
+  const toggle = (toggled: string) =>
+    edit({ permissions: PERMISSIONS.filter((each) => draft.permissions.includes(each) !== (each === toggled)) });
+  return (
+    <>
+      <Panel title="Rule">
+        <Form class="stack" onSubmit={() => setChange({ put: draft })}>
+          {!stored && <Input label="Name" {...field("name")} />}
+          <Input
+            label="Identities (RE2 pattern)"
+            placeholder="^spiffe://example\.org/workload/shop$"
+            {...field("spiffeidPattern")}
+          />
+          <Input label="Paths (RE2 pattern)" placeholder="^shop/.*$" {...field("pathPattern")} />
+          <fieldset>
+            <legend>Permissions</legend>
+            {PERMISSIONS.map((each) => (
+              <Checkbox
+                key={each}
+                label={each}
+                checked={draft.permissions.includes(each)}
+                onChange={() => toggle(each)}
+              />
+            ))}
+          </fieldset>
+          <div class="row">
+            <button type="submit">Simulate change</button>
+            {stored && (
+              <button type="button" onClick={() => setChange({ delete: stored.name })}>
+                Simulate deletion
+              </button>
+            )}
+          </div>
+        </Form>
+      </Panel>
+      {change && <Review key={JSON.stringify(change)} change={change} cas={stored?.version ?? 0} />}
+    </>
+  );
+}

@@ -1,0 +1,133 @@
+import { AsOfBanner, AsOfPicker } from "../components/as-of";
+import { Checkbox, Filters, Input, Select } from "../components/forms";
+import { Badge, Heading, Panel } from "../components/layout";
+import { Notice } from "../components/states";
+import { CursorTable } from "../components/tables";
+import { Labels, SecretLink, Time } from "../components/values";
+import { api, type Gap } from "../lib/api";
+import { useCaller } from "../lib/caller";
+import { href, type Params, type Route } from "../lib/route";
+import { asOfHeader, iso, period } from "../lib/time";
+
+export function SecretsPage({ route }: { route: Route }) {
+  const { isAuditor, folder } = useCaller();
+  const params = { prefix: folder, ...route.params };
+  const { prefix, asOf, expires, selector } = route.params;
+  return (
+    <>
+      <Heading
+        title="Secrets"
+        actions={
+          <>
+            <AsOfPicker route={route} />
+            {!asOf && !isAuditor && (
+              <a class="button" href={href("new-secret", { prefix: params.prefix })}>
+                New secret
+              </a>
+            )}
+          </>
+        }
+      />
+      <AsOfBanner route={route} />
+      <Filters route={route} submit="Search">
+        <Input label="Path contains" name="contains" type="search" wide />
+        <Input label="Label selector" name="selector" placeholder="app=shop" />
+        <Select
+          label="Expires"
+          name="expires"
+          options={{ "": "Any time", "1d": "Within a day", "7d": "Within 7 days", "30d": "Within 30 days" }}
+        />
+        <Checkbox label="Include deleted" name="deleted" />
+      </Filters>
+      <Panel title={route.params.contains || expires || selector ? "Results" : "Contents"}>
+        <Breadcrumbs path={prefix ?? folder} asOf={asOf} />
+        {expires || selector || isAuditor ? <Matches params={params} /> : <Names params={params} />}
+      </Panel>
+    </>
+  );
+}
+
+/** Links to each folder of a path. */
+export function Breadcrumbs({ path, asOf }: { path: string; asOf?: string }) {
+  const folders = [...path.matchAll(/[^/]*\//g)];
+  return (
+    <nav class="crumbs mono" aria-label="Folders">
+      <a href={href("secrets", { asOf })}>All secrets</a>
+      {folders.flatMap(({ 0: name, index }) => [
+        <span key={`before ${index}`} class="muted">
+          /
+        </span>,
+        <a key={index} href={href("secrets", { prefix: path.slice(0, index + name.length), asOf })}>
+          {name.slice(0, -1) || "(empty)"}
+        </a>,
+      ])}
+    </nav>
+  );
+}
+
+function toGaps(skippedTenants: string[] = []): Gap[] {
+  return skippedTenants.map((tenant) => ({
+    reason: "tenant_unavailable",
+    tenant,
+    message: `tenant ${tenant} is sealed or suspended`,
+  }));
+}
+
+function Names({ params }: { params: Params }) {
+  const { prefix = "", contains, deleted, asOf } = params;
+  return (
+    <CursorTable
+      input={params}
+      fetch={async (after, limit, signal) => {
+        const request = { prefix, contains, deep: Boolean(contains), withDeleted: Boolean(deleted), after, limit };
+        const options = { signal, asOf: asOfHeader(asOf) };
+        const { names, next } = await api.names(request, options);
+        // Only the metadata search says which tenants a listing omits.
+        const spansTenants = "tenants/".startsWith(prefix) && (contains || prefix);
+        const search = spansTenants ? await api.search({ prefix, limit: 1 }, options) : undefined;
+        return { items: names, next, gaps: toGaps(search?.skippedTenants) };
+      }}
+      empty={contains ? "No path that you may see contains this text." : "There is nothing here that you may see."}
+      columns={{
+        Name: ({ path, folder }) => (
+          <a class="mono" href={folder ? href("secrets", { ...params, prefix: path }) : href("secret", { path, asOf })}>
+            {path.slice(prefix.length) || path}
+          </a>
+        ),
+        Kind: (name) => (name.folder ? "Folder" : name.deleted ? <Badge tone="warning">deleted</Badge> : "Secret"),
+      }}
+    />
+  );
+}
+
+/** Searches metadata. Auditors may do this, although they may not list names. */
+function Matches({ params }: { params: Params }) {
+  const { prefix, contains = "", selector, expires, deleted, asOf } = params;
+  return (
+    <>
+      {deleted && <Notice tone="info">This search covers only secrets with a live version.</Notice>}
+      <CursorTable
+        input={params}
+        fetch={async (after, limit, signal) => {
+          const expiresBefore = expires ? iso(Date.now() + period(expires)) : undefined;
+          // The API cannot filter this search by text, so request its largest pages.
+          const request = { prefix, selector, expiresBefore, after, limit: contains ? 0 : limit };
+          const { secrets, next, skippedTenants } = await api.search(request, { signal, asOf: asOfHeader(asOf) });
+          return {
+            items: secrets.filter(({ path }) => path.toLowerCase().includes(contains.toLowerCase())),
+            next,
+            gaps: toGaps(skippedTenants),
+          };
+        }}
+        empty="No secret that you may see matches."
+        columns={{
+          Secret: ({ path }) => <SecretLink path={path} asOf={asOf} />,
+          Version: (secret) => secret.version,
+          Labels: (secret) => <Labels labels={secret.attributes.labels} />,
+          "Updated (UTC)": (secret) => <Time value={secret.lastUpdated} />,
+          "Expires (UTC)": ({ expiryTime }) => (expiryTime ? <Time value={expiryTime} /> : "Never"),
+        }}
+      />
+    </>
+  );
+}

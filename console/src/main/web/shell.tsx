@@ -1,0 +1,112 @@
+import type { ComponentType } from "preact";
+import { Heading } from "./components/layout";
+import { Failure, Loading } from "./components/states";
+import { ThemePicker } from "./components/theme";
+import { wrappable } from "./components/values";
+import { api } from "./lib/api";
+import { type Caller, CallerContext, toCaller, UNKNOWN_CALLER } from "./lib/caller";
+import { useLoad } from "./lib/load";
+import { href, type Route, useRoute } from "./lib/route";
+import { AccessPage } from "./pages/access";
+import { AuditPage } from "./pages/audit";
+import { ClusterPage } from "./pages/cluster";
+import { IncidentPage } from "./pages/incident";
+import { PoliciesPage } from "./pages/policies";
+import { PolicyPage } from "./pages/policy";
+import { SecretPage } from "./pages/secret";
+import { NewSecretPage } from "./pages/secret-editor";
+import { SecretsPage } from "./pages/secrets";
+import { TenantsPage } from "./pages/tenants";
+
+interface Section {
+  label: string;
+  offered(caller: Caller): boolean;
+  /** The first is the section's start page. */
+  pages: Record<string, ComponentType<{ route: Route }>>;
+}
+
+const SECTIONS: Section[] = [
+  { label: "Cluster", offered: (caller) => caller.seesCluster, pages: { cluster: ClusterPage } },
+  {
+    label: "Secrets",
+    offered: () => true,
+    pages: { secrets: SecretsPage, secret: SecretPage, "new-secret": NewSecretPage },
+  },
+  { label: "Audit", offered: (caller) => caller.seesAudit, pages: { audit: AuditPage } },
+  { label: "Incident", offered: (caller) => caller.seesAudit, pages: { incident: IncidentPage } },
+  { label: "Policies", offered: (caller) => !caller.isAuditor, pages: { policies: PoliciesPage, policy: PolicyPage } },
+  { label: "Explain access", offered: (caller) => caller.hasRole, pages: { access: AccessPage } },
+  { label: "Tenants", offered: (caller) => caller.seesAudit, pages: { tenants: TenantsPage } },
+];
+
+function startPage(section?: Section): string {
+  return Object.keys(section?.pages ?? {})[0] ?? "";
+}
+
+function NotFound() {
+  return <Heading title="There is no such page" />;
+}
+
+export function Shell({ onSignOut }: { onSignOut?: () => void }) {
+  const { page: requested, params } = useRoute();
+  const identity = useLoad("caller", async (signal) => toCaller(await api.whoami({ signal })));
+  if (!identity.data && !identity.error) {
+    return (
+      <main>
+        <Loading />
+      </main>
+    );
+  }
+  // A sealed cluster cannot describe the caller, but can still report its status.
+  const caller = identity.data ?? UNKNOWN_CALLER;
+  const offered = SECTIONS.filter((section) => section.offered(caller));
+  const page = requested || startPage(offered[0]);
+  const current = SECTIONS.find((section) => Object.hasOwn(section.pages, page));
+  const Page = current?.pages[page] ?? NotFound;
+  return (
+    <CallerContext.Provider value={caller}>
+      <div class="shell">
+        <header class="sidebar">
+          <div>
+            <button type="button" class="skip" onClick={() => document.querySelector("h1")?.focus()}>
+              Skip to content
+            </button>
+            <div class="brand">
+              <img src="icon.svg" alt="" width={24} height={24} /> SPIKE
+            </div>
+            <nav aria-label="Main">
+              {offered.map((section) => (
+                <a
+                  key={section.label}
+                  href={href(startPage(section))}
+                  aria-current={section === current ? "page" : undefined}
+                >
+                  {section.label}
+                </a>
+              ))}
+            </nav>
+            <div class="account">
+              {caller.spiffeId && (
+                <p>
+                  <span class="muted">Signed in as</span>
+                  <br />
+                  <code>{wrappable(caller.spiffeId)}</code>
+                </p>
+              )}
+              <ThemePicker />
+              {onSignOut && (
+                <button type="button" onClick={onSignOut}>
+                  Sign out
+                </button>
+              )}
+            </div>
+          </div>
+        </header>
+        <main>
+          <Failure error={identity.error} retry={identity.reload} />
+          <Page key={page} route={{ page, params }} />
+        </main>
+      </div>
+    </CallerContext.Provider>
+  );
+}

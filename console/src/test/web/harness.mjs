@@ -1,0 +1,114 @@
+// Drives the cluster that ConsoleIT has started, and Chromium.
+import assert from "node:assert/strict";
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+import axe from "axe-core";
+import { chromium } from "playwright-core";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/** @param {string} name */
+export function variable(name) {
+  return process.env[name] ?? assert.fail(`${name} is not set; run this test through ConsoleIT`);
+}
+
+const LAUNCHER = variable("CONSOLE_TEST_LAUNCHER");
+
+/** @param {string[]} args */
+export function spike(...args) {
+  return execFileSync(LAUNCHER, args, { encoding: "utf8", stdio: "pipe" });
+}
+
+/** @param {string} id @param {string[]} args */
+export function spikeAs(id, ...args) {
+  return spike("dev", "as", "--data", variable("CONSOLE_TEST_DATA"), id, "--", LAUNCHER, ...args);
+}
+
+export async function startProxy() {
+  const child = spawn(LAUNCHER, ["ui", "--no-browser", "--timeout", "4s"], { stdio: ["ignore", "pipe", "inherit"] });
+  const [link] = await once(createInterface(child.stdout), "line");
+  return { link: String(link), stop: () => child.kill() };
+}
+
+export function launchBrowser() {
+  return chromium.launch({
+    executablePath: execFileSync("sh", ["-c", "command -v chromium"], { encoding: "utf8" }).trim(),
+    args: ["--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic"],
+  });
+}
+
+/**
+ * Opens a tab that reaches only loopback. `problems` collects what must never happen in the console.
+ *
+ * @param {import("playwright-core").Browser} browser
+ * @param {string} url
+ * @param {"light" | "dark"} colorScheme
+ */
+export async function openTab(browser, url, colorScheme) {
+  const { origin } = new URL(url);
+  const viewport = { width: 1360, height: 860 };
+  const context = await browser.newContext({ viewport, colorScheme, ignoreHTTPSErrors: true });
+  context.setDefaultTimeout(60_000);
+  await context.route(
+    ({ hostname }) => hostname !== "127.0.0.1" && hostname !== "localhost",
+    (route) => route.abort(),
+  );
+  const page = await context.newPage();
+  /** @type {string[]} */
+  const problems = [];
+  /** @type {string[]} */
+  const requests = [];
+  page.on("pageerror", (error) => problems.push(`error: ${error.message}`));
+  page.on("dialog", (dialog) => problems.push(`injected script: ${dialog.message()}`));
+  page.on("console", (message) => /Security Policy|Trusted/.test(message.text()) && problems.push(message.text()));
+  page.on("request", (request) => {
+    if (request.isNavigationRequest() || !page.url().startsWith(origin)) return;
+    requests.push(new URL(request.url()).pathname);
+    if (!request.url().startsWith(origin)) problems.push(`outside request: ${request.url()}`);
+  });
+  await page.goto(url);
+  return { page, problems, requests };
+}
+
+/** @param {Page} page */
+export async function settled(page) {
+  await page.waitForFunction(() => document.querySelector("h1") && !document.querySelector("[aria-busy=true]"));
+}
+
+/**
+ * Checks the page with axe-core, and saves a screenshot.
+ *
+ * @param {Page} page
+ * @param {string} name
+ */
+export async function inspect(page, name) {
+  await settled(page);
+  await page.screenshot({ path: `${variable("CONSOLE_TEST_SCREENSHOTS")}/${name}.png`, fullPage: true });
+  if (!(await page.evaluate("'axe' in window"))) await page.evaluate(axe.source);
+  /** @type {axe.Result[]} */
+  const violations = await page.evaluate("axe.run({ preload: false }).then((result) => result.violations)");
+  const found = violations.map(({ id, impact, nodes }) => `${impact} ${id}: ${nodes[0]?.html}`);
+  assert.deepEqual(found, [], `accessibility of ${name}`);
+  assert.equal(await page.locator("main img, main script").count(), 0, "a name became markup");
+}
+
+/** @param {Page} page @param {string} name */
+export function panel(page, name) {
+  return page.getByRole("region", { name, exact: true });
+}
+
+/** @param {Page | import("playwright-core").Locator} within @param {string} name */
+export function button(within, name) {
+  return within.getByRole("button", { name, exact: true });
+}
+
+/** @param {Page | import("playwright-core").Locator} within @param {string} name */
+export function link(within, name) {
+  return within.getByRole("link", { name, exact: true }).first();
+}
+
+/** @param {Page} page @param {string} label @param {string} value */
+export function awaitTile(page, label, value) {
+  return page.locator(".tile", { hasText: label }).getByText(value, { exact: true }).waitFor();
+}

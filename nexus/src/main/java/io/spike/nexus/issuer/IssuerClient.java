@@ -1,0 +1,93 @@
+package io.spike.nexus.issuer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.nimbusds.jose.util.JSONObjectUtils;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.text.ParseException;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** A few requests to an issuer, under one deadline. Follows no redirects, and its errors never quote a response. */
+final class IssuerClient implements AutoCloseable {
+
+  /** For all requests together, so that a login still has time to respond. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
+  private static final int MAX_BYTES = 1 << 20;
+
+  private final long deadline = System.nanoTime() + TIMEOUT.toNanos();
+  private final KeyLocation location;
+  private final HttpClient client;
+
+  IssuerClient(KeyLocation location) throws IOException {
+    this.location = location;
+    HttpClient.Builder settings = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
+    if (!KeyLocation.isPlainLoopback(location.firstUrl()) || !location.caBundle().isEmpty()) {
+      settings.sslContext(location.tls());
+    }
+    this.client = settings.build();
+  }
+
+  /** The URL in a field of the discovery document. */
+  URI discover(String field) throws IOException {
+    URI from = location.firstUrl();
+    String document = get(from);
+    try {
+      var fields = JSONObjectUtils.parse(document);
+      if (!location.issuer().equals(fields.get("issuer"))) {
+        throw new IOException(from + " names a different issuer; the two must match exactly");
+      }
+      URI found = KeyLocation.url(String.valueOf(fields.get(field)));
+      if (KeyLocation.isLoopback(found) && !KeyLocation.isLoopback(from)) {
+        throw new IOException(from + " has a " + field + " on loopback");
+      }
+      return found;
+    } catch (ParseException | RuntimeException _) {
+      throw new IOException(from + " is not a discovery document with an https " + field);
+    }
+  }
+
+  String get(URI url) throws IOException {
+    HttpResponse<String> response = send(
+        HttpRequest.newBuilder(url).header("Accept", "application/json, application/jwk-set+json").build());
+    int status = response.statusCode();
+    if (status != 200) {
+      throw new IOException(url + " responded with status " + status
+          + (status == 401 || status == 403 ? "; it must allow unauthenticated requests" : ""));
+    }
+    return response.body();
+  }
+
+  /** Returns the response, whatever its status. */
+  HttpResponse<String> post(URI url, String form) throws IOException {
+    return send(HttpRequest.newBuilder(url).header("Accept", "application/json")
+        .header("Content-Type", "application/x-www-form-urlencoded").POST(HttpRequest.BodyPublishers.ofString(form))
+        .build());
+  }
+
+  private HttpResponse<String> send(HttpRequest request) throws IOException {
+    try {
+      return client
+          .sendAsync(request, HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(UTF_8), MAX_BYTES))
+          .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      throw new IOException("cannot get " + request.uri() + ": " + e.getCause(), e);
+    } catch (TimeoutException e) {
+      throw new IOException(request.uri() + " did not respond in time", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while getting " + request.uri(), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    client.shutdownNow();
+  }
+}

@@ -1,0 +1,94 @@
+package io.spike.nexus.issuer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.PlainJWT;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.spike.api.Issuer;
+import io.spike.api.Pkce;
+import io.spike.nexus.call.Failure;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Responses that a real provider does not give on request. ConsoleIT logs in at a real one. */
+class CodeFlowTest {
+
+  private final CodeFlow flow = new CodeFlow("https://spike.example.org/ui/");
+  private final HttpServer provider;
+  private final String url;
+  private volatile int tokenStatus = 200;
+  private volatile String tokenResponse = "";
+
+  CodeFlowTest() throws IOException {
+    provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    url = "http://127.0.0.1:" + provider.getAddress().getPort();
+    provider.createContext("/.well-known/", exchange -> respond(exchange, 200, """
+        {"issuer":"%1$s","authorization_endpoint":"%1$s/auth?a=b","token_endpoint":"%1$s/token"}""".formatted(url)));
+    provider.createContext("/token", exchange -> respond(exchange, tokenStatus, tokenResponse));
+    provider.start();
+  }
+
+  @AfterEach
+  void stop() {
+    provider.stop(0);
+  }
+
+  @Test
+  void aCallerCannotAddParametersToTheAuthorizationUrl() throws Failure {
+    assertThat(flow.authorizationUrl(issuer(url, ""), "x&redirect_uri=y", "c")).startsWith(url + "/auth?a=b&")
+        .containsOnlyOnce("&redirect_uri=").contains("redirect_uri=https%3A%2F%2Fspike.example.org%2Fui%2F");
+  }
+
+  @Test
+  void anIdTokenMustBelongToTheVerifier() throws Failure {
+    String idToken = new PlainJWT(new JWTClaimsSet.Builder().claim("nonce", Pkce.challenge("mine")).build())
+        .serialize();
+    tokenResponse = "{\"id_token\":\"" + idToken + "\"}";
+
+    assertThat(flow.idToken(issuer(url, ""), "code", "mine")).isEqualTo(idToken);
+    assertThatThrownBy(() -> flow.idToken(issuer(url, ""), "code", "other")).hasMessageContaining("does not belong");
+  }
+
+  @Test
+  void aRejectedCodeIsNotAnOutage() {
+    tokenStatus = 400;
+    tokenResponse = "{\"error\":\"invalid_grant\",\"error_description\":\"private\"}";
+    assertThatThrownBy(() -> flow.idToken(issuer(url, ""), "code", "v")).hasMessageContaining("invalid_grant")
+        .hasMessageNotContaining("private");
+
+    tokenStatus = 502;
+    tokenResponse = "<html>";
+    assertThatThrownBy(() -> flow.idToken(issuer(url, ""), "code", "v")).isInstanceOfSatisfying(Failure.class,
+        failure -> assertThat(failure.code().status()).isEqualTo(503));
+  }
+
+  @Test
+  void needsTheConsoleAndAUrlThatASuperuserHasSet() {
+    assertThatThrownBy(() -> flow.authorizationUrl(issuer("", "static keys"), "s", "c"))
+        .hasMessageContaining("discovery");
+    assertThatThrownBy(() -> new CodeFlow(null).authorizationUrl(issuer(url, ""), "s", "c"))
+        .hasMessageContaining("disabled");
+  }
+
+  private Issuer issuer(String discoveryUrl, String keys) {
+    return new Issuer("sso", "", url, List.of("console"), discoveryUrl, "", keys, "", Map.of(), "", "console",
+        List.of(),
+        List.of(), 1);
+  }
+
+  private static void respond(HttpExchange exchange, int status, String body) throws IOException {
+    try (exchange) {
+      exchange.sendResponseHeaders(status, 0);
+      exchange.getResponseBody().write(body.getBytes(UTF_8));
+    }
+  }
+}
