@@ -34,6 +34,8 @@ public final class IndexReader {
   private static final int TOGETHER = 200;
   /** Maximum overflow records that a query examines per lane. */
   static final int MAX_OVERFLOWS = 1000;
+  /** Keeps a page of uses below about 10 MB. */
+  static final int MAX_USES = 20_000;
 
   private final SortedRows rows;
   private final Unsealed open;
@@ -284,8 +286,8 @@ public final class IndexReader {
   public record Uses(List<SummedUse> uses, Indexed.@Nullable Place next) {}
 
   /**
-   * Who used a path, or what an actor used, in the filter's time range; counts {@code most} records per call. All-time
-   * uses of a path are precomputed.
+   * Who used a path, or what an actor used, in the filter's time range; counts {@code most} records per call, or
+   * fewer if they make up {@link #MAX_USES} uses. All-time uses of a path are precomputed.
    */
   public Uses uses(AuditFilter filter, Indexed.@Nullable Place after, int most) {
     if (after == null && !filter.path().isEmpty()) {
@@ -308,7 +310,7 @@ public final class IndexReader {
               new SummedUse(record, what.count(), what.time(), true), SummedUse::and);
         }
       }
-      return true;
+      return counted.size() < MAX_USES;
     });
     return new Uses(List.copyOf(counted.values()), next);
   }

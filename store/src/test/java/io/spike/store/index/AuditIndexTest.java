@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -156,6 +157,22 @@ class AuditIndexTest {
     assertThat(found(new AuditFilter(null, "", "", "", "", "", "", "", "nexus-1", 0, 0, 0, 0))).hasSize(3);
     assertThat(found(new AuditFilter(null, "", "", "", "", "", "", "", "", 6, 8, 0, 0))).hasSize(2);
     assertThat(found(new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, entry, entry))).hasSize(2);
+  }
+
+  @Test
+  void anIdentityWithManySecretsGetsSeveralPagesOfUses() throws Exception {
+    for (int first = 0; first <= IndexReader.MAX_USES; first += 200) {
+      answered(0, IntStream.range(first, first + 200).mapToObj(i -> read(APP, "db" + i, 1, i + 1))
+          .toArray(AccessRecord[]::new));
+    }
+    await();
+
+    IndexReader.Uses first = index.read().uses(of(null, APP, "", ""), null, 100_000);
+    IndexReader.Uses rest = index.read().uses(of(null, APP, "", ""), first.next(), 100_000);
+
+    assertThat(first.uses()).hasSize(IndexReader.MAX_USES);
+    assertThat(rest.uses()).hasSize(200);
+    assertThat(rest.next()).isNull();
   }
 
   @Test
