@@ -105,6 +105,20 @@ class ProofRoutesIT {
   }
 
   @Test
+  void a_tenant_s_auditor_gets_a_span_of_that_tenant_s_entries_only(TestCluster cluster) throws Exception {
+    long own = put(cluster, "tenants/proof/span");
+    long foreign = put(cluster, "tenants/otherproof/span");
+    RawHttps auditor = cluster.client(cluster.follower(), TENANT_AUDITOR);
+    String request = "{\"first\":%d,\"last\":%d,\"support\":true}";
+
+    assertThat(auditor.post("/v1/audit/span", request.formatted(own, own)).status()).isEqualTo(200);
+    assertThat(auditor.post("/v1/audit/span", request.formatted(own, foreign)).status()).isEqualTo(401);
+    assertThat(auditor.post("/v1/audit/span", request.formatted(foreign, foreign)).status()).isEqualTo(401);
+    assertThat(cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/proof/db")
+        .post("/v1/audit/span", request.formatted(own, own)).status()).isEqualTo(401);
+  }
+
+  @Test
   void a_sealed_tenant_s_names_stay_closed_and_a_span_over_its_entries_says_so(TestCluster cluster) throws Exception {
     long sequence = put(cluster, "tenants/closedproof/db");
     RawHttps superuser = cluster.client(cluster.leader(), TestCluster.SUPERUSER);

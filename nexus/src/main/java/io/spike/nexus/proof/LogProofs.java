@@ -12,6 +12,7 @@ import io.spike.nexus.log.Await;
 import io.spike.nexus.log.OwnEntries;
 import io.spike.nexus.log.Reader;
 import io.spike.store.EventStore;
+import io.spike.store.entry.Entry;
 import io.spike.store.log.LogState;
 import io.spike.store.tenant.Tenant;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /**
  * Serves inclusion and consistency proofs. The signed tree head and its key come from this node's local state, even
@@ -90,9 +92,7 @@ public final class LogProofs {
       if (view.state().sequence() < sequence) {
         throw Failure.notFound("there is no such entry: the log ends before it");
       }
-      if (!OwnEntries.of(call.principal(), store).test(store.log().requireEntry(sequence))) {
-        call.permissions().deny("entry " + sequence + " is outside of the caller's scope");
-      }
+      requireOwn(call, sequence, sequence);
       awaitSigned(sequence, call.deadline());
       return prover.prove(sequence);
     });
@@ -103,27 +103,37 @@ public final class LogProofs {
   }
 
   /**
-   * Proves all entries of a span. Denied to callers confined to a tenant.
+   * Proves all entries of a span. A caller confined to a tenant can prove only a span of that tenant's entries.
    *
    * @param first the first sequence number, from 1
    * @param last the last sequence number, at least {@code first}
    * @param withSupport whether the caller can read {@link AuditSpan#support()}
    */
   public Result<AuditSpan> span(Call call, long first, long last, boolean withSupport) throws Exception {
-    if (call.principal().scope().isPresent()) {
-      call.permissions().deny("a span has entries of all tenants");
-    }
     Result<AuditSpan> span = reader.read(call, view -> {
       if (view.state().sequence() < last) {
         throw Failure.notFound("there is no entry " + last + ": the log ends before it");
       }
+      Predicate<Entry> own = requireOwn(call, first, last);
       requireNoneSealed(first, last, view.state());
       SortedSet<Long> support = withSupport ? prover.support(first, last) : new TreeSet<>();
+      support.removeIf(at -> !own.test(store.log().requireEntry(at)));
       awaitSigned(support.isEmpty() ? last : Math.max(last, support.last()), call.deadline());
       return prover.span(first, last, support);
     });
     call.opensNames();
     return span;
+  }
+
+  /** Denies the call unless the caller may see all of these entries, and returns the test for others. */
+  private Predicate<Entry> requireOwn(Call call, long first, long last) throws Exception {
+    Predicate<Entry> own = OwnEntries.of(call.principal(), store);
+    for (long at = first; at <= last; at++) {
+      if (!own.test(store.log().requireEntry(at))) {
+        call.permissions().deny("entry " + at + " is outside of the caller's scope");
+      }
+    }
+    return own;
   }
 
   /** A span must disclose the content of all its entries, or it proves nothing. */
