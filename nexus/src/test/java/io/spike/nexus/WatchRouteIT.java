@@ -150,6 +150,19 @@ class WatchRouteIT {
   }
 
   @Test
+  void anIdleWatchEndsWhenItsTenantIsSuspendedOrSealed(TestCluster cluster) throws Exception {
+    RawHttps operator = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
+    for (String action : new String[]{"suspend", "seal"}) {
+      String position = put(cluster, "tenants/idle-" + action + "/db");
+      try (Lines lines = operator.lines(WATCH + "?path=tenants/idle-" + action + "/db&from=" + position)) {
+        assertThat(lines.next()).isNotNull();
+        write(cluster, "/v1/tenants?action=" + action, "{\"name\":\"idle-" + action + "\"}");
+        assertThat(lines.next()).as(action).isNull();
+      }
+    }
+  }
+
+  @Test
   void whatATenantHadBeforeItWasShutIsToldOnceItServesAgainAndOthersAreToldMeanwhile(TestCluster cluster)
       throws Exception {
     String begin = put(cluster, "tenants/watch-shut/one");

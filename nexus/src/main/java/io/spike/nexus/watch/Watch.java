@@ -110,6 +110,10 @@ public final class Watch implements AutoCloseable {
           }
           continue;
         }
+        if (isTenantUnavailable()) {
+          // The client reconnects and gets the reason.
+          return List.of();
+        }
       } catch (SealedException _) {
         // One tenant's missing keys do not end a multi-tenant watch: they arrive soon, or the tenant is sealed and
         // skipped.
@@ -265,9 +269,13 @@ public final class Watch implements AutoCloseable {
 
   /** Rejects a watch that could send nothing now, so that a later retry misses nothing. */
   void requireTelling() throws Failure {
-    if (tenant().flatMap(store::tenant).filter(this::isHeldUpBy).isPresent()) {
+    if (isTenantUnavailable()) {
       throw Failure.notReady(Reason.SEALED, "the watched tenant is currently unavailable");
     }
+  }
+
+  private boolean isTenantUnavailable() {
+    return tenant().flatMap(store::tenant).filter(this::isHeldUpBy).isPresent();
   }
 
   /**
