@@ -24,6 +24,6 @@ record SecretImport(String path, String prefix) {
 
   @Override
   public String toString() {
-    return SCHEME + path + (prefix.isEmpty() ? "" : PREFIX + prefix);
+    return SCHEME + path + (prefix.isEmpty() ? "" : PREFIX + prefix.substring(0, prefix.length() - 1));
   }
 }

@@ -4,6 +4,9 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.boot.health.contributor.Health;
@@ -35,9 +38,14 @@ final class SpikeHealthIndicator implements HealthIndicator {
       health.down().withDetail("outdated", outdated);
     }
     try {
-      health.withDetail("spiffeId", client.whoAmI().spiffeId());
-    } catch (SpikeException e) {
-      health.down().withDetail("error", String.valueOf(e.getMessage()));
+      // The call's deadline does not cover a login that it has to wait for.
+      health.withDetail("spiffeId", CompletableFuture.supplyAsync(client::whoAmI, Thread::startVirtualThread)
+          .orTimeout(TIMEOUT.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS).join().spiffeId());
+    } catch (CompletionException e) {
+      health.down().withDetail("error",
+          e.getCause() instanceof SpikeException cause
+              ? String.valueOf(cause.getMessage())
+              : "the cluster did not respond in time");
     }
     return health.build();
   }

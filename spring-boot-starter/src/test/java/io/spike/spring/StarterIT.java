@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.spike.api.WriteJsonRequest;
+import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
+import io.spike.identity.TrustBundle;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import io.spike.testkit.process.Spike;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -132,6 +135,19 @@ class StarterIT {
       put("tenants/spring/db", "{\"password\":\"two\"}");
       await().atMost(TIMEOUT).until(() -> health(context).getStatus().equals(Status.UP)
           && "two".equals(context.getEnvironment().getProperty("password")));
+    }
+  }
+
+  @Test
+  void theHealthCheckDoesNotWaitForALogin() throws IOException {
+    CompletableFuture<String> login = new CompletableFuture<>();
+    ClientSettings settings = ClientSettings.of(List.of(String.valueOf(variables.get("VAULT_ADDR"))),
+        TrustBundle.load("spike.ist", Path.of(String.valueOf(variables.get("VAULT_CACERT")))), _ -> true);
+    try (SpikeClient client = SpikeClient.open(settings.withToken(login::join))) {
+      assertThat(new SpikeHealthIndicator(client, new StandardEnvironment(), Map::of).health().getStatus())
+          .isEqualTo(Status.DOWN);
+    } finally {
+      login.cancel(false);
     }
   }
 
