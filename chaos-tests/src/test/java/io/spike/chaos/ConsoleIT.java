@@ -32,7 +32,8 @@ class ConsoleIT {
       Files.copy(script, home.resolve("provider.cjs"));
     }
     try (HeldPorts ports = new HeldPorts();
-        ProcessCluster cluster = ProcessCluster.start(home.resolve("cluster"), "--zones", "3")) {
+        ProcessCluster cluster = ProcessCluster.start(home.resolve("cluster"), "--zones", "3", "--set",
+            "SPIKE_NEXUS_CONSOLE_ISSUER=sso")) {
       Map<String, String> variables = cluster.environment();
       // Only nexus-1 has a token listener, and the console should work on a follower.
       Spike.run(variables, "operator", "transfer", "nexus-2").orFail();

@@ -434,13 +434,17 @@ final class DevCluster implements AutoCloseable {
     Path data = directory.dataOf(node.name());
     Map<String, String> environment = new TreeMap<>(
         Environment.nexus(layout, node, data, identities.endpoint(), identities.trustRoot()));
-    if (node.equals(layout.nodes().getFirst())) {
+    boolean hasTokenListener = node.equals(layout.nodes().getFirst());
+    if (hasTokenListener) {
       environment.putAll(Environment.vault(vaultPort));
     }
     if (settings.zones > 0) {
       environment.putAll(Environment.zones(layout, node, settings.zones));
     }
     environment.putAll(settings.variables);
+    if (!hasTokenListener) {
+      environment.keySet().removeIf(name -> name.startsWith("SPIKE_NEXUS_CONSOLE_"));
+    }
     return new Child.Plan(node.name(), "io.spike.nexus.NexusMain",
         environment, settings.heapMegabytes,
         node.address(), data, directory.logOf(node.name()), directory.auditOf(node.name()),
