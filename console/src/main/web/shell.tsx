@@ -1,5 +1,5 @@
 import type { ComponentType } from "preact";
-import { Heading } from "./components/layout";
+import { focusHeading, Heading } from "./components/layout";
 import { Failure, Loading } from "./components/states";
 import { ThemePicker } from "./components/theme";
 import { wrappable } from "./components/values";
@@ -34,7 +34,11 @@ const SECTIONS: Section[] = [
   },
   { label: "Audit", offered: (caller) => caller.seesAudit, pages: { audit: AuditPage } },
   { label: "Incident", offered: (caller) => caller.seesAudit, pages: { incident: IncidentPage } },
-  { label: "Policies", offered: (caller) => !caller.isAuditor, pages: { policies: PoliciesPage, policy: PolicyPage } },
+  {
+    label: "Policies",
+    offered: (caller) => caller.hasRole && !caller.isAuditor,
+    pages: { policies: PoliciesPage, policy: PolicyPage },
+  },
   { label: "Explain access", offered: (caller) => caller.hasRole, pages: { access: AccessPage } },
   { label: "Tenants", offered: (caller) => caller.seesAudit, pages: { tenants: TenantsPage } },
 ];
@@ -68,7 +72,7 @@ export function Shell({ onSignOut }: { onSignOut?: () => void }) {
       <div class="shell">
         <header class="sidebar">
           <div>
-            <button type="button" class="skip" onClick={() => document.querySelector("h1")?.focus()}>
+            <button type="button" class="skip" onClick={focusHeading}>
               Skip to content
             </button>
             <div class="brand">

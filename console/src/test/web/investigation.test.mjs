@@ -45,6 +45,12 @@ function allow(name, id, paths) {
   spike("policy", "create", "--name", name, ...patterns, "--permissions", "read");
 }
 
+/** @param {import("playwright-core").Page} page */
+async function verifiedProof(page) {
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download proof").click()]);
+  return spike("audit", "verify", await download.path(), "--log-key", spike("audit", "key").trim());
+}
+
 before(async () => {
   spike("tenant", "create", "acme", "--limit", "secrets=4", "--limit", "bytes=1048576");
   await put(DB, `{"user":"app","password":"${CANARY}"}`);
@@ -98,7 +104,9 @@ test("the readers of a leaked secret lead to the blast radius, without reading a
 
 test("a policy is simulated before it is deleted", async () => {
   const { page } = admin;
-  await link(page, "Open policies").click();
+  await link(page, "policy payments version 1").click();
+  await link(page, "payments").waitFor();
+  await link(page, "Policies").click();
   await link(page, MARKUP).waitFor();
   await inspect(page, "policies");
   await link(page, "payments").click();
@@ -128,7 +136,8 @@ test("a reveal is audited, and an edit uses check-and-set", async () => {
   await link(page, DB).click();
   await button(page, "Reveal").click();
   await page.getByText(CANARY).waitFor();
-  await button(page, "Edit").click();
+  await button(page, "Edit").press("Enter");
+  await page.locator("input:focus").waitFor();
   await button(page.getByRole("group", { name: "Entry 2" }), "Generate").click();
   await put(DB, `{"user":"app","password":"${CANARY}","port":5432}`);
   await button(page, "Save").click();
@@ -222,7 +231,6 @@ test("an earlier state can be viewed", async () => {
 test("a tenant's auditor signs in, investigates that tenant only, and downloads a proof", async () => {
   const console = `${variable("VAULT_ADDR")}/ui/`;
   const { page, problems } = await openTab(browser, `${console}#/incident?actor=${PAYMENTS}&ignore=user`, "dark");
-  await page.getByLabel("Issuer", { exact: true }).fill("sso");
   await page.getByLabel("Role").fill("auditor");
   await page.getByLabel("Tenant").fill("acme");
   await inspect(page, "sign-in");
@@ -245,6 +253,15 @@ test("a tenant's auditor signs in, investigates that tenant only, and downloads 
   assert.doesNotMatch(await page.locator("main").innerText(), /globex/);
 
   await page.getByLabel("Identity").fill(PAYMENTS);
+  await page.getByLabel("Path", { exact: true }).fill("tenants/acme/smtp");
+  await button(page, "Apply").click();
+  await panel(page, "Timeline").getByText("1 request,").waitFor();
+  await settled(page);
+  await button(page, "Details").click();
+  assert.match(await verifiedProof(page), /secret get +tenants\/acme\/smtp +\S+\/payments/);
+  await button(page, "Close").click();
+
+  await page.getByLabel("Path", { exact: true }).fill("");
   await page.getByLabel("Outcome").selectOption("denied");
   await button(page, "Apply").click();
   await page.reload();
@@ -253,8 +270,7 @@ test("a tenant's auditor signs in, investigates that tenant only, and downloads 
   await settled(page);
   await button(page, "Details").click();
   await inspect(page, "auditor-record");
-  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download proof").click()]);
-  assert.match(spike("audit", "verify", await download.path(), "--log-key", spike("audit", "key").trim()), /payments/);
+  assert.match(await verifiedProof(page), /payments/);
   await link(page, "Why was this denied?").click();
   await page.getByText("No policy allows read").waitFor();
   await inspect(page, "auditor-why");

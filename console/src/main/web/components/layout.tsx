@@ -9,6 +9,10 @@ interface Titled {
   children?: ComponentChildren;
 }
 
+export function focusHeading(): void {
+  document.querySelector("h1")?.focus();
+}
+
 /** Takes the focus, so that keyboard and screen reader users start at the top of a new page. */
 export function Heading({ title, actions, children }: Titled) {
   const heading = useRef<HTMLHeadingElement>(null);

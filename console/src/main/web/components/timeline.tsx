@@ -63,8 +63,12 @@ export function Timeline({ query, range, params }: { query: Schema["AuditQuery"]
         !error && (
           <p class="row" aria-busy={loading}>
             {loading && <span class="muted">Counting…</span>}
-            {count(total, "request")}, of which
-            <span class="swatch denied" /> {number(denied)} denied
+            {(!loading || total > 0) && (
+              <>
+                {count(total, "request")}, of which
+                <span class="swatch denied" /> {number(denied)} denied
+              </>
+            )}
           </p>
         )
       }

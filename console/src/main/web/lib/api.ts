@@ -43,8 +43,12 @@ export const api = {
   tenants: post<"EmptyRequest", "TenantAnswer">("/v1/tenants?action=list"),
   tenant: post<"TenantRequest", "TenantAnswer">("/v1/tenants?action=get"),
 
-  /** The proof bundle, as the text of a file. */
-  prove: (sequence: number) => send("/v1/audit/prove", JSON.stringify({ sequence })),
+  /** A proof of an entry, as the text of a file. Only a span discloses access records. */
+  async prove(sequence: number): Promise<string> {
+    const bundle = await send("/v1/audit/prove", JSON.stringify({ sequence }));
+    if (JSON.parse(bundle).record.kind !== "AccessRecorded") return bundle;
+    return send("/v1/audit/span", JSON.stringify({ first: sequence, last: sequence, support: true }));
+  },
 
   /** The values as JSON text; "null" for a version without values. */
   async read(path: string, version: number, options?: Options): Promise<string> {

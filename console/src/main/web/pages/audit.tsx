@@ -145,7 +145,9 @@ function RecordDetails({ record, onClose }: { record: AuditRecord; onClose(): vo
         </a>
       </p>
       <p class="muted">
-        Verify a proof offline with <code>spike audit verify {file} --log-key @log.key</code>.
+        Verify a proof offline with <code>spike audit verify {file} --log-key @log.key</code>, where{" "}
+        <code>log.key</code> is the output of <code>spike audit key</code>. It can include other requests to the same
+        tenant from the same moment.
       </p>
       <Failure error={action.error} />
       <div class="row">

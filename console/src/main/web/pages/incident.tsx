@@ -6,6 +6,7 @@ import { Report } from "../components/tables";
 import { Timeline } from "../components/timeline";
 import { identityColumn, newestFirst, secretColumn, useColumns } from "../components/uses";
 import type { Schema } from "../lib/api";
+import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
 import { loadUses, type Use } from "../lib/reports";
 import { href, type Params, type Route } from "../lib/route";
@@ -53,6 +54,13 @@ function onePerSecret(uses: Use[]): Use[] {
   return uses.filter(({ path }) => !seen.has(path) && seen.add(path));
 }
 
+/** A record does not say who owns a policy, so the link searches the caller's own policies. */
+function Rule({ text }: { text: string }) {
+  const { isAuditor } = useCaller();
+  const name = /^policy (.*) version \d+$/s.exec(text)?.[1];
+  return name && !isAuditor ? <a href={href("policies", { contains: name })}>{text}</a> : <span>{text}</span>;
+}
+
 function BlastRadius({ request }: { request: Request }) {
   const load = useLoad(request, loadUses(request));
   const items = load.data?.items;
@@ -87,8 +95,8 @@ function BlastRadius({ request }: { request: Request }) {
       {readable.length > 0 && (
         <Notice tone="warning" title="Revoke its access before you rotate">
           This identity can still read {count(readable.length, "exposed secret")}, and would learn the new values. It
-          last used: {rules.slice(0, 5).join("; ")}
-          {rules.length > 5 && ` and ${rules.length - 5} more`}. <a href={href("policies")}>Open policies</a>
+          last used: {rules.slice(0, 5).flatMap((rule, index) => [index > 0 && "; ", <Rule key={rule} text={rule} />])}
+          {rules.length > 5 && ` and ${rules.length - 5} more`}.
         </Notice>
       )}
       {!load.loading && (

@@ -35,7 +35,11 @@ export function PoliciesPage({ route }: { route: Route }) {
         <Input label="Name or pattern contains" name="contains" type="search" wide />
       </Filters>
       <Panel title={tenant ? `Policies of tenant ${tenant}` : "System policies"}>
-        {!tenant && <p class="muted">A tenant's own policies are not listed here. Only its pilot can manage them.</p>}
+        <p class="muted">
+          {tenant
+            ? "System policies can also grant access to this tenant. They are not listed here, and only a superuser can change them."
+            : "A tenant's own policies are not listed here. Only its pilot can manage them."}
+        </p>
         <Loaded load={load}>
           {({ policies }) => (
             <Table

@@ -29,12 +29,13 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
   const findings = useLoad(change, async (signal) =>
     change.put && hasRole ? (await api.lint({ policies }, { signal })).findings : [],
   );
-  const isInvalid = effects.error instanceof ApiError && effects.error.status === 400;
+  const invalid = [effects.error, findings.error].find((error) => error instanceof ApiError && error.status === 400);
   const action = useAction();
   const apply = async () => {
     await (change.put ? api.putPolicy({ ...change.put, cas }) : api.deletePolicy({ id: change.delete, cas }));
     navigate("policies");
   };
+  if (invalid) return <Failure error={invalid} />;
   return (
     <Panel title="Effect on the requests of the last 30 days">
       {findings.data?.map(({ rule, text }) => (
@@ -61,11 +62,11 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
         <button
           type="button"
           class={change.put ? "primary" : "danger"}
-          disabled={effects.loading || findings.loading || isInvalid}
+          disabled={effects.loading || findings.loading}
           onClick={() => action.run(apply)}
         >
           {change.put ? "Save policy" : "Delete policy"}
-          {effects.error && !isInvalid ? " without a simulation" : ""}
+          {effects.error ? " without a simulation" : ""}
         </button>
       </div>
     </Panel>

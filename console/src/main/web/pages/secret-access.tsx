@@ -45,7 +45,7 @@ export function WhoCan({ path, asOf }: { path: string; asOf?: string }) {
               columns={{
                 "Known identity": (row) => <Identity id={row.actor} />,
                 "Allowed by": (row) => row.policy,
-                "Last seen (UTC)": (row) => <Time value={row.seen} />,
+                [asOf ? "Last seen, up to now (UTC)" : "Last seen (UTC)"]: (row) => <Time value={row.seen} />,
               }}
             />
           </>

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { Checkbox, Form, Input } from "../components/forms";
 import { Heading } from "../components/layout";
 import { Failure } from "../components/states";
@@ -51,15 +51,23 @@ export function SecretEditor(props: {
     (props.initial.length > 0 ? props.initial : [["", '""'] as Member]).map(toRow),
   );
   const action = useAction();
+  useLayoutEffect(() => document.querySelector<HTMLElement>("form.editor input")?.focus(), []);
+  // The Vault API can store an empty key.
+  const needsKeys = props.initial.every(([key]) => key !== "");
   const change = (row: Row, changes: Partial<Row>) =>
     setRows(rows.map((each) => (each === row ? { ...row, ...changes } : each)));
   const setValue = (row: Row, changes: Partial<Row>) => change(row, { ...changes, stored: undefined });
   return (
-    <Form class="stack" onSubmit={() => action.run(async () => props.save(toData(rows)))}>
+    <Form class="stack editor" onSubmit={() => action.run(async () => props.save(toData(rows)))}>
       {props.children}
       {rows.map((row, index) => (
         <fieldset key={row.id} class="filters" aria-label={`Entry ${index + 1}`}>
-          <Input label="Key" required value={row.key} onInput={(e) => change(row, { key: e.currentTarget.value })} />
+          <Input
+            label="Key"
+            required={needsKeys}
+            value={row.key}
+            onInput={(e) => change(row, { key: e.currentTarget.value })}
+          />
           <div class="field wide">
             <label for={`value-${row.id}`}>Value</label>
             <textarea

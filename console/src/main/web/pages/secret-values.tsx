@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { Panel } from "../components/layout";
+import { focusHeading, Panel } from "../components/layout";
 import { Empty, Failure } from "../components/states";
 import { Table } from "../components/tables";
 import { api, type Schema } from "../lib/api";
@@ -42,7 +42,10 @@ export function SecretValues(props: {
       <Panel title="New version">
         <SecretEditor
           initial={revealed ?? []}
-          onCancel={() => setEditing(false)}
+          onCancel={() => {
+            setEditing(false);
+            focusHeading();
+          }}
           save={async (data) => props.onWritten(await api.write(details.path, data, version))}
         />
       </Panel>
@@ -85,7 +88,7 @@ export function SecretValues(props: {
         <>
           <Table
             rows={keys}
-            empty={version ? "No keys are visible." : "No version is live."}
+            empty={version ? "No keys are visible." : "There is no current version."}
             columns={{ Key: (key) => <code>{key}</code>, Value: () => <span class="muted">Hidden</span> }}
           />
           {version > 0 && <p class="muted">Reveal the values to see or edit them. The audit log records a read.</p>}

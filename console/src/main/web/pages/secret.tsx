@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { AsOfBanner, AsOfPicker } from "../components/as-of";
-import { Badge, Dialog, Facts, Heading, Panel } from "../components/layout";
+import { Badge, Dialog, Facts, focusHeading, Heading, Panel } from "../components/layout";
 import { Failure, Loaded, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { Identity, Labels, Time } from "../components/values";
@@ -54,6 +54,7 @@ function Secret({ path, asOf }: { path: string; asOf?: string }) {
     setWritten(answer);
     setSelected(0);
     load.reload();
+    focusHeading();
   };
   return (
     <Loaded load={load}>
@@ -64,12 +65,13 @@ function Secret({ path, asOf }: { path: string; asOf?: string }) {
             {written && (
               <Notice tone={written.warning ? "warning" : "good"} title={`Saved as version ${written.version}`}>
                 {written.warning && sentence(written.warning)}{" "}
-                {written.lostKeys.length > 0 && `It no longer has these keys: ${written.lostKeys.join(", ")}`}
+                {written.lostKeys.length > 0 &&
+                  `It no longer has these keys: ${written.lostKeys.map((key) => `'${key}'`).join(", ")}`}
               </Notice>
             )}
             <div class="columns">
               <SecretValues key={version} details={details} version={version} asOf={asOf} onWritten={onWritten} />
-              <Metadata details={details} />
+              <Metadata details={details} asOf={asOf} />
             </div>
             <Versions details={details} asOf={asOf} shown={version} onSelect={setSelected} onWritten={onWritten} />
             {seesAudit && !asOf && <Readers path={path} version={details.currentVersion} />}
@@ -81,7 +83,7 @@ function Secret({ path, asOf }: { path: string; asOf?: string }) {
   );
 }
 
-function Metadata({ details }: { details: Details }) {
+function Metadata({ details, asOf }: { details: Details; asOf?: string }) {
   const { attributes, customMetadata, readTime } = details;
   const time = (value?: string | null) => value && <Time value={value} />;
   const labels = (map?: Record<string, string>) => Object.keys(map ?? {}).length > 0 && <Labels labels={map} />;
@@ -91,7 +93,8 @@ function Metadata({ details }: { details: Details }) {
         facts={{
           "Created (UTC)": time(details.createdTime),
           "Updated (UTC)": time(details.updatedTime),
-          "Last read (UTC)": time(readTime),
+          // The API returns the latest read for any point in time.
+          "Last read (UTC)": !asOf && time(readTime),
           "Valid from (UTC)": time(attributes?.notBefore),
           "Valid until (UTC)": time(attributes?.expirationDate),
           "Version lifetime": details.deleteVersionAfter,

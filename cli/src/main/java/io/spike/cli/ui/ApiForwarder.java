@@ -38,6 +38,7 @@ final class ApiForwarder {
       PolicyEndpoints.PUT_POLICY, PolicyEndpoints.DELETE_POLICY, PolicyEndpoints.POLICY_HISTORY, PolicyEndpoints.LINT,
       PolicyEndpoints.SIMULATE_POLICIES, PolicyEndpoints.EXPLAIN, AuditEndpoints.AUDIT_QUERY,
       AuditEndpoints.AUDIT_USES, AuditEndpoints.AUDIT_WHO_CAN, AuditEndpoints.AUDIT_WHY, AuditEndpoints.AUDIT_PROVE,
+      AuditEndpoints.AUDIT_SPAN,
       TenantEndpoints.LIST_TENANTS, TenantEndpoints.GET_TENANT);
 
   private final SpikeClient client;
