@@ -44,7 +44,8 @@ class HaltIT {
     try (TestCluster cluster = TestCluster.started(directory, settings -> settings.withSegmentBytes(64 << 10))) {
       String name = cluster.follower();
       // One rename, because a recursive delete races with the files that the running node creates.
-      Files.move(directory.resolve(name).resolve("raft").resolve(cluster.settings(name).groupId().toString()), directory.resolve("lost"));
+      Files.move(directory.resolve(name).resolve("raft").resolve(cluster.settings(name).groupId().toString()),
+          directory.resolve("lost"));
       // Sooner or later Ratis needs a new file in the directory that is gone.
       for (int i = 0; i < 100; i++) {
         cluster.submit(cluster.leader(), "r" + i, 3000).join();
