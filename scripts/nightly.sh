@@ -11,7 +11,7 @@ cd "$root"
 work=$root/target/nightly
 report=$work/report.md
 
-steps=(faults soak soak-docker histories raft-files reads tenant-matrix write read cold-start vault-clients vault-import alert-rules gatekeeper image kubernetes what-happens spire)
+steps=(faults soak soak-docker histories raft-files reads tenant-matrix bench-commands write read cold-start vault-clients vault-import alert-rules gatekeeper image kubernetes what-happens spire)
 for name in "$@"; do
   if [ "$name" = --help ]; then
     echo "Usage: scripts/nightly.sh [STEP...]"
@@ -85,6 +85,7 @@ step histories tests store RandomHistoryIT,KilledAnywhereIT,DamagedFilesIT -Dspi
 step raft-files tests raft DamagedRaftFilesIT -Dspike.damage.bits=40
 step reads tests raft Invariant05LinearizableReadsIT,ReadsDuringReplacementIT -Dspike.reads.rounds=20
 step tenant-matrix tests nexus CrossTenantMatrixIT -Dspike.chaos.nightly=true
+step bench-commands tests bench AuditCommandIT,MicroCommandIT,ReplayCommandIT
 step write ./spike bench write --own --rounds 3
 step read ./spike bench read --own
 step cold-start scripts/cold-start.sh --own 41
@@ -97,7 +98,7 @@ step kubernetes kubernetes
 step what-happens examples/what-happens-when.sh all
 step spire spire
 
-grep -s -h -E '^\[(INFO|ERROR|WARNING)\].*Tests run:.*Time elapsed' "$work"/{faults,histories,raft-files,reads,tenant-matrix,kubernetes}.txt > "$work/tests.txt" || true
+grep -s -h -E '^\[(INFO|ERROR|WARNING)\].*Tests run:.*Time elapsed' "$work"/{faults,histories,raft-files,reads,tenant-matrix,bench-commands,kubernetes}.txt > "$work/tests.txt" || true
 grep -s -h -E '^a (leader|replacement,) ' "$work/reads.txt" > "$work/stale.txt" || true
 grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z-]+: skipped' "$work"/{vault-clients,vault-import,image,kubernetes,what-happens,spire}.txt > "$work/skipped.txt" || true
 {

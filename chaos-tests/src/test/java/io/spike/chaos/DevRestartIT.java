@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code spike dev} over a stop, and over an end that nobody asked for. */
-@Tag("faults")
+@Tag("nightly")
 class DevRestartIT {
 
   private static final Duration END = Duration.ofSeconds(20);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code spike package} makes works where there is neither a JDK nor this source tree; at night with its AOT caches. */
-@Tag("packaging")
+@Tag("nightly")
 class InstalledIT {
 
   @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The recipes of docs/secrets.md, typed into one shell: each prints what the page says. */
 @ExtendWith(SharedCluster.class)
-@Tag("packaging")
+@Tag("nightly")
 class SecretRecipesIT {
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\\n(.*?)^```");

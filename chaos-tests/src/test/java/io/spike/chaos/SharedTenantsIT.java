@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two tenants in one deployment, by the commands of SPIKE's guide to multi-tenancy word for word, on real processes. */
-@Tag("packaging")
+@Tag("nightly")
 class SharedTenantsIT {
 
   @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("packaging")
+@Tag("nightly")
 class MicroCommandIT {
 
   private static final Pattern ROW = Pattern.compile("^(\\w+)Benchmark\\.\\w+.* (\\d+\\.\\d+) [nu]s .* \\d+ B$",
