@@ -109,7 +109,7 @@ public final class Routes {
   public static final String AUDIT_WHY = "/v1/audit/why";
   /** {@code POST}, extension: simulates policy changes. For pilots and auditors, within their scope. */
   public static final String POLICY_SIMULATE = "/v1/acl/simulate";
-  /** {@code POST}, extension: proves a span of entries. For superuser pilots and auditors. */
+  /** {@code POST}, extension: proves a span of entries. A caller with a scope can prove only its own. */
   public static final String AUDIT_SPAN = "/v1/audit/span";
   /** {@code GET}, extension: streams the changes that the caller may see, in one long response. */
   public static final String WATCH = "/v1/watch";

@@ -4,9 +4,11 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.boot.health.contributor.Health;
@@ -43,10 +45,16 @@ final class SpikeHealthIndicator implements HealthIndicator {
           .orTimeout(TIMEOUT.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS).join().spiffeId());
     } catch (CompletionException e) {
       health.down().withDetail("error",
-          e.getCause() instanceof SpikeException cause
-              ? String.valueOf(cause.getMessage())
-              : "the cluster did not respond in time");
+          describe(Objects.requireNonNullElse(e.getCause(), e)));
     }
     return health.build();
+  }
+
+  private static String describe(Throwable failure) {
+    return switch (failure) {
+      case SpikeException e -> String.valueOf(e.getMessage());
+      case TimeoutException _ -> "the cluster did not respond in time";
+      default -> failure.getClass().getName();
+    };
   }
 }

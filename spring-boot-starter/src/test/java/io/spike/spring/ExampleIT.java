@@ -20,6 +20,7 @@ class ExampleIT {
     Prerequisites.requireCommand("PostgreSQL", "pg_config", "--bindir");
 
     assertThat(Spike.script(cluster.environment(), "examples/spring-boot/demo.sh").orFail().out())
-        .contains("the old password no longer works", "the same process has new connections", ", 0 failed");
+        .contains("the old password no longer works", "the same process has new connections")
+        .containsPattern("(?m)^[1-9]\\d* requests during the rotation, 0 failed$");
   }
 }
