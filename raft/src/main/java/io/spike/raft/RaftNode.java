@@ -109,6 +109,7 @@ public final class RaftNode implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
   private static final Duration TRANSFER_ON_CLOSE = Duration.ofSeconds(3);
+  private static final Duration PADDING_CATCH_UP = Duration.ofSeconds(10);
   private static final Duration WAIT_WITHOUT_QUORUM = Duration.ofSeconds(1);
 
   private final RaftSettings settings;
@@ -514,11 +515,11 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Pads the Raft log with enough empty entries that the next snapshot purges all current entries, on every node.
-   * Blocks for seconds; other callers are not blocked. Fails with {@link UnavailableException} if this node is not the
+   * Pads the Raft log with enough empty entries that the next snapshot purges all current entries, on every node,
+   * and gives slower followers time to receive them. Blocks for seconds; other callers are not blocked. Fails with {@link UnavailableException} if this node is not the
    * leader.
    */
-  public void padLog() throws UnavailableException {
+  public void padLog() throws UnavailableException, InterruptedException {
     if (!group.leads()) {
       throw new UnavailableException(Reason.NOT_LEADER, "this node is not the leader");
     }
@@ -527,6 +528,8 @@ public final class RaftNode implements AutoCloseable {
     } catch (CompletionException e) {
       throw new UnavailableException(Reason.NOT_LEADER, "cannot pad the Raft log: " + e.getMessage());
     }
+    long padded = group.committed();
+    LogPadding.awaitFollowers(() -> group.responsiveFollowersHave(padded), PADDING_CATCH_UP);
   }
 
   /** Makes the leader append an empty entry, so that a snapshot has something new to cover. */

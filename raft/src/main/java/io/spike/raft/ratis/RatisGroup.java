@@ -165,6 +165,13 @@ public final class RatisGroup implements LeaderView, FollowerView {
         .mapToLong(follower -> TimeUnit.MILLISECONDS.toNanos(follower.getLastRpcElapsedTimeMs())).findFirst();
   }
 
+  /** Whether every follower that responds has committed {@code index}; true if this node is not the leader. */
+  public boolean responsiveFollowersHave(long index) {
+    return division.getCommitInfos().stream().filter(peer -> peer.getCommitIndex() < index)
+        .map(peer -> silence(PeerName.of(RaftPeerId.valueOf(peer.getServer().getId()))))
+        .allMatch(silence -> silence.orElse(Long.MAX_VALUE) > SilentFollowers.SILENCE.toNanos());
+  }
+
   public Role role() {
     DivisionInfo info = division.getInfo();
     if (!info.isAlive()) {

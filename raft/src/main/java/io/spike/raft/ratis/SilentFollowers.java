@@ -19,7 +19,7 @@ public final class SilentFollowers {
   /** Counted in checks, a second apart, rather than in time: after a pause of the leader every follower looks silent once. */
   static final int CHECKS = 5;
   /** Longer than a heartbeat interval. */
-  private static final Duration SILENCE = Duration.ofSeconds(2);
+  static final Duration SILENCE = Duration.ofSeconds(2);
 
   private Map<PeerName, Integer> silentChecks = Map.of();
 

@@ -2,9 +2,11 @@ package io.spike.raft.write;
 
 import io.spike.raft.model.RaftSettings;
 import io.spike.store.log.BatchFrame;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -17,6 +19,7 @@ public final class LogPadding {
 
   private static final int MAX_FILLER_BYTES = 1 << 20;
   private static final int IN_FLIGHT = 8;
+  private static final Duration POLL = Duration.ofMillis(20);
 
   private final long segmentBytes;
   private final long keptEntries;
@@ -50,5 +53,16 @@ public final class LogPadding {
       underWay.add(append.apply(BatchFrame.filler(stamp.get(), 0)));
     }
     underWay.forEach(CompletableFuture::join);
+  }
+
+  /**
+   * Waits until {@code followersHaveIt}, or for {@code limit}. Only a quorum acknowledges the padding. If the leader purged
+   * its log right away, any slower follower would need a snapshot, and would not serve until it had repeated its erasure.
+   */
+  public static void awaitFollowers(BooleanSupplier followersHaveIt, Duration limit) throws InterruptedException {
+    Deadline deadline = Deadline.in(limit);
+    while (!followersHaveIt.getAsBoolean() && !deadline.passed()) {
+      Thread.sleep(POLL);
+    }
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.raft.RaftNode;
 import io.spike.raft.TestCluster;
 import io.spike.raft.model.UnavailableException;
+import io.spike.raft.ratis.RatisGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,7 +14,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,6 +52,33 @@ class LogPaddingIT {
       assertThat(cluster.read(cluster.follower())).isEqualTo(1);
       assertThat(cluster.halts()).isEmpty();
     }
+  }
+
+  @Test
+  void theLeaderWaitsForFollowersThatRespondButNotForOneThatIsDown(@TempDir Path directory) throws Exception {
+    try (TestCluster cluster = TestCluster.started(directory)) {
+      Awaitility.await("followers that respond lack a future entry").atMost(Duration.ofSeconds(30))
+          .until(() -> !leader(cluster).responsiveFollowersHave(Long.MAX_VALUE));
+      cluster.crash(cluster.follower());
+      cluster.write(cluster.leader(), "after the crash");
+      long committed = leader(cluster).committed();
+      Awaitility.await("the crashed follower is ignored").atMost(Duration.ofSeconds(30))
+          .until(() -> leader(cluster).responsiveFollowersHave(committed));
+    }
+  }
+
+  @Test
+  void waitingForFollowersEndsWhenTheyCatchUpOrAtTheLimit() throws InterruptedException {
+    AtomicInteger checks = new AtomicInteger();
+    LogPadding.awaitFollowers(() -> checks.incrementAndGet() == 3, Duration.ofMinutes(1));
+    assertThat(checks).hasValue(3);
+    LogPadding.awaitFollowers(() -> checks.incrementAndGet() < 0, Duration.ZERO);
+    assertThat(checks).hasValue(4);
+  }
+
+  private static RatisGroup leader(TestCluster cluster) throws IOException {
+    String name = cluster.leader();
+    return new RatisGroup(cluster.ratis(name), RaftGroupId.valueOf(cluster.settings(name).groupId()));
   }
 
   @Test
