@@ -57,12 +57,7 @@ final class DevCluster implements AutoCloseable {
       TrustRoot trustRoot,
       Duration svidTtl,
       int heapMegabytes,
-      Map<String, String> variables) {
-
-    Settings {
-      variables = Map.copyOf(variables);
-    }
-  }
+      NodeVariables variables) {}
 
   private final Settings settings;
   private final DevDirectory directory;
@@ -104,6 +99,7 @@ final class DevCluster implements AutoCloseable {
     Shutdown shutdown = Shutdown.install();
     try (DevDirectory directory = DevDirectory.open(settings.data, settings.fresh)) {
       Layout layout = layout(settings, directory);
+      settings.variables.requireNodes(layout.nodes().stream().map(Layout.Nexus::name).toList());
       try (DevIdentities identities = DevIdentities.start(directory, settings.trustRoot, settings.svidTtl);
           DevCluster cluster = new DevCluster(settings, directory, layout, identities, vaultPort(layout), shutdown,
               err)) {
@@ -441,7 +437,7 @@ final class DevCluster implements AutoCloseable {
     if (settings.zones > 0) {
       environment.putAll(Environment.zones(layout, node, settings.zones));
     }
-    environment.putAll(settings.variables);
+    environment.putAll(settings.variables.of(node.name()));
     if (!hasTokenListener) {
       environment.keySet().removeIf(name -> name.startsWith("SPIKE_NEXUS_CONSOLE_"));
     }

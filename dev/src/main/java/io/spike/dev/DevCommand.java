@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** {@code spike dev}: runs a local cluster in the foreground. */
 record DevCommand(String name) implements DevVerb {
@@ -50,8 +49,8 @@ record DevCommand(String name) implements DevVerb {
         .with(Flag.value("MIB",
             "maximum Java heap of each Nexus node; the default fits two million secrets", "--heap")
             .withDefault(512))
-        .with(Flag.value("NAME=VALUE",
-            "environment variable for every Nexus node, such as SPIKE_SYSTEM_LOG_LEVEL=DEBUG; repeatable", "--set")
+        .with(Flag.value("[NODE:]NAME=VALUE",
+            "environment variable for one Nexus node or all, such as SPIKE_SYSTEM_LOG_LEVEL=DEBUG; repeatable", "--set")
             .repeatable());
   }
 
@@ -73,7 +72,7 @@ record DevCommand(String name) implements DevVerb {
     int heap = given.number("--heap");
     if (heap < MIN_HEAP)
       throw CommandException.usage("--heap must be at least " + MIN_HEAP + " MiB, not " + heap + ".");
-    Map<String, String> variables = given.pairs("--set");
+    NodeVariables variables = new NodeVariables(given.pairs("--set"));
     refuseAgents();
     DevCluster
         .run(new DevCluster.Settings(DevVerb.data(given), port, nodes, keepers, zones, given.has("--fresh"),
