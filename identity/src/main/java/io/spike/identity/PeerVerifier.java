@@ -19,6 +19,7 @@ import javax.net.ssl.SSLSession;
 public final class PeerVerifier {
 
   private static final String CACHE_KEY = "io.spike.identity.peer";
+  private static final String NO_CERTIFICATE = "the peer presented no certificate";
 
   private final SvidSource source;
   private final VerifiedPeerCache verified = new VerifiedPeerCache();
@@ -36,8 +37,13 @@ public final class PeerVerifier {
    */
   public SpiffeId verify(SSLSession session) throws PeerRefusedException {
     Identity own = source.current();
-    Peer peer = session.getValue(CACHE_KEY) instanceof Peer known && known.isBelievedBy(own) ? known : null;
+    Object cached = session.getValue(CACHE_KEY);
+    Peer peer = cached instanceof Peer known && known.isBelievedBy(own) ? known : null;
     if (peer == null) {
+      if (NO_CERTIFICATE.equals(cached) || !hasCertificate(session)) {
+        session.putValue(CACHE_KEY, NO_CERTIFICATE);
+        throw new PeerRefusedException(NO_CERTIFICATE);
+      }
       peer = verify(own, session, Direction.PEER_IS_CLIENT);
       session.putValue(CACHE_KEY, peer);
     }
@@ -50,6 +56,15 @@ public final class PeerVerifier {
    */
   public SpiffeId verifyServer(SSLSession session) throws PeerRefusedException {
     return unexpired(verify(source.current(), session, Direction.PEER_IS_SERVER));
+  }
+
+  /** Slow if there is none, because the JDK reports that with an exception. */
+  private static boolean hasCertificate(SSLSession session) {
+    try {
+      return session.getPeerCertificates().length > 0;
+    } catch (SSLPeerUnverifiedException _) {
+      return false;
+    }
   }
 
   static SpiffeId unexpired(Peer peer) throws PeerRefusedException {
@@ -75,7 +90,7 @@ public final class PeerVerifier {
       }
       throw new PeerRefusedException("the peer's certificate is not X.509");
     } catch (SSLPeerUnverifiedException e) {
-      throw new PeerRefusedException("the peer presented no certificate", e);
+      throw new PeerRefusedException(NO_CERTIFICATE, e);
     }
   }
 }

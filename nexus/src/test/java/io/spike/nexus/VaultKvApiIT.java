@@ -127,7 +127,10 @@ class VaultKvApiIT {
     assertThat(superuser.post(SPIKE + "?action=get", "{\"path\":\"vf/team/a b%c+d\"}").status()).isEqualTo(200);
     call(200, "GET", "secret/data/vf%2Fteam%2Fa%20b%25c%2Bd?version=", "");
     assertThat(text(call(200, "LIST", "secret/metadata/vf/team", ""), "data", "keys")).isEqualTo("[\"a b%c+d\"]");
-    assertThat(call(400, "GET", "secret/data/vf/%2e%2e/x", "").body()).contains("relative paths not supported");
+    for (String relative : List.of("%2e%2e/x", "%2E/x", ".%2e/x", "x/%2e.")) {
+      assertThat(call(400, "GET", "secret/data/vf/" + relative, "").body()).contains("relative paths not supported");
+    }
+    assertThat(call(404, "GET", "secret/data/vf/..x/y..", "").body()).doesNotContain("relative");
   }
 
   @Test

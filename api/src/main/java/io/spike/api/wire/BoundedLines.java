@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class BoundedLines implements AutoCloseable {
 
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+  /** The pause after a write, so that a busy server does not wake the writer thread for every line. */
+  private static final Duration PAUSE = Duration.ofMillis(10);
   private static final int FEW_BYTES = 1024;
 
   private final AuditStream.Sink sink;
@@ -115,6 +118,10 @@ final class BoundedLines implements AutoCloseable {
       boolean taken = write(text.toByteArray());
       lost = taken ? 0 : lost + batch.lines + batch.missing;
       finished(batch, taken);
+      // Under a flood, pausing could overflow the buffer.
+      if (text.size() < maxBytes / 16) {
+        LockSupport.parkNanos(PAUSE.toNanos());
+      }
     }
   }
 

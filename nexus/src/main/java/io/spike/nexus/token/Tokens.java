@@ -16,6 +16,7 @@ import io.spike.store.EventStore;
 import io.spike.store.StoredMetadata;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.UnopenableException;
+import io.spike.store.log.LogState;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.TokenExpiry;
 import io.spike.store.proposal.Refusal;
@@ -122,10 +123,10 @@ public final class Tokens {
       return token;
     }
     catchUp();
-    String hash = hash(text);
-    return whyInvalid(token.get(), hash).isPresent()
+    Optional<Long> stored = until(hash(text));
+    return whyInvalid(token.get(), stored).isPresent()
         ? Optional.empty()
-        : token.map(valid -> until(hash).map(valid::withUntil).orElse(valid));
+        : token.map(valid -> stored.map(valid::withUntil).orElse(valid));
   }
 
   /** Waits until this node knows every acknowledged renewal and revocation. */
@@ -136,14 +137,38 @@ public final class Tokens {
   /** The credential of a token that this cluster issued, valid or not. */
   public Optional<Credential> credential(String text) {
     return read(text).map(token -> {
-      String hash = hash(text);
+      StoredExpiry expiry = new StoredExpiry(hash(text));
       return new Credential(token.id(), Credential.Method.TOKEN, token.tenant(), token.login(),
-          () -> whyInvalid(token, hash));
+          () -> whyInvalid(token, expiry.get()));
     });
   }
 
-  private Optional<String> whyInvalid(Token token, String hash) throws TenantClosedException {
-    long until = until(hash).orElse(token.until());
+  /** A request checks its token several times, but only a new log entry can renew or revoke it. Thread-safe. */
+  private final class StoredExpiry {
+    private final String hash;
+    private volatile @Nullable Lookup last;
+
+    private record Lookup(LogState state, Optional<Long> until) {}
+
+    StoredExpiry(String hash) {
+      this.hash = hash;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // every applied entry publishes a new state
+    Optional<Long> get() {
+      LogState state = store.state();
+      Lookup lookup = last;
+      if (lookup == null || lookup.state != state) {
+        lookup = new Lookup(state, until(hash));
+        last = lookup;
+      }
+      return lookup.until;
+    }
+  }
+
+  /** @param stored the expiry that a renewal or revocation has set */
+  private Optional<String> whyInvalid(Token token, Optional<Long> stored) throws TenantClosedException {
+    long until = stored.orElse(token.until());
     if (until <= Clocks.nanos(clock)) {
       return Optional.of(until == 0 ? "the token was revoked" : EXPIRED);
     }
@@ -178,7 +203,7 @@ public final class Tokens {
   /** Why a token that this cluster issued is no longer valid, for the audit log. */
   public String whyInvalid(String text) throws TenantClosedException {
     Optional<Token> token = read(text);
-    return token.isEmpty() ? EXPIRED : whyInvalid(token.get(), hash(text)).orElse(EXPIRED);
+    return token.isEmpty() ? EXPIRED : whyInvalid(token.get(), until(hash(text))).orElse(EXPIRED);
   }
 
   /** The TTL that a token was created with, nanoseconds; 0 for any other text. */

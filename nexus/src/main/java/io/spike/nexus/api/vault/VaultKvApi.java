@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.function.BiConsumer;
 
 /**
@@ -37,6 +38,8 @@ import java.util.function.BiConsumer;
  */
 public final class VaultKvApi implements Api {
 
+  private static final Pattern DOT_SEGMENT = Pattern.compile("(?:^|/)(?:\\.|%2[eE]){1,2}(?:/|\\z)");
+  private static final Pattern OUTER_SLASHES = Pattern.compile("^/+|/+$");
   private static final String ROOT = "/v1/";
   /** SPIKE's SDK uses this path and expects SPIKE's unknown-route response. */
   private static final String SPIKES = "/v1/auth/initialization";
@@ -93,7 +96,7 @@ public final class VaultKvApi implements Api {
     if (!namespace.isEmpty() && !TenantPath.NAME.matcher(namespace).matches()) {
       throw VaultFailures.NO_NAMESPACE;
     }
-    if (Arrays.stream(path.replaceAll("(?i)%2e", ".").split("/", -1)).anyMatch(part -> part.matches("\\.\\.?"))) {
+    if (isRelative(path)) {
       throw Failure.badRequest("relative paths not supported");
     }
     if (request.header(WRAP).isPresent()) {
@@ -112,6 +115,10 @@ public final class VaultKvApi implements Api {
       return belowAlias(request, path);
     }
     return match(request, address, notReady);
+  }
+
+  private static boolean isRelative(String path) {
+    return (path.indexOf('.') >= 0 || path.indexOf('%') >= 0) && DOT_SEGMENT.matcher(path).find();
   }
 
   private static boolean needsAlias(HttpRequest request, Address address) {
@@ -210,7 +217,8 @@ public final class VaultKvApi implements Api {
 
   /** The namespace in the header; empty for none. */
   static String namespace(HttpRequest request) {
-    String name = request.header(NAMESPACE).orElse("").strip().replaceAll("^/+|/+$", "");
+    String name = request.header(NAMESPACE).map(value -> OUTER_SLASHES.matcher(value.strip()).replaceAll(""))
+        .orElse("");
     return name.equals("root") ? "" : name;
   }
 
