@@ -2,6 +2,7 @@ package io.spike.dev;
 
 import io.spike.api.SecretValues;
 import io.spike.api.config.ForeignAgents;
+import io.spike.api.wire.BadMessageException;
 import io.spike.cli.DevFile;
 import io.spike.cli.Spike;
 import io.spike.client.ClientSettings;
@@ -11,6 +12,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.WorkloadSvidSource;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the servers' AOT cache, which cuts their start time by a third. One node of a development cluster records a
- * training run as follower and leader. The cache is ignored by other JVMs and after any jar changes.
+ * Builds the servers' AOT cache of classes and method profiles, which shortens startup and JIT warm-up. One node of a
+ * development cluster records a training run as leader and follower. The cache is ignored by other JVMs and after any jar changes.
  */
 final class ServerTraining {
 
@@ -39,7 +41,6 @@ final class ServerTraining {
   private static final Duration IDENTITY_LIMIT = Duration.ofSeconds(10);
   /** Below Linux's ephemeral ports, which any outgoing connection could use. */
   private static final String PORT = "22000";
-  private static final int REQUESTS = 50;
   private static final Logger LOG = LoggerFactory.getLogger(ServerTraining.class);
 
   private ServerTraining() {}
@@ -78,13 +79,13 @@ final class ServerTraining {
   }
 
   /**
-   * The JVM options for recording. Only classes are recorded: profiles would trigger a burst of compilation at
-   * start-up, when other nodes may have just failed.
+   * The JVM options for recording. The cache marks the methods that reached the optimizing compiler, so its thresholds
+   * are lowered until a short run gets the request path there.
    */
   static List<String> record(String notes) {
-    return List.of("-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining",
-        "-XX:AOTMode=record",
-        "-XX:AOTConfiguration=" + notes);
+    return List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + notes, "-XX:Tier3InvocationThreshold=50",
+        "-XX:Tier0InvokeNotifyFreqLog=5", "-XX:Tier3InvokeNotifyFreqLog=5", "-XX:Tier4InvocationThreshold=60",
+        "-XX:Tier3DelayOn=100000", "-XX:Tier3LoadFeedback=100000", "-XX:Tier4LoadFeedback=100000");
   }
 
   /** Starts the cluster, sends it requests and stops it. */
@@ -106,17 +107,41 @@ final class ServerTraining {
     }
   }
 
-  private static void askFor(DevFile cluster) throws IOException {
+  private static void askFor(DevFile cluster) throws IOException, InterruptedException {
     SpiffeId nexus = new SpiffeId(cluster.trustRoot(), "/spike/nexus");
     try (SvidSource identity = WorkloadSvidSource.open(cluster.socket(), IDENTITY_LIMIT, _ -> true);
         SpikeClient client = SpikeClient
             .open(ClientSettings.of(cluster.addresses(), identity, id -> id.isAtOrBelow(nexus)));
+        SpikeClient recording = SpikeClient.open(ClientSettings
+            .of(cluster.addresses(), identity, id -> id.isAtOrBelow(nexus))
+            .withOnly(List.of(URI.create(cluster.addresses().getFirst()))));
         SecretValues values = SecretValues.of(Map.of("user", "app", "password", "rehearsal"))) {
-      ask(client, values);
-      // The second leader transfers leadership to the recording node, the only one left.
+      client.put("tenants/acme/db/0", values);
+      profile(cluster, client, recording, values);
       lead(cluster, client, values);
     } catch (SpikeException e) {
       throw new IOException("the training cluster did not respond: " + e.getMessage(), e);
+    }
+  }
+
+  /** Puts load on the recording node in both roles. A failure, as on a very busy machine, leaves a usable cache. */
+  private static void profile(DevFile cluster, SpikeClient client, SpikeClient recording, SecretValues values)
+      throws InterruptedException {
+    try {
+      TrainingLoad load = new TrainingLoad(recording, values, cluster.vault(),
+          VaultLogin.token(cluster, cluster.socket()), cluster.bundle());
+      transfer(client, NODE);
+      load.send();
+      transfer(client, "nexus-2");
+      load.send();
+    } catch (IOException | SpikeException | BadMessageException e) {
+      LOG.warn("the AOT cache lacks some method profiles, so nodes will warm up more slowly: {}", e.getMessage());
+    }
+  }
+
+  private static void transfer(SpikeClient client, String node) {
+    if (!node.equals(client.cluster().leader())) {
+      client.members().lead(node);
     }
   }
 
@@ -125,7 +150,7 @@ final class ServerTraining {
     try {
       if (!NODE.equals(client.cluster().leader())) {
         ControlClient.ask(cluster, "kill", "leader");
-        ask(client, values);
+        client.put("tenants/acme/db/0", values);
       }
       // The second leader transfers leadership to the recording node, the only one left.
       if (!NODE.equals(client.cluster().leader())) {
@@ -133,16 +158,6 @@ final class ServerTraining {
       }
     } catch (DevException | SpikeException e) {
       LOG.warn("the AOT cache lacks the classes that only a leader loads: {}", e.getMessage());
-    }
-  }
-
-  private static void ask(SpikeClient client, SecretValues values) {
-    for (int i = 0; i < REQUESTS; i++) {
-      client.put("tenants/acme/db/" + i, values);
-      SecretValues found = client.get("tenants/acme/db/" + i);
-      if (found != null) {
-        found.close();
-      }
     }
   }
 

@@ -46,7 +46,7 @@ final class VaultLogin {
     return variables;
   }
 
-  private static String token(DevFile cluster, String socket)
+  static String token(DevFile cluster, String socket)
       throws IOException, BadMessageException, InterruptedException {
     Roles roles = Roles.from(Environment.trustRoots(cluster.trustRoot()));
     try (SvidSource identity = WorkloadSvidSource.open(socket, TIMEOUT, _ -> true);
