@@ -53,13 +53,13 @@ public final class Bench {
 
   /** New single-use instances of all commands. */
   static List<BenchVerb> all() {
-    List<BenchVerb> all = new ArrayList<>();
+    List<BenchVerb> all = new ArrayList<>(List.of(new VaultCommand()));
     for (Scenario scenario : Scenario.values()) {
       all.add(new BenchCommand(scenario));
     }
     all.addAll(List.of(new AllCommand(), new FailoverCommand(), new DuringCommand(), new BaselineCommand(),
         new CompareCommand(),
-        new TenantsCommand(), new NoisyCommand(), new FollowerCommand(), new VaultCommand(), new SyncCommand(),
+        new TenantsCommand(), new NoisyCommand(), new FollowerCommand(), new SyncCommand(),
         new PolicyCommand(), new ReplayCommand(new Directories("replay-")),
         new MicroCommand(new Directories("micro-")), new AuditCommand(new Directories("audit-"))));
     return all;

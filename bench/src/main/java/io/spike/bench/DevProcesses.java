@@ -5,6 +5,7 @@ import io.spike.dev.DevException;
 import io.spike.cli.DevFile;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Callable;
 
 /** Stops, kills and starts the processes of a development cluster. */
 record DevProcesses(DevFile dev) {
@@ -23,6 +24,11 @@ record DevProcesses(DevFile dev) {
   /** Runs {@code spike dev WHAT NAME} and returns the name of the affected node. */
   String ask(String what, String name) throws BenchException {
     return request(what, name).getFirst().getLast();
+  }
+
+  /** Runs {@code spike dev WHAT} for all Nexus nodes at once. */
+  void askAllNodes(String what) throws BenchException, InterruptedException {
+    Tasks.together(nodes().stream().<Callable<String>>map(node -> () -> ask(what, node.name())).toList());
   }
 
   List<Node> nodes() throws BenchException {

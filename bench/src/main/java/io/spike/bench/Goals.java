@@ -46,10 +46,25 @@ final class Goals {
    */
   static List<Goal> of(Map<String, Report> reports, Set<String> tried) {
     Goals all = new Goals(reports, tried);
+    all.vault();
     all.loads();
     all.single();
     all.tenants();
     return all.goals;
+  }
+
+  private void vault() {
+    for (KvWorkload workload : KvWorkload.values()) {
+      Part theirs = keyed("vault", workload.key(VaultContender.NAME));
+      // Without a Vault binary, the step measures only SPIKE.
+      if (theirs.figure.isPresent() || report("vault").isEmpty())
+        atLeast(workload.title(VaultCommand.CONCURRENCY) + ", against Vault", workload.target(),
+            keyed("vault", workload.key(SpikeContender.NAME)).over(theirs));
+    }
+  }
+
+  private Part keyed(String step, String key) {
+    return part(step, report(step).flatMap(report -> report.series(key)), Round::rate);
   }
 
   private void loads() {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -53,12 +54,19 @@ final class OwnCluster implements Cluster {
    * @param parent of its data directory
    */
   static OwnCluster start(Path launcher, Path parent) throws BenchException, InterruptedException {
+    return start(launcher, parent, List.of());
+  }
+
+  /** Like {@link #start(Path, Path)}, with more values for {@code spike dev --set}. */
+  static OwnCluster start(Path launcher, Path parent, List<String> variables)
+      throws BenchException, InterruptedException {
     try {
       Path directory = Files.createTempDirectory(parent, "cluster-");
       Path data = directory.resolve("data");
       File log = directory.resolve("dev.log").toFile();
       ProcessBuilder builder = new ProcessBuilder(launcher.toString(), "dev", "--data", data.toString(), "--heap",
           HEAP, "--set", "SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE=" + MAX_PLAINTEXT);
+      variables.forEach(variable -> builder.command().addAll(List.of("--set", variable)));
       separate(builder.environment());
       OwnCluster own = new OwnCluster(builder.redirectErrorStream(true).redirectOutput(log).start(), directory);
       own.connect(data, log.toPath());

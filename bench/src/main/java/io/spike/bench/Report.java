@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -101,6 +102,10 @@ record Report(String operation, String cluster, int valueBytes, double asked, Li
 
   private static String millis(Round round, double percentile) {
     return String.format(Locale.ROOT, "%.2f", round.millis(percentile));
+  }
+
+  Optional<Series> series(String key) {
+    return all().stream().filter(some -> some.key().equals(key)).findFirst();
   }
 
   /** All series, in table order. */

@@ -32,6 +32,9 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
   List<Step> all() {
     String much = Integer.toString(many);
     return List.of(
+        alone("vault", 90 + 2 * rounds * (55 + 4 * seconds), "vault", "--seconds", Integer.toString(seconds),
+            "--rounds",
+            Integer.toString(rounds)),
         new Step("rest", "idle for " + REST.toSeconds() + " s", REST.plusSeconds(20), true,
             shared -> rest(cluster(shared))),
         new Step("cold-start", "scripts/cold-start.sh " + COLD_STARTS, Duration.ofSeconds(25), true,

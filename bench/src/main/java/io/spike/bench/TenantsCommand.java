@@ -15,11 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -113,7 +108,7 @@ final class TenantsCommand extends ReportingVerb {
     say("creating " + tenants + " tenants");
     long begin = System.nanoTime();
     AtomicInteger next = new AtomicInteger();
-    together(Collections.nCopies(CREATORS, () -> {
+    Tasks.together(Collections.nCopies(CREATORS, () -> {
       for (int number; (number = next.incrementAndGet()) <= tenants;) {
         create(client, number);
       }
@@ -142,10 +137,9 @@ final class TenantsCommand extends ReportingVerb {
    */
   private Duration restart(DevProcesses processes, SpikeClient client, String secret)
       throws BenchException, InterruptedException {
-    List<DevProcesses.Node> nodes = processes.nodes();
-    together(nodes.stream().<Callable<String>>map(node -> () -> processes.ask("stop", node.name())).toList());
+    processes.askAllNodes("stop");
     long begin = System.nanoTime();
-    together(nodes.stream().<Callable<String>>map(node -> () -> processes.ask("start", node.name())).toList());
+    processes.askAllNodes("start");
     ClusterHealth.await(client);
     if (!secret.isEmpty()) {
       try (SecretValues values = client.get(secret)) {
@@ -164,16 +158,5 @@ final class TenantsCommand extends ReportingVerb {
     List<DevProcesses.Node> nodes = processes.nodes();
     return (long) nodes.stream().flatMap(node -> ProcessHandle.of(node.pid()).stream()).mapToLong(Usage::resident)
         .average().orElseThrow(() -> new BenchException("no node is running"));
-  }
-
-  /** Runs the tasks concurrently; throws if any fails. */
-  private static void together(List<Callable<String>> work) throws BenchException, InterruptedException {
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<String> each : threads.invokeAll(work)) {
-        each.get();
-      }
-    } catch (ExecutionException e) {
-      throw new BenchException(String.valueOf(e.getCause()), e);
-    }
   }
 }

@@ -1,121 +1,126 @@
 package io.spike.bench;
 
-import io.spike.bench.command.BenchVerb;
+import io.spike.bench.command.Programs;
+import io.spike.bench.etcd.Etcd;
 import io.spike.cli.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
-import io.spike.identity.ExternalTls;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike bench vault}: reads and writes through the Vault API, alternately on SPIKE and on OpenBao or Vault. */
-final class VaultCommand extends BenchVerb {
+/** {@code spike bench vault}: compares SPIKE with Vault, and optionally etcd, shortly after a restart. */
+final class VaultCommand extends ReportingVerb {
 
-  private static final Duration WARM_UP = Duration.ofSeconds(5);
-  private static final Pattern EXPORT = Pattern.compile("export (VAULT_\\w+)='(.*)'");
+  static final int CONCURRENCY = 64;
 
   private int concurrency;
   private int seconds;
+  private int warmUp;
   private int rounds;
+  private int secrets;
   private int valueBytes;
-  private @Nullable Path program;
+  private int plotSeconds;
+  private @Nullable Path vault;
+  private @Nullable Path etcd;
+  private @Nullable Path plot;
 
   @Override
   public Command command() {
     return Command.named("vault", "",
-        "Measure Vault API throughput on a temporary cluster, optionally against OpenBao or Vault.")
-        .with(Flag.value("N", "number of operations in flight", "--concurrency").withDefault(32))
-        .with(Flag.value("N", "duration of a round in seconds", "--seconds").withDefault(10))
-        .with(Flag.value("N", "number of rounds; the median is reported", "--rounds").withDefault(3))
+        "Compare SPIKE with Vault shortly after a restart: three nodes each, TLS and auditing on.",
+        "Takes about ten minutes.")
+        .with(Flag.value("FILE", "the 'vault' binary (default: the one on PATH; without one, only SPIKE is measured)",
+            "--against"))
+        .with(Flag.toggle("also measure etcd, which must be on PATH", "--etcd"))
+        .with(Flag.value("N", "number of clients in the concurrent put and get workloads", "--concurrency")
+            .withDefault(CONCURRENCY))
+        .with(Flag.value("N", "seconds of load between a restart and the measurement", "--warm-up").withDefault(40))
+        .with(Flag.value("N", "seconds for which each workload is measured in a round", "--seconds").withDefault(10))
+        .with(
+            Flag.value("N", "number of rounds, each with a restart; the median is reported", "--rounds").withDefault(3))
+        .with(Flag.value("N", "number of secrets", "--secrets").withDefault(10_000))
         .with(Flag.value("N", "size of a value in bytes", "--value-bytes").withDefault(256))
-        .with(Flag.value("FILE", "path of a 'bao' or 'vault' binary to compare with (default: measure only SPIKE)",
-            "--against"));
+        .with(Flag.value("FILE", "also plot the throughput of SPIKE and Vault after another restart, as SVG", "--plot"))
+        .with(Flag.value("N", "length of the plot in seconds", "--plot-seconds").withDefault(300))
+        .with(jsonFlag());
   }
 
   @Override
   public void read(Parsed given) throws CommandException {
-    concurrency = given.number("--concurrency");
-    seconds = given.number("--seconds");
-    rounds = given.number("--rounds");
-    valueBytes = given.number("--value-bytes");
-    program = given.file("--against");
+    concurrency = atLeast(1, given, "--concurrency");
+    seconds = atLeast(1, given, "--seconds");
+    warmUp = atLeast(0, given, "--warm-up");
+    rounds = atLeast(1, given, "--rounds");
+    secrets = atLeast(1, given, "--secrets");
+    valueBytes = atLeast(1, given, "--value-bytes");
+    plotSeconds = atLeast(1, given, "--plot-seconds");
+    plot = given.file("--plot");
+    readJsonFlag(given);
+    Path named = given.file("--against");
+    if (named != null && !Files.isExecutable(named)) {
+      throw CommandException.usage("--against " + named + " is not an executable file.");
+    }
+    vault = named != null ? named.toAbsolutePath() : Programs.onPath("vault").orElse(null);
+    etcd = given.has("--etcd")
+        ? Etcd.program().orElseThrow(() -> CommandException.usage("--etcd requires etcd on PATH."))
+        : null;
+  }
+
+  private static int atLeast(int minimum, Parsed given, String flag) throws CommandException {
+    int number = given.number(flag);
+    if (number < minimum) {
+      throw CommandException.usage(flag + " must be at least " + minimum + ", not " + number + ".");
+    }
+    return number;
   }
 
   @Override
   public int call() throws BenchException, InterruptedException {
-    say("starting a cluster");
-    try (Cluster cluster = OwnCluster.start(Bench.launcher(), Bench.workDirectory())) {
-      KvServer ours = ours(cluster);
-      Path directory = Files.createTempDirectory(cluster.directory(), "vault-");
-      try (ForeignVault other = program == null ? null : ForeignVault.start(program, directory, valueBytes)) {
-        List<Series> series = new ArrayList<>(measured(cluster, ours, other, "write"));
-        ours.settle();
-        if (other != null)
-          other.server().settle();
-        series.addAll(measured(cluster, ours, other, "read"));
-        Report report = new Report("Vault's KV version 2", cluster.description(), valueBytes, 0, List.of(), series);
-        out().print(report.table());
-        out().flush();
-        return report.errors().isEmpty() ? Bench.OK : Bench.FAILED;
+    if (vault == null) {
+      say("measuring only SPIKE: 'vault' is not on PATH; name it with --against");
+    }
+    try {
+      if (plot != null) {
+        // Fail now rather than after the measurement.
+        Files.writeString(plot, "");
+      }
+      say("creating the clusters");
+      try (SpikeContender spike = SpikeContender.create(valueBytes);
+          Contender other = vault == null ? null : new VaultContender(vault, spike.scratch("vault"), valueBytes);
+          Contender floor = etcd == null ? null : new EtcdContender(etcd, spike.scratch("etcd"), valueBytes)) {
+        return compare(Stream.of(spike, other, floor).filter(Objects::nonNull).toList());
       }
     } catch (IOException e) {
-      throw new BenchException("the benchmark failed: " + e.getMessage(), e);
+      throw new BenchException("the benchmark failed: " + e, e);
     }
   }
 
-  private List<Series> measured(Cluster cluster, KvServer ours, @Nullable ForeignVault other, String what)
-      throws BenchException, InterruptedException {
-    List<Subject> subjects = new ArrayList<>(List.of(new Subject("spike-" + what, what + "s, SPIKE, three nodes, TLS",
-        operation(ours, what), cluster::processes, cluster.directory())));
-    if (other != null) {
-      subjects.add(new Subject("other-" + what,
-          what + "s, " + Objects.requireNonNull(program).getFileName() + ", one node, no TLS",
-          operation(other.server(), what), () -> Stream.of(other.process().toHandle()), cluster.directory()));
+  private int compare(List<Contender> contenders) throws BenchException, IOException, InterruptedException {
+    RestartComparison comparison = new RestartComparison(contenders, secrets, concurrency, Bench.workDirectory(),
+        this::say);
+    comparison.seed();
+    List<Series> all = comparison.rounds(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
+    // The first round begins with SPIKE.
+    int ours = KvWorkload.values().length;
+    Report report = new Report("Vault KV v2 requests after a restart", "(temporary)", valueBytes, 0,
+        all.subList(0, ours), all.subList(ours, all.size()));
+    out().print(new ComparisonTable(report, contenders.stream().map(Contender::name).toList(), concurrency).text());
+    printErrors(report);
+    int status = finish(report);
+    if (plot != null) {
+      Files.writeString(plot, ThroughputPlot.draw(
+          "Requests per second after a restart: " + concurrency + " clients, nine gets to one put",
+          RestartComparison.INTERVAL,
+          comparison.timelines(contenders.stream().filter(some -> !(some instanceof EtcdContender)).toList(),
+              Duration.ofSeconds(plotSeconds))));
     }
-    for (Subject subject : subjects) {
-      WarmUp.run(subject, concurrency, WARM_UP, WarmUp.MAX, this::say);
-    }
-    return Turns.run(subjects, concurrency, Duration.ofSeconds(1), Duration.ofSeconds(seconds), rounds, 0, this::say);
-  }
-
-  private static Load.Operation operation(KvServer server, String what) {
-    return what.equals("write") ? server::write : server::read;
-  }
-
-  private KvServer ours(Cluster cluster) throws BenchException, IOException {
-    Path data = cluster.dev().orElseThrow(() -> new BenchException("this benchmark requires a development cluster"))
-        .bundle()
-        .resolveSibling("");
-    Process env = new ProcessBuilder(Bench.launcher().toString(), "dev", "env", "--data", data.toString()).start();
-    Map<String, String> variables = new HashMap<>();
-    try (InputStream in = env.getInputStream()) {
-      new String(in.readAllBytes(), java.nio.charset.StandardCharsets.UTF_8).lines().map(EXPORT::matcher)
-          .filter(Matcher::matches).forEach(line -> variables.put(line.group(1), line.group(2)));
-    }
-    String address = variables.get("VAULT_ADDR");
-    String token = variables.get("VAULT_TOKEN");
-    if (address == null || token == null)
-      throw new BenchException("'spike dev env' did not print VAULT_ADDR and VAULT_TOKEN");
-    return new KvServer(trusting(Path.of(variables.getOrDefault("VAULT_CACERT", ""))), URI.create(address), token,
-        valueBytes);
-  }
-
-  private static HttpClient trusting(Path authority) throws IOException {
-    return HttpClient.newBuilder().sslContext(ExternalTls.context(authority, null, Map.of())).build();
+    return status;
   }
 }

@@ -38,6 +38,14 @@ class BenchTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"--rounds=0", "--secrets=0", "--warm-up=-1", "--concurrency=0", "--against=/no/such/vault"})
+  void theVaultComparisonRefusesBadFlagsBeforeItStartsAnything(String argument) {
+    StringWriter err = new StringWriter();
+    assertThat(run(err, "vault", argument)).isEqualTo(1);
+    assertThat(err.toString()).contains(argument.substring(0, argument.indexOf('='))).hasLineCount(1);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"list --our-client", "cipher --our-client", "connect --our-client",
       "read --our-client --bare"})
   void ourClientIsRefusedWhereItWouldNotBeWhatIsMeasured(String command) {

@@ -71,6 +71,15 @@ class GoalsTest {
   }
 
   @Test
+  void vaultIsAGoalOnlyWhereItWasMeasured() {
+    List<Series> ours = List.of(series("spike-put", 64, 900), series("spike-get", 64, 1000));
+    assertThat(lines("vault", report(ours, List.of(series("vault-put", 64, 300), series("vault-get", 64, 1000)))))
+        .satisfiesExactly(line -> assertThat(line).contains("put, 64 clients, against Vault", " 3.00", "reached"),
+            line -> assertThat(line).contains("get, 64 clients, against Vault", " 1.00", "missed"));
+    assertThat(lines("vault", report(ours, List.of()))).isEmpty();
+  }
+
+  @Test
   void aNodeAtRestIsJudgedByItsMemory() {
     assertThat(resting(251L << 20)).contains("251.00", "missed");
     assertThat(resting(250L << 20)).contains("250.00", "reached");

@@ -8,13 +8,13 @@ import java.util.Base64;
 import java.util.Collection;
 
 /** Encodes certificates and keys as PEM. */
-final class Pem {
+public final class Pem {
 
   private static final Base64.Encoder ENCODER = Base64.getMimeEncoder(64, new byte[]{'\n'});
 
   private Pem() {}
 
-  static String of(Collection<X509Certificate> certificates) throws IOException {
+  public static String of(Collection<X509Certificate> certificates) throws IOException {
     StringBuilder text = new StringBuilder();
     try {
       for (X509Certificate certificate : certificates) {
@@ -26,7 +26,7 @@ final class Pem {
     return text.toString();
   }
 
-  static String of(PrivateKey key) {
+  public static String of(PrivateKey key) {
     return block("PRIVATE KEY", key.getEncoded());
   }
 

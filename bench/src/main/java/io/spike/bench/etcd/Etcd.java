@@ -1,14 +1,14 @@
 package io.spike.bench.etcd;
 
+import io.spike.bench.command.Programs;
 import io.spike.identity.dev.HeldPorts;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -25,21 +25,27 @@ public final class Etcd implements AutoCloseable {
   /** Otherwise etcd rejects writes after 2 GiB. */
   private static final String NO_QUOTA = "--quota-backend-bytes=-1";
 
+  private final Path program;
   private final Path directory;
+  private final int connections;
+  /** The client ports of all nodes, then their peer ports. */
+  private final List<Integer> numbers;
   private final HeldPorts ports = new HeldPorts();
-  private final List<Process> processes = new ArrayList<>();
+  private final List<Process> processes = new CopyOnWriteArrayList<>();
   private final List<EtcdClient> clients = new ArrayList<>();
   private final Thread atExit = new Thread(() -> processes.forEach(Process::destroyForcibly), "stop-etcd");
 
-  private Etcd(Path directory) {
+  private Etcd(Path program, Path directory, int connections) throws IOException {
+    this.program = program;
+    this.connections = connections;
+    this.numbers = ports.next(2 * NODES);
     this.directory = directory;
     Runtime.getRuntime().addShutdownHook(atExit);
   }
 
   /** The etcd binary, if on {@code PATH}. */
   public static Optional<Path> program() {
-    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-        .map(place -> Path.of(place).resolve(PROGRAM)).filter(Files::isExecutable).findFirst();
+    return Programs.onPath(PROGRAM);
   }
 
   /**
@@ -51,10 +57,10 @@ public final class Etcd implements AutoCloseable {
    * @throws IOException if it does not start
    */
   public static Etcd start(Path program, Path directory, int connections) throws IOException, InterruptedException {
-    Etcd etcd = new Etcd(directory);
+    Etcd etcd = new Etcd(program, directory, connections);
     boolean done = false;
     try {
-      etcd.launch(program, connections);
+      etcd.launch();
       etcd.leader();
       done = true;
       return etcd;
@@ -65,8 +71,8 @@ public final class Etcd implements AutoCloseable {
     }
   }
 
-  private void launch(Path program, int connections) throws IOException {
-    List<Integer> numbers = ports.next(2 * NODES);
+  /** Starts the processes, also after {@link #stop}. */
+  public void launch() throws IOException {
     List<String> peers = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
       peers.add("etcd-" + node + "=http://127.0.0.1:" + numbers.get(NODES + node));
@@ -109,9 +115,8 @@ public final class Etcd implements AutoCloseable {
     return processes.stream().map(Process::toHandle);
   }
 
-  /** Disconnects and stops the processes, killing them after a timeout: their data is disposable. */
-  @Override
-  public void close() {
+  /** Disconnects and stops the processes, killing them after a timeout. */
+  public void stop() {
     clients.forEach(EtcdClient::close);
     processes.forEach(Process::destroy);
     try {
@@ -124,6 +129,13 @@ public final class Etcd implements AutoCloseable {
       processes.forEach(Process::destroyForcibly);
       Thread.currentThread().interrupt();
     }
+    clients.clear();
+    processes.clear();
+  }
+
+  @Override
+  public void close() {
+    stop();
     ports.close();
     Runtime.getRuntime().removeShutdownHook(atExit);
   }

@@ -1,0 +1,69 @@
+package io.spike.bench;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+
+/** Formats the results of {@code spike bench vault}: one row per workload, one column per contender. */
+final class ComparisonTable {
+
+  private static final String LABEL = "%-26s";
+  private static final String CELL = "%22s";
+
+  private final Report report;
+  private final List<String> contenders;
+  private final int concurrency;
+
+  ComparisonTable(Report report, List<String> contenders, int concurrency) {
+    this.concurrency = concurrency;
+    this.report = report;
+    this.contenders = List.copyOf(contenders);
+  }
+
+  String text() {
+    return String.join(System.lineSeparator(), section("Requests per second", "%.0f", Round::rate, true),
+        section("p99 latency, ms", "%.1f", round -> round.millis(99), false),
+        section("Server CPU per request, ms", "%.2f", round -> perRequest(round, used -> used.servers().toMillis()),
+            false),
+        section("Client CPU per request, ms", "%.2f", round -> perRequest(round, used -> used.client().toMillis()),
+            false),
+        section("Disk writes per request, kB", "%.1f", round -> perRequest(round, used -> used.written() / 1e3),
+            false));
+  }
+
+  /** NaN if the system does not report the amount. */
+  private static double perRequest(Round round, ToDoubleFunction<Usage> amount) {
+    return round.usage().map(amount::applyAsDouble).filter(used -> used >= 0).map(round::perOperation)
+        .orElse(Double.NaN);
+  }
+
+  private String section(String title, String number, ToDoubleFunction<Round> measure, boolean withTargets) {
+    boolean compared = withTargets && contenders.contains(VaultContender.NAME);
+    StringBuilder text = new StringBuilder(String.format("%-27s", title));
+    contenders.forEach(name -> text.append(CELL.formatted(name)));
+    text.append(compared ? CELL.formatted("SPIKE / Vault") + "  Target" : "").append(System.lineSeparator());
+    for (KvWorkload workload : KvWorkload.values()) {
+      text.append(' ').append(LABEL.formatted(workload.title(concurrency)));
+      contenders.forEach(name -> text.append(cell(figure(workload, name, measure), number)));
+      if (compared) {
+        Optional<Figure> ratio = figure(workload, SpikeContender.NAME, measure)
+            .flatMap(ours -> figure(workload, VaultContender.NAME, measure).map(ours::over));
+        text.append(cell(ratio, "%.2f")).append(String.format(Locale.ROOT, "  %.1f", workload.target()));
+      }
+      text.append(System.lineSeparator());
+    }
+    return text.toString();
+  }
+
+  private Optional<Figure> figure(KvWorkload workload, String contender, ToDoubleFunction<Round> measure) {
+    return report.series(workload.key(contender))
+        .map(series -> Figure.of(series, measure)).filter(figure -> !Double.isNaN(figure.value()));
+  }
+
+  private static String cell(Optional<Figure> figure, String number) {
+    return CELL.formatted(figure.map(some -> String.format(Locale.ROOT,
+        some.rounds().size() > 1 ? number + " (" + number + "-" + number + ")" : number, some.value(), some.lowest(),
+        some.highest())).orElse("-"));
+  }
+}

@@ -1,0 +1,41 @@
+package io.spike.bench;
+
+import java.io.IOException;
+import java.util.stream.Stream;
+
+/** A three-node cluster in {@code spike bench vault}. It is stopped after construction, and keeps its data between starts. */
+interface Contender extends AutoCloseable {
+
+  /** Operations on numbered keys. Thread-safe. */
+  interface Client {
+
+    void put(int key) throws IOException;
+
+    /** Throws unless the response holds the value. */
+    void get(int key) throws IOException;
+
+    /** Like {@link #get}, with a full TLS handshake. Called only if the contender {@link Contender#supports} it. */
+    void getOverNewConnection(int key) throws IOException;
+
+    /** Closes idle connections; later operations reconnect. */
+    void disconnect();
+  }
+
+  /** The column heading. */
+  String name();
+
+  default boolean supports(KvWorkload workload) {
+    return true;
+  }
+
+  /** Starts the nodes and waits until they serve. */
+  Client start() throws BenchException, IOException, InterruptedException;
+
+  /** Stops the nodes, so that their background work cannot slow down another contender. */
+  void stop() throws BenchException, InterruptedException;
+
+  Stream<ProcessHandle> processes();
+
+  @Override
+  void close() throws BenchException;
+}

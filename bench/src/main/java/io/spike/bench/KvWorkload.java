@@ -1,0 +1,55 @@
+package io.spike.bench;
+
+import java.util.Locale;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** The rows of {@code spike bench vault}, in the order measured. */
+enum KvWorkload {
+
+  PUT(3), GET(1.5), SINGLE_PUT(2), CONNECT(1);
+
+  /** Enough to keep the CPUs busy with handshakes. */
+  private static final int CONNECTING_CLIENTS = 8;
+
+  private final double target;
+
+  KvWorkload(double target) {
+    this.target = target;
+  }
+
+  String title(int concurrency) {
+    return switch (this) {
+      case PUT -> "put, " + concurrency + " clients";
+      case GET -> "get, " + concurrency + " clients";
+      case SINGLE_PUT -> "put, one client";
+      case CONNECT -> "get, new connection each";
+    };
+  }
+
+  int clients(int concurrency) {
+    return switch (this) {
+      case PUT, GET -> concurrency;
+      case SINGLE_PUT -> 1;
+      case CONNECT -> CONNECTING_CLIENTS;
+    };
+  }
+
+  /** The goal for SPIKE's rate, as a multiple of Vault's. */
+  double target() {
+    return target;
+  }
+
+  /** Identifies this workload's series for one contender. */
+  String key(String contender) {
+    return (contender + "-" + name()).toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Requests for uniformly random keys below {@code keys}. */
+  Load.Operation on(Contender.Client client, int keys) {
+    return switch (this) {
+      case PUT, SINGLE_PUT -> () -> client.put(ThreadLocalRandom.current().nextInt(keys));
+      case GET -> () -> client.get(ThreadLocalRandom.current().nextInt(keys));
+      case CONNECT -> () -> client.getOverNewConnection(ThreadLocalRandom.current().nextInt(keys));
+    };
+  }
+}

@@ -1,0 +1,109 @@
+package io.spike.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.cli.DevFile;
+import io.spike.client.SpikeClient;
+import io.spike.identity.ExternalTls;
+import io.spike.identity.dev.HeldPorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A development cluster with a token listener on each node. Requests go to all nodes. */
+final class SpikeContender implements Contender {
+
+  static final String NAME = "SPIKE";
+
+  private static final int NODES = 3;
+  private static final Pattern TOKEN = Pattern.compile("export VAULT_TOKEN='(.*)'");
+
+  private final HeldPorts ports;
+  private final OwnCluster cluster;
+  private final DevProcesses nodes;
+  private final KvClient client;
+
+  private SpikeContender(HeldPorts ports, OwnCluster cluster, DevProcesses nodes, KvClient client) {
+    this.ports = ports;
+    this.cluster = cluster;
+    this.nodes = nodes;
+    this.client = client;
+  }
+
+  static SpikeContender create(int valueBytes) throws BenchException, IOException, InterruptedException {
+    HeldPorts held = new HeldPorts();
+    List<Integer> ports = held.next(NODES);
+    List<String> variables = new ArrayList<>();
+    for (int i = 0; i < NODES; i++) {
+      variables.add("nexus-" + (i + 1) + ":SPIKE_NEXUS_VAULT_PORT=127.0.0.1:" + ports.get(i));
+    }
+    OwnCluster cluster = OwnCluster.start(Bench.launcher(), Bench.workDirectory(), variables);
+    try {
+      DevFile dev = cluster.dev().orElseThrow();
+      KvClient client = new KvClient(ExternalTls.context(dev.bundle(), null, Map.of()), ports, token(dev), valueBytes);
+      SpikeContender created = new SpikeContender(held, cluster, new DevProcesses(dev), client);
+      created.stop();
+      return created;
+    } catch (BenchException | IOException | InterruptedException | RuntimeException e) {
+      cluster.close();
+      held.close();
+      throw e;
+    }
+  }
+
+  private static String token(DevFile dev) throws BenchException, IOException {
+    ProcessBuilder command = new ProcessBuilder(Bench.launcher().toString(), "dev", "env", "--data",
+        dev.bundle().resolveSibling("").toString()).redirectError(ProcessBuilder.Redirect.INHERIT);
+    OwnCluster.separate(command.environment());
+    try (InputStream output = command.start().getInputStream()) {
+      Matcher token = TOKEN.matcher(new String(output.readAllBytes(), UTF_8));
+      if (!token.find()) {
+        throw new BenchException("'spike dev env' did not print VAULT_TOKEN");
+      }
+      return token.group(1);
+    }
+  }
+
+  /** Creates a directory on the cluster's disk that is removed with the cluster. */
+  Path scratch(String name) throws IOException {
+    return Files.createDirectory(cluster.directory().resolve(name));
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Client start() throws BenchException, InterruptedException {
+    nodes.askAllNodes("start");
+    try (SpikeClient spike = SpikeClient.open(cluster.settings())) {
+      ClusterHealth.await(spike);
+    }
+    return client;
+  }
+
+  @Override
+  public void stop() throws BenchException, InterruptedException {
+    nodes.askAllNodes("stop");
+  }
+
+  @Override
+  public Stream<ProcessHandle> processes() {
+    return cluster.processes();
+  }
+
+  @Override
+  public void close() throws BenchException {
+    try (ports) {
+      cluster.close();
+    }
+  }
+}

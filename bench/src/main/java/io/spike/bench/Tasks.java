@@ -1,0 +1,25 @@
+package io.spike.bench;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Concurrent setup work. */
+final class Tasks {
+
+  private Tasks() {}
+
+  /** Runs the tasks concurrently; throws if any fails. */
+  static void together(List<Callable<String>> work) throws BenchException, InterruptedException {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<String> each : threads.invokeAll(work)) {
+        each.get();
+      }
+    } catch (ExecutionException e) {
+      throw new BenchException(String.valueOf(e.getCause()), e);
+    }
+  }
+}

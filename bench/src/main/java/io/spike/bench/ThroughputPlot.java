@@ -1,0 +1,64 @@
+package io.spike.bench;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Draws request rates over time as SVG, one line per contender. */
+final class ThroughputPlot {
+
+  private static final int LEFT = 64;
+  private static final int TOP = 40;
+  private static final int WIDTH = 640;
+  private static final int HEIGHT = 240;
+  private static final int TICKS = 5;
+  /** Distinguishable with color blindness. */
+  private static final List<String> COLORS = List.of("#0072b2", "#d55e00", "#009e73");
+
+  /** The mean rates of consecutive intervals. */
+  record Line(String name, List<Double> rates) {}
+
+  private ThroughputPlot() {}
+
+  static String draw(String title, Duration interval, List<Line> lines) {
+    int intervals = lines.stream().mapToInt(line -> line.rates.size()).max().orElse(1);
+    double step = step(lines.stream().flatMap(line -> line.rates.stream()).reduce(1.0, Math::max));
+    StringBuilder svg = new StringBuilder(String.format(Locale.ROOT, """
+        <svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 %d %d' font-family='sans-serif' font-size='12'>
+        <rect width='100%%' height='100%%' fill='white'/>
+        <text x='%d' y='20' font-size='14'>%s</text>
+        """, LEFT + WIDTH + 64, TOP + HEIGHT + 32, LEFT, title));
+    for (int tick = 0; tick <= TICKS; tick++) {
+      int y = TOP + HEIGHT - HEIGHT * tick / TICKS;
+      svg.append(String.format(Locale.ROOT, """
+          <path d='M%d %dh%d' stroke='#ddd'/><text x='%d' y='%d' text-anchor='end'>%,.0f</text>
+          <text x='%d' y='%d' text-anchor='middle'>%d s</text>
+          """, LEFT, y, WIDTH, LEFT - 8, y + 4, step * tick, LEFT + WIDTH * tick / TICKS, TOP + HEIGHT + 20,
+          interval.toSeconds() * intervals * tick / TICKS));
+    }
+    for (int i = 0; i < lines.size(); i++) {
+      List<Double> rates = lines.get(i).rates;
+      String points = IntStream.range(0, rates.size())
+          .mapToObj(at -> (LEFT + WIDTH * (2 * at + 1) / (2 * intervals)) + "," + y(rates.get(at), step))
+          .collect(Collectors.joining(" "));
+      svg.append(String.format(Locale.ROOT, """
+          <polyline points='%1$s' fill='none' stroke='%2$s' stroke-width='2'/>
+          <text x='%3$d' y='%4$d' fill='%2$s'>%5$s</text>
+          """, points, COLORS.get(i % COLORS.size()), LEFT + WIDTH + 6, y(rates.getLast(), step) + 4,
+          lines.get(i).name));
+    }
+    return svg.append("</svg>\n").toString();
+  }
+
+  /** The distance between grid lines, rounded up to one significant digit. */
+  private static double step(double highest) {
+    double magnitude = Math.pow(10, Math.floor(Math.log10(highest / TICKS)));
+    return Math.ceil(highest / TICKS / magnitude) * magnitude;
+  }
+
+  private static int y(double rate, double step) {
+    return TOP + HEIGHT - (int) Math.round(HEIGHT * rate / (step * TICKS));
+  }
+}

@@ -1,0 +1,216 @@
+package io.spike.bench;
+
+import io.spike.dev.Pem;
+import io.spike.identity.ExternalTls;
+import io.spike.identity.SpiffeId;
+import io.spike.identity.dev.DevAuthority;
+import io.spike.identity.dev.HeldPorts;
+import io.spike.identity.dev.IssuedSvid;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/**
+ * Three Vault or OpenBao nodes configured like a SPIKE cluster: Raft storage, TLS with a P-256 certificate, and an audit log.
+ * Requests go to the active node, to which the others would forward them.
+ */
+final class VaultContender implements Contender {
+
+  static final String NAME = "Vault";
+
+  private static final int NODES = 3;
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+  private static final Duration RETRY = Duration.ofMillis(100);
+
+  private final Path program;
+  private final Path directory;
+  private final int valueBytes;
+  private final HeldPorts held = new HeldPorts();
+  /** The API ports of all nodes, then their cluster ports. */
+  private final List<Integer> ports;
+  private final SSLContext tls;
+  private final List<Process> processes = new CopyOnWriteArrayList<>();
+  private final Thread atExit = new Thread(() -> processes.forEach(Process::destroyForcibly), "stop-vault");
+  private String unsealKey = "";
+  private String token = "none";
+
+  /** @param directory an empty directory for data and logs; the caller removes it */
+  VaultContender(Path program, Path directory, int valueBytes) throws IOException {
+    this.program = program;
+    this.directory = directory;
+    this.valueBytes = valueBytes;
+    this.ports = held.next(2 * NODES);
+    DevAuthority authority = DevAuthority.create(DevAuthority.DEFAULT_TRUST_DOMAIN, Duration.ofDays(1));
+    // Certificates for Nexus IDs are also valid for localhost.
+    IssuedSvid server = authority.issue(new SpiffeId(authority.trustDomain(), "/spike/nexus"));
+    Files.writeString(directory.resolve("cert.pem"), Pem.of(server.chain()));
+    Files.writeString(directory.resolve("key.pem"), Pem.of(server.key()));
+    this.tls = ExternalTls.context(Files.writeString(directory.resolve("ca.pem"), Pem.of(authority.x509Bundle())), null,
+        Map.of());
+    Runtime.getRuntime().addShutdownHook(atExit);
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Client start() throws BenchException, IOException, InterruptedException {
+    for (int node = 0; node < NODES; node++) {
+      launch(node);
+    }
+    if (unsealKey.isEmpty()) {
+      initialize();
+    } else {
+      for (int node = 0; node < NODES; node++) {
+        unseal(node);
+      }
+    }
+    return client(retried(this::active));
+  }
+
+  private void launch(int node) throws IOException {
+    Path config = Files.writeString(directory.resolve(node + ".hcl"), """
+        storage "raft" { path = "%1$s" node_id = "node-%2$d" }
+        listener "tcp" {
+          address = "127.0.0.1:%3$d"
+          cluster_address = "127.0.0.1:%4$d"
+          tls_cert_file = "%5$s/cert.pem"
+          tls_key_file = "%5$s/key.pem"
+        }
+        api_addr = "https://localhost:%3$d"
+        cluster_addr = "https://127.0.0.1:%4$d"
+        disable_mlock = true
+        """.formatted(Files.createDirectories(directory.resolve("data-" + node)), node, ports.get(node),
+        ports.get(NODES + node), directory));
+    ProcessBuilder server = new ProcessBuilder(program.toString(), "server", "-config", config.toString());
+    server.environment().keySet().removeIf(name -> name.startsWith("VAULT_") || name.startsWith("BAO_"));
+    processes.add(server.redirectErrorStream(true).redirectOutput(directory.resolve(node + ".log").toFile()).start());
+  }
+
+  private void initialize() throws BenchException, IOException, InterruptedException {
+    String keys = put(0, "sys/init", "{\"secret_shares\":1,\"secret_threshold\":1}");
+    unsealKey = field(keys, "\"keys\":\\[");
+    token = field(keys, "\"root_token\":");
+    unseal(0);
+    put(0, "sys/mounts/secret", "{\"type\":\"kv\",\"options\":{\"version\":\"2\"}}");
+    put(0, "sys/audit/file",
+        "{\"type\":\"file\",\"options\":{\"file_path\":\"" + directory.resolve("audit.log") + "\"}}");
+    String authority = Files.readString(directory.resolve("ca.pem")).replace("\n", "\\n");
+    for (int node = 1; node < NODES; node++) {
+      put(node, "sys/storage/raft/join", "{\"leader_api_addr\":\"https://localhost:" + ports.getFirst()
+          + "\",\"leader_ca_cert\":\"" + authority + "\"}");
+      unseal(node);
+    }
+    // New nodes become voters after about ten seconds. Until then, writes would not wait for replication.
+    retried(() -> {
+      String servers = call(0, "GET", "sys/storage/raft/configuration", "");
+      if (Pattern.compile("\"voter\":true").matcher(servers).results().count() < NODES) {
+        throw new IOException("not all nodes are voters");
+      }
+      return servers;
+    });
+  }
+
+  private void unseal(int node) throws BenchException, InterruptedException {
+    put(node, "sys/unseal", "{\"key\":\"" + unsealKey + "\"}");
+  }
+
+  /** The node that is active and has loaded the mount. */
+  private int active() throws IOException {
+    for (int node = 0; node < NODES; node++) {
+      if (call(node, "GET", "sys/leader", "").contains("\"is_self\":true")) {
+        call(node, "GET", "secret/config", "");
+        return node;
+      }
+    }
+    throw new IOException("no node is active");
+  }
+
+  private KvClient client(int node) {
+    return new KvClient(tls, List.of(ports.get(node)), token, valueBytes);
+  }
+
+  private String put(int node, String path, String body) throws BenchException, InterruptedException {
+    return retried(() -> call(node, "PUT", path, body));
+  }
+
+  private String call(int node, String method, String path, String body) throws IOException {
+    KvClient client = client(node);
+    try {
+      return client.call(method, "/v1/" + path, body);
+    } catch (IOException e) {
+      throw new IOException(path + ": " + e.getMessage(), e);
+    } finally {
+      client.disconnect();
+    }
+  }
+
+  /** A setup step that fails until the nodes are ready for it. */
+  @FunctionalInterface
+  private interface Attempt<T> {
+    T run() throws IOException;
+  }
+
+  private <T> T retried(Attempt<T> attempt) throws BenchException, InterruptedException {
+    long end = System.nanoTime() + TIMEOUT.toNanos();
+    while (true) {
+      try {
+        return attempt.run();
+      } catch (IOException e) {
+        if (System.nanoTime() - end > 0 || !processes.stream().allMatch(Process::isAlive)) {
+          throw new BenchException(program + " did not start (" + e.getMessage() + "); " + lastLogLine(), e);
+        }
+        Thread.sleep(RETRY);
+      }
+    }
+  }
+
+  private String lastLogLine() {
+    try {
+      List<String> lines = new ArrayList<>(Files.readAllLines(directory.resolve("0.log")));
+      lines.removeIf(String::isBlank);
+      return lines.isEmpty() ? "it printed nothing" : "its last message: " + lines.getLast();
+    } catch (IOException e) {
+      return "cannot read its log: " + e.getMessage();
+    }
+  }
+
+  private static String field(String json, String before) throws IOException {
+    Matcher found = Pattern.compile(before + "\"([^\"]+)\"").matcher(json);
+    if (!found.find()) {
+      throw new IOException("the init response contains no keys");
+    }
+    return found.group(1);
+  }
+
+  @Override
+  public void stop() {
+    // Killed, because a graceful shutdown of all nodes at once waits for a quorum. Acknowledged writes are on disk.
+    processes.forEach(Process::destroyForcibly);
+    processes.forEach(process -> process.onExit().join());
+    processes.clear();
+  }
+
+  @Override
+  public Stream<ProcessHandle> processes() {
+    return processes.stream().map(Process::toHandle);
+  }
+
+  @Override
+  public void close() {
+    stop();
+    held.close();
+    Runtime.getRuntime().removeShutdownHook(atExit);
+  }
+}

@@ -1,0 +1,18 @@
+package io.spike.bench.command;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the programs that benchmarks compare against. */
+public final class Programs {
+
+  private Programs() {}
+
+  public static Optional<Path> onPath(String name) {
+    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+        .map(place -> Path.of(place).resolve(name)).filter(Files::isExecutable).findFirst();
+  }
+}

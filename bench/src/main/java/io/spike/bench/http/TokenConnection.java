@@ -1,0 +1,127 @@
+package io.spike.bench.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * One HTTP/1.1 connection over TLS 1.3 to a loopback port, authenticated with a Vault token. The JDK's HTTP client would use
+ * about as much CPU as the servers under test. Not thread-safe.
+ */
+public final class TokenConnection implements AutoCloseable {
+
+  private static final int TIMEOUT_MILLIS = 30_000;
+  private static final AtomicLong OPENED = new AtomicLong();
+
+  private final SSLSocket socket;
+  private final InputStream in;
+  private final String commonHeaders;
+  private boolean reusable = true;
+
+  /** A response; the body is decoded as ISO 8859-1. */
+  public record Response(int status, String body) {}
+
+  private TokenConnection(SSLSocket socket, String commonHeaders) throws IOException {
+    this.socket = socket;
+    this.in = new BufferedInputStream(socket.getInputStream(), 2048);
+    this.commonHeaders = commonHeaders;
+  }
+
+  /** Connects. The first request performs a full handshake with X25519, as with curl and Go. */
+  public static TokenConnection open(SSLContext tls, int port, String token) throws IOException {
+    Socket plain = new Socket();
+    try {
+      plain.setTcpNoDelay(true);
+      plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
+      plain.setSoTimeout(TIMEOUT_MILLIS);
+      // A unique peer name prevents session resumption. A name without a dot is not sent as SNI.
+      SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, "new" + OPENED.incrementAndGet(), port,
+          true);
+      SSLParameters parameters = new SSLParameters(new String[]{"TLS_AES_128_GCM_SHA256"}, new String[]{"TLSv1.3"});
+      parameters.setNamedGroups(new String[]{"x25519"});
+      socket.setSSLParameters(parameters);
+      return new TokenConnection(socket, "Host: localhost:" + port + "\r\nX-Vault-Token: " + token + "\r\n");
+    } catch (IOException e) {
+      plain.close();
+      throw e;
+    }
+  }
+
+  /** Sends a request with an ASCII JSON body, or none if {@code body} is empty. After an exception, close the connection. */
+  public Response send(String method, String path, String body) throws IOException {
+    String content = body.isEmpty()
+        ? ""
+        : "Content-Type: application/json\r\nContent-Length: " + body.length() + "\r\n";
+    socket.getOutputStream()
+        .write((method + " " + path + " HTTP/1.1\r\n" + commonHeaders + content + "\r\n" + body).getBytes(ISO_8859_1));
+    int status = Integer.parseInt(line().substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length()));
+    int length = 0;
+    boolean chunked = false;
+    for (String header; !(header = line().toLowerCase(Locale.ROOT)).isEmpty();) {
+      if (header.startsWith("content-length:")) {
+        length = Integer.parseInt(header.substring("content-length:".length()).strip());
+      }
+      chunked |= header.equals("transfer-encoding: chunked");
+      reusable &= !header.equals("connection: close");
+    }
+    return new Response(status, chunked ? chunks() : text(length));
+  }
+
+  /** False once the server has announced that it closes the connection. */
+  public boolean isReusable() {
+    return reusable;
+  }
+
+  private String chunks() throws IOException {
+    StringBuilder body = new StringBuilder();
+    int size;
+    do {
+      size = Integer.parseInt(line(), 16);
+      body.append(text(size));
+      line();
+    } while (size > 0);
+    return body.toString();
+  }
+
+  private String text(int length) throws IOException {
+    byte[] bytes = in.readNBytes(length);
+    if (bytes.length < length) {
+      throw new EOFException("the server closed the connection");
+    }
+    return new String(bytes, ISO_8859_1);
+  }
+
+  private String line() throws IOException {
+    ByteArrayOutputStream line = new ByteArrayOutputStream(64);
+    for (int next; (next = in.read()) != '\n';) {
+      if (next < 0) {
+        throw new EOFException("the server closed the connection");
+      }
+      if (next != '\r') {
+        line.write(next);
+      }
+    }
+    return line.toString(ISO_8859_1);
+  }
+
+  @Override
+  public void close() {
+    try {
+      socket.close();
+    } catch (IOException _) {
+      // The server closed it first.
+    }
+  }
+}
