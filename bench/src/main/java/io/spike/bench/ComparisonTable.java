@@ -8,7 +8,6 @@ import java.util.function.ToDoubleFunction;
 /** Formats the results of {@code spike bench vault}: one row per workload, one column per contender. */
 final class ComparisonTable {
 
-  private static final String LABEL = "%-26s";
   private static final String CELL = "%22s";
 
   private final Report report;
@@ -44,7 +43,7 @@ final class ComparisonTable {
     contenders.forEach(name -> text.append(CELL.formatted(name)));
     text.append(compared ? CELL.formatted("SPIKE / Vault") + "  Target" : "").append(System.lineSeparator());
     for (KvWorkload workload : KvWorkload.values()) {
-      text.append(' ').append(LABEL.formatted(workload.title(concurrency)));
+      text.append(" %-26s".formatted(workload.title(concurrency)));
       contenders.forEach(name -> text.append(cell(figure(workload, name, measure), number)));
       if (compared) {
         Optional<Figure> ratio = figure(workload, SpikeContender.NAME, measure)

@@ -14,6 +14,7 @@ final class ThroughputPlot {
   private static final int WIDTH = 640;
   private static final int HEIGHT = 240;
   private static final int TICKS = 5;
+  private static final int LEGEND_ROW = 16;
   /** Distinguishable with color blindness. */
   private static final List<String> COLORS = List.of("#0072b2", "#d55e00", "#009e73");
 
@@ -46,7 +47,7 @@ final class ThroughputPlot {
       svg.append(String.format(Locale.ROOT, """
           <polyline points='%1$s' fill='none' stroke='%2$s' stroke-width='2'/>
           <text x='%3$d' y='%4$d' fill='%2$s'>%5$s</text>
-          """, points, COLORS.get(i % COLORS.size()), LEFT + WIDTH + 6, y(rates.getLast(), step) + 4,
+          """, points, COLORS.get(i % COLORS.size()), LEFT + WIDTH + 8, TOP + 4 + LEGEND_ROW * i,
           lines.get(i).name));
     }
     return svg.append("</svg>\n").toString();

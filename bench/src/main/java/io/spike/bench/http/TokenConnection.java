@@ -69,7 +69,8 @@ public final class TokenConnection implements AutoCloseable {
     int status = Integer.parseInt(line().substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length()));
     int length = 0;
     boolean chunked = false;
-    for (String header; !(header = line().toLowerCase(Locale.ROOT)).isEmpty();) {
+    for (String line = line(); !line.isEmpty(); line = line()) {
+      String header = line.toLowerCase(Locale.ROOT);
       if (header.startsWith("content-length:")) {
         length = Integer.parseInt(header.substring("content-length:".length()).strip());
       }
