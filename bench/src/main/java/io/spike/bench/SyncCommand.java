@@ -9,6 +9,7 @@ import io.spike.api.SecretType;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.bench.command.BenchVerb;
+import io.spike.bench.command.Programs;
 import io.spike.cli.CommandException;
 import io.spike.cli.DevFile;
 import io.spike.cli.line.Command;
@@ -17,7 +18,6 @@ import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
 import io.spike.dev.ControlClient;
 import io.spike.testkit.process.KubeApiServer;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -115,8 +115,7 @@ final class SyncCommand extends BenchVerb {
   }
 
   private static void requireOnPath(String program) throws BenchException {
-    if (Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-        .noneMatch(at -> Files.isExecutable(Path.of(at, program))))
+    if (Programs.onPath(program).isEmpty())
       throw new BenchException(program + " is not on PATH; '. scripts/test-tools.sh' installs it");
   }
 

@@ -9,9 +9,11 @@ import io.spike.cli.line.Parsed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +37,9 @@ final class VaultCommand extends ReportingVerb {
   public Command command() {
     return Command.named("vault", "",
         "Compare SPIKE with Vault shortly after a restart: three nodes each, TLS and auditing on.",
-        "Takes about ten minutes.")
-        .with(Flag.value("FILE", "the 'vault' binary (default: the one on PATH; without one, only SPIKE is measured)",
+        "Takes more than ten minutes.")
+        .with(Flag.value("FILE",
+            "the 'vault' or 'bao' binary (default: 'vault' on PATH; without it, only SPIKE is measured)",
             "--against"))
         .with(Flag.toggle("also measure etcd, which must be on PATH", "--etcd"))
         .with(Flag.value("N", "number of clients in the concurrent put and get workloads", "--concurrency")
@@ -59,18 +62,24 @@ final class VaultCommand extends ReportingVerb {
     warmUp = atLeast(0, given, "--warm-up");
     rounds = atLeast(1, given, "--rounds");
     secrets = atLeast(1, given, "--secrets");
-    valueBytes = atLeast(1, given, "--value-bytes");
+    valueBytes = atLeast(0, given, "--value-bytes");
     plotSeconds = atLeast(1, given, "--plot-seconds");
     plot = given.file("--plot");
     readJsonFlag(given);
     Path named = given.file("--against");
-    if (named != null && !Files.isExecutable(named)) {
-      throw CommandException.usage("--against " + named + " is not an executable file.");
-    }
-    vault = named != null ? named.toAbsolutePath() : Programs.onPath("vault").orElse(null);
+    vault = named == null ? Programs.onPath("vault").orElse(null) : program(named);
     etcd = given.has("--etcd")
         ? Etcd.program().orElseThrow(() -> CommandException.usage("--etcd requires etcd on PATH."))
         : null;
+  }
+
+  /** Like a shell, looks up a name without a directory on PATH. */
+  private static Path program(Path named) throws CommandException {
+    return (named.getParent() == null
+        ? Programs.onPath(named.toString())
+        : Optional.of(named).filter(Files::isExecutable))
+        .orElseThrow(
+            () -> CommandException.usage("--against " + named + " is not an executable file or a program on PATH."));
   }
 
   private static int atLeast(int minimum, Parsed given, String flag) throws CommandException {
@@ -88,8 +97,8 @@ final class VaultCommand extends ReportingVerb {
     }
     try {
       if (plot != null) {
-        // Fail now rather than after the measurement.
-        Files.writeString(plot, "");
+        // Fail now rather than after the measurement, but keep an earlier plot until there is a new one.
+        Files.writeString(plot, "", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
       }
       say("creating the clusters");
       try (SpikeContender spike = SpikeContender.create(valueBytes);

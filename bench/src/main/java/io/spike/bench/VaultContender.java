@@ -91,6 +91,8 @@ final class VaultContender implements Contender {
         api_addr = "https://localhost:%3$d"
         cluster_addr = "https://127.0.0.1:%4$d"
         disable_mlock = true
+        # For OpenBao, which otherwise refuses to enable an audit device through the API. Vault ignores it.
+        unsafe_allow_api_audit_creation = true
         """.formatted(Files.createDirectories(directory.resolve("data-" + node)), node, ports.get(node),
         ports.get(NODES + node), directory));
     ProcessBuilder server = new ProcessBuilder(program.toString(), "server", "-config", config.toString());
@@ -196,7 +198,7 @@ final class VaultContender implements Contender {
 
   @Override
   public void stop() {
-    // Killed, because a graceful shutdown of all nodes at once waits for a quorum. Acknowledged writes are on disk.
+    // Acknowledged writes are on disk, so a graceful shutdown is not needed.
     processes.forEach(Process::destroyForcibly);
     processes.forEach(process -> process.onExit().join());
     processes.clear();

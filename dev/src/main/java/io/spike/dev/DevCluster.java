@@ -96,10 +96,13 @@ final class DevCluster implements AutoCloseable {
    * @param err receives progress messages
    */
   static void run(Settings settings, PrintWriter out, PrintWriter err) throws IOException, DevException {
+    // Before the directory is opened, which deletes the cluster with --fresh.
+    settings.variables.requireNodes(settings.fresh || !DevDirectory.isOurs(settings.data)
+        ? orThree(settings.nodes)
+        : Layout.load(settings.data).nodes().size());
     Shutdown shutdown = Shutdown.install();
     try (DevDirectory directory = DevDirectory.open(settings.data, settings.fresh)) {
       Layout layout = layout(settings, directory);
-      settings.variables.requireNodes(layout.nodes().stream().map(Layout.Nexus::name).toList());
       try (DevIdentities identities = DevIdentities.start(directory, settings.trustRoot, settings.svidTtl);
           DevCluster cluster = new DevCluster(settings, directory, layout, identities, vaultPort(layout), shutdown,
               err)) {

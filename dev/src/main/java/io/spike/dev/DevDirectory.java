@@ -108,7 +108,7 @@ final class DevDirectory implements AutoCloseable {
     lockFile.close();
   }
 
-  private static boolean isOurs(Path root) {
+  static boolean isOurs(Path root) {
     return Files.isRegularFile(root.resolve(Layout.FILE));
   }
 

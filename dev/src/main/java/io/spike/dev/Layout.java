@@ -68,7 +68,7 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
     for (int i = 0; i < nodeCount; i++) {
       int api = ports.next(first + TO_NEXUS + i * STRIDE);
       int raft = ports.next(api + 1);
-      nodes.add(new Nexus("nexus-" + (i + 1), api, raft, ports.next(raft + 1)));
+      nodes.add(new Nexus(nodeName(i + 1), api, raft, ports.next(raft + 1)));
     }
     return new Layout(UUID.randomUUID(), nodes, keepers);
   }
@@ -79,7 +79,7 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
     int api = ports.next(last.apiPort + STRIDE);
     int raft = ports.next(api + 1);
     List<Nexus> more = new ArrayList<>(nodes);
-    more.add(new Nexus("nexus-" + (nodes.size() + 1), api, raft, ports.next(raft + 1)));
+    more.add(new Nexus(nodeName(nodes.size() + 1), api, raft, ports.next(raft + 1)));
     return new Layout(group, more, keepers);
   }
 
@@ -153,8 +153,8 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
       }
       List<Nexus> nodes = new ArrayList<>();
       for (int i = 1; i <= number(properties, "nodes", 1)[0]; i++) {
-        int[] ports = number(properties, "nexus-" + i, 3);
-        nodes.add(new Nexus("nexus-" + i, ports[0], ports[1], ports[2]));
+        int[] ports = number(properties, nodeName(i), 3);
+        nodes.add(new Nexus(nodeName(i), ports[0], ports[1], ports[2]));
       }
       return new Layout(UUID.fromString(properties.getProperty("group", "")), nodes, keepers);
     } catch (IllegalArgumentException e) {
@@ -178,5 +178,10 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
       numbers[i] = Integer.parseInt(words[i]);
     }
     return numbers;
+  }
+
+  /** Nodes are numbered from 1. */
+  static String nodeName(int number) {
+    return "nexus-" + number;
   }
 }

@@ -3,16 +3,24 @@ package io.spike.dev;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.identity.TrustRoot;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class NodeVariablesTest {
 
   @Test
   void aVariableForOneNodeOverridesTheCommonOneThereAndNowhereElse() throws DevException {
     NodeVariables variables = new NodeVariables(Map.of("A", "all", "nexus-1:A", "one", "nexus-10:B", "ten"));
-    variables.requireNodes(List.of("nexus-1", "nexus-2", "nexus-10"));
+    variables.requireNodes(10);
     assertThat(variables.of("nexus-1")).isEqualTo(Map.of("A", "one"));
     assertThat(variables.of("nexus-2")).isEqualTo(Map.of("A", "all"));
     assertThat(variables.of("nexus-10")).isEqualTo(Map.of("A", "all", "B", "ten"));
@@ -20,9 +28,22 @@ class NodeVariablesTest {
 
   @Test
   void anUnknownNodeOrAMissingNameIsRefused() {
-    for (String name : List.of("nexus-4:A", "keeper-1:A", ":A", "nexus-1:")) {
-      assertThatThrownBy(() -> new NodeVariables(Map.of(name, "x")).requireNodes(List.of("nexus-1", "nexus-2")))
-          .hasMessageContaining("--set " + name + " ").hasMessageContaining("nexus-1, nexus-2");
+    for (String name : List.of("nexus-3:A", "keeper-1:A", ":A")) {
+      assertThatThrownBy(() -> new NodeVariables(Map.of(name, "x")).requireNodes(2))
+          .hasMessage("--set " + name + " names an unknown node; use nexus-1, nexus-2");
     }
+    assertThatThrownBy(() -> new NodeVariables(Map.of("nexus-1:", "x")).requireNodes(2))
+        .hasMessageContaining("has no variable name");
+  }
+
+  @Test
+  void anUnknownNodeIsRefusedBeforeFreshDeletesTheCluster(@TempDir Path data) throws IOException {
+    Path layout = Files.writeString(data.resolve(Layout.FILE), "kept");
+    DevCluster.Settings settings = new DevCluster.Settings(data, Layout.FIRST_PORT, 0, 0, 0, true, false,
+        TrustRoot.parseList("--trust-root", "spike.ist", "spike.ist").getFirst(), Duration.ofHours(1), 512,
+        new NodeVariables(Map.of("nexus-4:A", "x")));
+    PrintWriter ignored = new PrintWriter(Writer.nullWriter());
+    assertThatThrownBy(() -> DevCluster.run(settings, ignored, ignored)).hasMessageContaining("unknown node");
+    assertThat(layout).hasContent("kept");
   }
 }

@@ -516,8 +516,8 @@ public final class RaftNode implements AutoCloseable {
 
   /**
    * Pads the Raft log with enough empty entries that the next snapshot purges all current entries, on every node,
-   * and gives slower followers time to receive them. Blocks for seconds; other callers are not blocked. Fails with {@link UnavailableException} if this node is not the
-   * leader.
+   * and gives slower followers time to receive them. Blocks for seconds; other callers are not blocked. Fails with
+   * {@link UnavailableException} if this node is not the leader.
    */
   public void padLog() throws UnavailableException, InterruptedException {
     if (!group.leads()) {

@@ -17,8 +17,8 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * One HTTP/1.1 connection over TLS 1.3 to a loopback port, authenticated with a Vault token. The JDK's HTTP client would use
- * about as much CPU as the servers under test. Not thread-safe.
+ * One HTTP/1.1 connection over TLS 1.3 to a loopback port, authenticated with a Vault token. It is minimal because it
+ * shares the CPUs with the servers under test. Not thread-safe.
  */
 public final class TokenConnection implements AutoCloseable {
 
