@@ -42,7 +42,9 @@ class SnapshotInstallIT {
       cluster.start("node-3");
       cluster.awaitEqual(1000);
       assertThat(cluster.replica("node-3").replacements()).as("came by snapshot").isPositive();
-      assertThat(cluster.node("node-3").status().snapshotsInstalled()).isPositive();
+      // The replica shows the snapshot's content before the installation is counted.
+      Awaitility.await().atMost(Duration.ofSeconds(20))
+          .until(() -> cluster.node("node-3").status().snapshotsInstalled() > 0);
       assertThat(cluster.replica("node-3").requests()).isEqualTo(cluster.replica("node-1").requests());
       assertThat(cluster.read("node-3")).isEqualTo(1000);
 
