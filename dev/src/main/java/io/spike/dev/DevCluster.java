@@ -433,17 +433,14 @@ final class DevCluster implements AutoCloseable {
     Path data = directory.dataOf(node.name());
     Map<String, String> environment = new TreeMap<>(
         Environment.nexus(layout, node, data, identities.endpoint(), identities.trustRoot()));
-    boolean hasTokenListener = node.equals(layout.nodes().getFirst());
-    if (hasTokenListener) {
+    boolean first = node.equals(layout.nodes().getFirst());
+    if (first) {
       environment.putAll(Environment.vault(vaultPort));
     }
     if (settings.zones > 0) {
       environment.putAll(Environment.zones(layout, node, settings.zones));
     }
-    environment.putAll(settings.variables.of(node.name()));
-    if (!hasTokenListener) {
-      environment.keySet().removeIf(name -> name.startsWith("SPIKE_NEXUS_CONSOLE_"));
-    }
+    environment.putAll(settings.variables.of(node.name(), first));
     return new Child.Plan(node.name(), "io.spike.nexus.NexusMain",
         environment, settings.heapMegabytes,
         node.address(), data, directory.logOf(node.name()), directory.auditOf(node.name()),

@@ -8,17 +8,20 @@ import java.util.stream.IntStream;
 /** The values of {@code spike dev --set}. A name of the form {@code NODE:NAME} applies to one node, and takes precedence there. */
 record NodeVariables(Map<String, String> byName) {
 
+  private static final String CONSOLE = "SPIKE_NEXUS_CONSOLE_";
+
   NodeVariables {
     byName = Map.copyOf(byName);
   }
 
-  Map<String, String> of(String node) {
+  /** @param servesConsole whether the console variables that name no node apply; a node without a token listener rejects them */
+  Map<String, String> of(String node, boolean servesConsole) {
     Map<String, String> variables = new TreeMap<>();
     String prefix = node + ":";
     byName.forEach((name, value) -> {
       if (name.startsWith(prefix)) {
         variables.put(name.substring(prefix.length()), value);
-      } else if (!name.contains(":")) {
+      } else if (!name.contains(":") && (servesConsole || !name.startsWith(CONSOLE))) {
         variables.putIfAbsent(name, value);
       }
     });

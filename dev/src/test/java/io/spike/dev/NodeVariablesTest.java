@@ -21,9 +21,18 @@ class NodeVariablesTest {
   void aVariableForOneNodeOverridesTheCommonOneThereAndNowhereElse() throws DevException {
     NodeVariables variables = new NodeVariables(Map.of("A", "all", "nexus-1:A", "one", "nexus-10:B", "ten"));
     variables.requireNodes(10);
-    assertThat(variables.of("nexus-1")).isEqualTo(Map.of("A", "one"));
-    assertThat(variables.of("nexus-2")).isEqualTo(Map.of("A", "all"));
-    assertThat(variables.of("nexus-10")).isEqualTo(Map.of("A", "all", "B", "ten"));
+    assertThat(variables.of("nexus-1", true)).isEqualTo(Map.of("A", "one"));
+    assertThat(variables.of("nexus-2", false)).isEqualTo(Map.of("A", "all"));
+    assertThat(variables.of("nexus-10", false)).isEqualTo(Map.of("A", "all", "B", "ten"));
+  }
+
+  @Test
+  void aConsoleVariableAppliesToTheNodeThatServesTheConsoleUnlessItNamesAnother() {
+    String name = "SPIKE_NEXUS_CONSOLE_URL";
+    NodeVariables variables = new NodeVariables(Map.of(name, "common", "nexus-3:" + name, "third"));
+    assertThat(variables.of("nexus-1", true)).isEqualTo(Map.of(name, "common"));
+    assertThat(variables.of("nexus-2", false)).isEmpty();
+    assertThat(variables.of("nexus-3", false)).isEqualTo(Map.of(name, "third"));
   }
 
   @Test
