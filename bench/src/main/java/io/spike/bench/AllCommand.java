@@ -65,7 +65,7 @@ final class AllCommand extends BenchVerb {
     many = given.number("--many");
     kills = given.number("--kills");
     only = given.list("--only");
-    json = given.file("--json");
+    json = outputFile(given, "--json");
   }
 
   @Override

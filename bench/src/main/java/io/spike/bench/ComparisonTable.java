@@ -41,7 +41,7 @@ final class ComparisonTable {
     boolean compared = withTargets && contenders.contains(VaultContender.NAME);
     StringBuilder text = new StringBuilder(String.format("%-27s", title));
     contenders.forEach(name -> text.append(CELL.formatted(name)));
-    text.append(compared ? CELL.formatted("SPIKE / Vault") + "  Target" : "").append(System.lineSeparator());
+    text.append(compared ? CELL.formatted("SPIKE / Vault") + "  Target ratio" : "").append(System.lineSeparator());
     for (KvWorkload workload : KvWorkload.values()) {
       text.append(" %-26s".formatted(workload.title(concurrency)));
       contenders.forEach(name -> text.append(cell(figure(workload, name, measure), number)));

@@ -43,7 +43,7 @@ final class OwnCluster implements Cluster {
   private OwnCluster(Process dev, Path directory) {
     this.dev = dev;
     this.directory = directory;
-    this.atExit = new Thread(dev::destroy, "stop-cluster");
+    this.atExit = new Thread(this::removeAtExit, "stop-cluster");
     Runtime.getRuntime().addShutdownHook(atExit);
   }
 
@@ -142,6 +142,24 @@ final class OwnCluster implements Cluster {
   public void close() throws BenchException {
     if (connected != null)
       connected.close();
+    remove();
+    try {
+      Runtime.getRuntime().removeShutdownHook(atExit);
+    } catch (IllegalStateException _) {
+      // The JVM is exiting, and the hook has nothing left to do.
+    }
+  }
+
+  private void removeAtExit() {
+    try {
+      remove();
+    } catch (BenchException e) {
+      System.err.println("bench: " + e.getMessage());
+    }
+  }
+
+  /** Synchronized because an interrupted benchmark fails and closes the cluster while the shutdown hook runs. */
+  private synchronized void remove() throws BenchException {
     dev.destroy();
     try {
       if (!dev.waitFor(STOP.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -149,8 +167,8 @@ final class OwnCluster implements Cluster {
         throw new BenchException("'spike dev' (process " + dev.pid() + ") did not stop within " + STOP.toSeconds()
             + " s and was killed; its data is in " + directory);
       }
-      Runtime.getRuntime().removeShutdownHook(atExit);
-      Trees.delete(directory);
+      if (Files.exists(directory))
+        Trees.delete(directory);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {

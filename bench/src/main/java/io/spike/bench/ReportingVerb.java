@@ -19,7 +19,7 @@ abstract class ReportingVerb extends BenchVerb {
   }
 
   final void readJsonFlag(Parsed given) throws CommandException {
-    json = given.file("--json");
+    json = outputFile(given, "--json");
   }
 
   /** Prints the errors, which end the results, and flushes the output. */

@@ -9,7 +9,6 @@ import io.spike.cli.line.Parsed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -64,7 +63,7 @@ final class VaultCommand extends ReportingVerb {
     secrets = atLeast(1, given, "--secrets");
     valueBytes = atLeast(0, given, "--value-bytes");
     plotSeconds = atLeast(1, given, "--plot-seconds");
-    plot = given.file("--plot");
+    plot = outputFile(given, "--plot");
     readJsonFlag(given);
     Path named = given.file("--against");
     vault = named == null ? Programs.onPath("vault").orElse(null) : program(named);
@@ -96,9 +95,8 @@ final class VaultCommand extends ReportingVerb {
       say("measuring only SPIKE: 'vault' is not on PATH; name it with --against");
     }
     try {
-      if (plot != null) {
-        // Fail now rather than after the measurement, but keep an earlier plot until there is a new one.
-        Files.writeString(plot, "", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      if (vault != null) {
+        say("comparing with " + VaultContender.version(vault));
       }
       say("creating the clusters");
       try (SpikeContender spike = SpikeContender.create(valueBytes);

@@ -1,5 +1,7 @@
 package io.spike.bench;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.spike.dev.Pem;
 import io.spike.identity.ExternalTls;
 import io.spike.identity.SpiffeId;
@@ -7,6 +9,7 @@ import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.HeldPorts;
 import io.spike.identity.dev.IssuedSvid;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,6 +60,23 @@ final class VaultContender implements Contender {
     this.tls = ExternalTls.context(Files.writeString(directory.resolve("ca.pem"), Pem.of(authority.x509Bundle())), null,
         Map.of());
     Runtime.getRuntime().addShutdownHook(atExit);
+  }
+
+  /** Returns what {@code program version} prints; throws unless it is Vault or OpenBao. */
+  static String version(Path program) throws BenchException, IOException, InterruptedException {
+    Process process = new ProcessBuilder(program.toString(), "version").redirectError(Redirect.DISCARD).start();
+    try {
+      process.getOutputStream().close();
+      if (process.waitFor(TIMEOUT) && process.exitValue() == 0) {
+        String version = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+        if (version.startsWith("Vault v") || version.startsWith("OpenBao v")) {
+          return version;
+        }
+      }
+    } finally {
+      process.destroyForcibly();
+    }
+    throw new BenchException("'" + program + " version' does not report Vault or OpenBao; name either with --against");
   }
 
   @Override

@@ -38,11 +38,28 @@ class BenchTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--rounds=0", "--secrets=0", "--warm-up=-1", "--concurrency=0", "--against=/no/such/vault"})
+  @ValueSource(strings = {"--rounds=0", "--secrets=0", "--warm-up=-1", "--concurrency=0", "--against=/no/such/vault",
+      "--plot=/no/such/plot.svg", "--plot=."})
   void theVaultComparisonRefusesBadFlagsBeforeItStartsAnything(String argument) {
     StringWriter err = new StringWriter();
     assertThat(run(err, "vault", argument)).isEqualTo(1);
     assertThat(err.toString()).contains(argument.substring(0, argument.indexOf('='))).hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"vault", "write", "noisy", "all", "micro"})
+  void aResultFileThatCannotBeWrittenIsRefusedBeforeTheMeasurement(String command) {
+    StringWriter err = new StringWriter();
+    assertThat(run(err, command, "--json", "/no/such/results.json")).isEqualTo(1);
+    assertThat(err.toString()).contains("--json /no/such/results.json cannot be written").hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "false"})
+  void aProgramThatIsNotVaultIsRefusedBeforeAClusterStarts(String program) {
+    StringWriter err = new StringWriter();
+    assertThat(run(err, "vault", "--against", program)).isEqualTo(2);
+    assertThat(err.toString()).contains("does not report Vault or OpenBao").hasLineCount(1);
   }
 
   @ParameterizedTest

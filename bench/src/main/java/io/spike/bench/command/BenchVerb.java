@@ -4,6 +4,9 @@ import io.spike.cli.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** One command of {@code spike bench}. Single-use and not thread-safe. */
 public abstract class BenchVerb {
@@ -31,6 +34,23 @@ public abstract class BenchVerb {
     if (number <= 0)
       throw CommandException.usage(flag + " must be positive.");
     return number;
+  }
+
+  /** Returns the file that a flag names for results, if any. Checks it now, because it is written only after the measurement. */
+  protected static @Nullable Path outputFile(Parsed given, String flag) throws CommandException {
+    Path file = given.file(flag);
+    if (file != null && !isWritable(file)) {
+      throw CommandException.usage(flag + " " + file + " cannot be written; name a file in a writable directory.");
+    }
+    return file;
+  }
+
+  private static boolean isWritable(Path file) {
+    if (Files.exists(file)) {
+      return !Files.isDirectory(file) && Files.isWritable(file);
+    }
+    Path directory = file.toAbsolutePath().resolveSibling("");
+    return Files.isDirectory(directory) && Files.isWritable(directory);
   }
 
   protected final void say(String text) {

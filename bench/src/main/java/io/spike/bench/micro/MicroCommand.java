@@ -78,7 +78,7 @@ public final class MicroCommand extends BenchVerb {
     pattern = patterns.isEmpty() ? "" : patterns.getFirst();
     forks = given.has("--forks") ? given.number("--forks") : null;
     quick = given.has("--quick");
-    json = given.file("--json");
+    json = outputFile(given, "--json");
   }
 
   @Override
