@@ -219,11 +219,11 @@ public final class RaftNode implements AutoCloseable {
     submitter = new Submitter(executor, timer);
     proposals = new Proposals(settings.self(), members.clients(), batcher, submitter, () -> group().leader(),
         () -> closing);
-    GroupParticipation part = new GroupParticipation(this::group, members, clockRounds, batcher, install,
-        () -> closing);
     machine = new ReplicaStateMachine(replica, taken, settings,
         new MachineEvents(settings.directory(), this::group, members, waiters, batcher, install, lone, this::watch,
             () -> closing, executor));
+    GroupParticipation part = new GroupParticipation(this::group, machine, members, clockRounds, batcher, install,
+        () -> closing);
     reads = new Reads(self, part, () -> Math.max(group().committed(), replica.applied().index()), members.clients(),
         waiters, submitter, executor, timer);
     snapshots = new SnapshotTaker(settings, replica, taken, waiters, part, machine::bytesSinceSnapshot,

@@ -197,7 +197,7 @@ public final class FileReplica implements Replica {
   }
 
   /** From now on this is done between telling what was decided and showing it to readers. */
-  void afterDecision(Runnable work) {
+  public void afterDecision(Runnable work) {
     afterDecision = work;
   }
 

@@ -107,8 +107,7 @@ class ReplicationIT {
   @Test
   void writersAreAnsweredBeforeTheStoreHasWrittenAndReadersWaitForIt(@TempDir Path directory) throws IOException {
     // Only a leader answers early: it must stay one on a busy machine.
-    try (TestCluster cluster = TestCluster.started(directory,
-        settings -> settings.withElection(Duration.ofSeconds(4), Duration.ofSeconds(8)))) {
+    try (TestCluster cluster = TestCluster.started(directory, TestCluster::stableLeader)) {
       String leader = cluster.leader();
       int place = cluster.write(leader, "before");
       CompletableFuture<Boolean> written = CompletableFuture.completedFuture(true);

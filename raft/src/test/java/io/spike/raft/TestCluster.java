@@ -78,6 +78,11 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     return cluster;
   }
 
+  /** Election timeouts for tests that fail if the leader changes, long enough for a pause on a busy machine. */
+  public static RaftSettings stableLeader(RaftSettings settings) {
+    return settings.withElection(Duration.ofSeconds(4), Duration.ofSeconds(8));
+  }
+
   public List<String> names() {
     return List.copyOf(ports.keySet());
   }

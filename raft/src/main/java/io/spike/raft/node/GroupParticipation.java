@@ -10,6 +10,7 @@ import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
 import io.spike.raft.peer.SelfReport;
 import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.ratis.ReplicaStateMachine;
 import io.spike.raft.read.Reads;
 import io.spike.raft.snapshot.SnapshotTaker;
 import io.spike.raft.write.Batcher;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupParticipation implements Reads.Node, SnapshotTaker.Group {
 
   private final Supplier<RatisGroup> group;
+  private final ReplicaStateMachine machine;
   private final Members members;
   private final ClockRounds clockRounds;
   private final Batcher batcher;
@@ -31,9 +33,10 @@ public final class GroupParticipation implements Reads.Node, SnapshotTaker.Group
   private final BooleanSupplier closing;
 
   /** The group need not exist yet; {@code closing} says whether this node is shutting down. */
-  public GroupParticipation(Supplier<RatisGroup> group, Members members, ClockRounds clockRounds, Batcher batcher,
-      SnapshotInstall install, BooleanSupplier closing) {
+  public GroupParticipation(Supplier<RatisGroup> group, ReplicaStateMachine machine, Members members,
+      ClockRounds clockRounds, Batcher batcher, SnapshotInstall install, BooleanSupplier closing) {
     this.group = group;
+    this.machine = machine;
     this.members = members;
     this.clockRounds = clockRounds;
     this.batcher = batcher;
@@ -44,6 +47,11 @@ public final class GroupParticipation implements Reads.Node, SnapshotTaker.Group
   @Override
   public CompletableFuture<Long> snapshot(Duration limit) throws IOException {
     return group.get().snapshot(limit);
+  }
+
+  @Override
+  public long lastStarted() {
+    return machine.lastStarted();
   }
 
   @Override

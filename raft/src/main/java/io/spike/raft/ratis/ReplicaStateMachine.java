@@ -85,6 +85,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   /** Guarded by gate: a snapshot is about to replace the replica. */
   private boolean paused;
   private volatile boolean broken;
+  private volatile long lastStarted = RaftLog.INVALID_LOG_INDEX;
   /** Whether the lack of a leader has been reported. */
   private volatile boolean leaderless;
 
@@ -125,6 +126,11 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     return bytesSinceSnapshot.get();
   }
 
+  /** The index of the newest entry that is applied or being applied; in the latter case it may be acknowledged already. */
+  public long lastStarted() {
+    return Math.max(lastStarted, replica.applied().index());
+  }
+
   @Override
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
     super.initialize(server, group, storage);
@@ -159,6 +165,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     try {
       // Between pause and reinitialize the snapshot covers the entry; after a restart the replica has it already.
       if (!paused && !broken && entry.getIndex() > replica.applied().index()) {
+        lastStarted = entry.getIndex();
         byte[] batch = entry.getStateMachineLogEntry().getLogData().toByteArray();
         outcomes = replica.apply(new RaftPosition(entry.getTerm(), entry.getIndex()), batch,
             decided -> answer(transaction, decided));

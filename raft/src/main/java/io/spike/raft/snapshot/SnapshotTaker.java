@@ -33,6 +33,7 @@ public final class SnapshotTaker implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
   private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(10);
   private static final Duration SOMETHING_TO_COVER = Duration.ofSeconds(10);
 
   /** The group operations that snapshots need. */
@@ -41,6 +42,9 @@ public final class SnapshotTaker implements AutoCloseable {
      * Makes Ratis take a snapshot unless the newest covers everything applied; returns the Raft index that it covers.
      */
     CompletableFuture<Long> snapshot(Duration limit) throws IOException;
+
+    /** The index of the newest entry that is applied or being applied. */
+    long lastStarted();
 
     boolean leads();
 
@@ -83,7 +87,10 @@ public final class SnapshotTaker implements AutoCloseable {
         });
   }
 
-  /** Snapshots the applied state, unless the newest snapshot covers it; returns the Raft index covered. */
+  /**
+   * Snapshots all that this node has applied or acknowledged, unless the newest snapshot covers it; returns the Raft
+   * index covered.
+   */
   public CompletableFuture<Long> take() {
     Request request = new Request();
     worker.execute(request);
@@ -174,8 +181,11 @@ public final class SnapshotTaker implements AutoCloseable {
     @Override
     public void run() {
       try {
-        prepare();
-        long covered = ask();
+        long target = group.lastStarted();
+        if (target > snapshots.newest().index()) {
+          prepare();
+        }
+        long covered = cover(target);
         index.completeAsync(() -> covered, executor);
       } catch (ExecutionException e) {
         fail(e.getCause() == null ? e : e.getCause());
@@ -186,9 +196,25 @@ public final class SnapshotTaker implements AutoCloseable {
       }
     }
 
-    /** Retries if the stale timer of an earlier, completed request fails this one, as happens with Ratis 3.3.0. */
-    private long ask() throws IOException, InterruptedException, ExecutionException {
+    /**
+     * Ratis counts an entry as applied only after writers and readers may have seen it, and until then responds with the
+     * previous snapshot. A negative index means that a peer's snapshot is replacing the replica, so a retry is pointless.
+     */
+    private long cover(long target) throws IOException, InterruptedException, ExecutionException {
       Deadline late = Deadline.in(LIMIT);
+      long covered = ask(late);
+      while (covered >= 0 && covered < target) {
+        if (late.passed()) {
+          throw new IOException("Raft entry " + target + " was not applied within " + LIMIT.toSeconds() + " s");
+        }
+        Thread.sleep(RETRY_DELAY);
+        covered = ask(late);
+      }
+      return covered;
+    }
+
+    /** Retries if the stale timer of an earlier, completed request fails this one, as happens with Ratis 3.3.0. */
+    private long ask(Deadline late) throws IOException, InterruptedException, ExecutionException {
       while (true) {
         try {
           return group.snapshot(LIMIT).get();
@@ -201,9 +227,6 @@ public final class SnapshotTaker implements AutoCloseable {
     }
 
     private void prepare() {
-      if (replica.applied().index() <= snapshots.newest().index()) {
-        return;
-      }
       try {
         replica.prepareCopy();
       } catch (IOException | RuntimeException e) {

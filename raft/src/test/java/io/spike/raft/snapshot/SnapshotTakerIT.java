@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.raft.FileReplica;
+import io.spike.raft.RaftFiles;
 import io.spike.raft.TestCluster;
 import io.spike.raft.model.Member;
 import io.spike.raft.model.RaftSettings;
@@ -26,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
@@ -106,6 +108,11 @@ class SnapshotTakerIT {
           throw new CompletionException(e);
         }
       }, applies);
+    }
+
+    @Override
+    public long lastStarted() {
+      return replica.applied().index();
     }
 
     @Override
@@ -310,7 +317,7 @@ class SnapshotTakerIT {
 
   @Test
   void ratisTakesThePreparedOneOnItsOwnThread(@TempDir Path directory) throws IOException {
-    try (TestCluster cluster = TestCluster.started(directory)) {
+    try (TestCluster cluster = TestCluster.started(directory, TestCluster::stableLeader)) {
       String name = cluster.leader();
       cluster.write(name, "something to cover");
       int before = cluster.replica(name).checkpointSteps().size();
@@ -320,6 +327,32 @@ class SnapshotTakerIT {
       assertThat(steps.subList(before, steps.size())).hasSize(2).first().asString()
           .isEqualTo("prepare on raft-snapshots-" + name);
       assertThat(steps.getLast()).startsWith("checkpoint on ").contains("StateMachineUpdater");
+    }
+  }
+
+  @Test
+  void snapshotCoversAnAcknowledgedWriteThatIsStillBeingApplied(@TempDir Path directory) throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, TestCluster::stableLeader)) {
+      String leader = cluster.leader();
+      RaftFiles files = cluster.node(leader).files();
+      CompletableFuture<Boolean> storeWrite;
+      long before;
+      int attempt = 0;
+      // Occasionally Ratis applies an entry before it knows the request, and then acknowledges it only afterwards.
+      do {
+        cluster.replica(leader).afterDecision(() -> {});
+        cluster.write(leader, "before-" + attempt);
+        cluster.read(leader);
+        before = files.triggerSnapshot().join();
+        storeWrite = new CompletableFuture<Boolean>().completeOnTimeout(true, 4, TimeUnit.SECONDS);
+        cluster.replica(leader).afterDecision(storeWrite::join);
+        cluster.write(leader, "acknowledged-" + attempt);
+      } while (storeWrite.isDone() && ++attempt < 5);
+
+      CompletableFuture<Long> snapshot = files.triggerSnapshot();
+      assertThat(snapshot.copy()).failsWithin(Duration.ofMillis(200)).withThrowableOfType(TimeoutException.class);
+      storeWrite.complete(true);
+      assertThat(snapshot.join()).isGreaterThan(before);
     }
   }
 }
