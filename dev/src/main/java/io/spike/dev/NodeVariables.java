@@ -3,12 +3,15 @@ package io.spike.dev;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The values of {@code spike dev --set}. A name of the form {@code NODE:NAME} applies to one node, and takes precedence there. */
 record NodeVariables(Map<String, String> byName) {
 
   private static final String CONSOLE = "SPIKE_NEXUS_CONSOLE_";
+  private static final Pattern LISTENER = Pattern.compile("SPIKE_NEXUS_(TLS|HEALTH|VAULT)_PORT");
+  private static final Pattern FIXED_PORT = Pattern.compile("(.*:)?0*[1-9]\\d*");
 
   NodeVariables {
     byName = Map.copyOf(byName);
@@ -28,7 +31,7 @@ record NodeVariables(Map<String, String> byName) {
     return variables;
   }
 
-  /** Throws if a variable is for a node that a cluster of {@code count} nodes does not have. */
+  /** Throws if a variable is for a node that a cluster of {@code count} nodes does not have, or gives two nodes one port. */
   void requireNodes(int count) throws DevException {
     List<String> nodes = IntStream.rangeClosed(1, count).mapToObj(Layout::nodeName).toList();
     for (String name : byName.keySet()) {
@@ -38,6 +41,11 @@ record NodeVariables(Map<String, String> byName) {
       }
       if (name.endsWith(":")) {
         throw new DevException("--set " + name + " has no variable name; use NODE:NAME=VALUE");
+      }
+      if (LISTENER.matcher(name).matches() && FIXED_PORT.matcher(byName.getOrDefault(name, "")).matches()
+          && nodes.stream().filter(node -> !byName.containsKey(node + ":" + name)).count() > 1) {
+        throw new DevException(
+            "--set " + name + " gives several nodes the same port; name one node, as in nexus-2:" + name);
       }
     }
   }

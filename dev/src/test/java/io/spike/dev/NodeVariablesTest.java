@@ -1,6 +1,7 @@
 package io.spike.dev;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.identity.TrustRoot;
@@ -43,6 +44,21 @@ class NodeVariablesTest {
     }
     assertThatThrownBy(() -> new NodeVariables(Map.of("nexus-1:", "x")).requireNodes(2))
         .hasMessageContaining("has no variable name");
+  }
+
+  @Test
+  void onePortForSeveralNodesIsRefused() {
+    for (String name : List.of("SPIKE_NEXUS_TLS_PORT", "SPIKE_NEXUS_HEALTH_PORT", "SPIKE_NEXUS_VAULT_PORT")) {
+      for (String port : List.of("8200", ":8200", "127.0.0.1:8200")) {
+        NodeVariables common = new NodeVariables(Map.of(name, port));
+        assertThatThrownBy(() -> common.requireNodes(2))
+            .hasMessage("--set " + name + " gives several nodes the same port; name one node, as in nexus-2:" + name);
+        assertThatNoException().isThrownBy(() -> common.requireNodes(1));
+        assertThatNoException()
+            .isThrownBy(() -> new NodeVariables(Map.of(name, port, "nexus-2:" + name, "8201")).requireNodes(2));
+      }
+      assertThatNoException().isThrownBy(() -> new NodeVariables(Map.of(name, "127.0.0.1:0")).requireNodes(2));
+    }
   }
 
   @Test
