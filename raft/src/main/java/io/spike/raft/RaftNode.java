@@ -570,7 +570,8 @@ public final class RaftNode implements AutoCloseable {
     submitter.close();
     waiters.close();
     stopOwnThreads();
-    replica.close();
+    // If Ratis was shutting down already, closing it returned immediately and it may still be applying entries.
+    machine.close();
     try {
       directory.close();
     } catch (IOException e) {

@@ -6,6 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.server.RaftServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +70,38 @@ class HaltIT {
       // The others are asked first whether they have removed it.
       Awaitility.await().until(() -> !cluster.halts().isEmpty());
       assertThat(cluster.halts()).first().asString().startsWith(name).contains("shut down");
+    }
+  }
+
+  @Test
+  void closingWhileRatisShutsDownDoesNotReportAStoreFailure(@TempDir Path directory) throws Exception {
+    try (TestCluster cluster = TestCluster.started(directory);
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      String name = cluster.follower();
+      CompletableFuture<Boolean> applying = new CompletableFuture<>();
+      CompletableFuture<Boolean> resume = new CompletableFuture<Boolean>().completeOnTimeout(true, 30,
+          TimeUnit.SECONDS);
+      cluster.replica(name).beforeDecision(() -> {
+        applying.complete(true);
+        resume.join();
+      });
+      cluster.write(cluster.leader(), "in progress");
+      cluster.write(cluster.leader(), "queued");
+      assertThat(applying).succeedsWithin(TestCluster.TIMEOUT);
+      RaftServer ratis = cluster.ratis(name);
+      Future<Boolean> shutdown = threads.submit(() -> {
+        ratis.close();
+        return true;
+      });
+      TestCluster.await("Ratis is shutting down", () -> ratis.getLifeCycleState().isClosingOrClosed());
+
+      threads.execute(() -> {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(500));
+        resume.complete(true);
+      });
+      cluster.kill(name);
+      shutdown.get();
+      assertThat(cluster.halts()).noneMatch(halt -> halt.contains("could not be applied"));
     }
   }
 }

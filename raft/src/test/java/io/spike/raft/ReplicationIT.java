@@ -115,6 +115,8 @@ class ReplicationIT {
       for (int tries = 0; tries < 5 && written.isDone(); tries++) {
         CompletableFuture<Boolean> writing = new CompletableFuture<Boolean>().completeOnTimeout(true, 10,
             TimeUnit.SECONDS);
+        // The hook must not catch the previous write, which may still be in progress.
+        cluster.read(leader);
         cluster.replica(leader).afterDecision(writing::join);
         assertThat(cluster.write(leader, "early-" + tries)).isEqualTo(++place);
         written = writing;

@@ -84,6 +84,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   private final Collection<Runnable> applyListeners = new CopyOnWriteArrayList<>();
   /** Guarded by gate: a snapshot is about to replace the replica. */
   private boolean paused;
+  /** Guarded by gate. */
+  private boolean closed;
   private volatile boolean broken;
   private volatile long lastStarted = RaftLog.INVALID_LOG_INDEX;
   /** Whether the lack of a leader has been reported. */
@@ -164,7 +166,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     gate.lock();
     try {
       // Between pause and reinitialize the snapshot covers the entry; after a restart the replica has it already.
-      if (!paused && !broken && entry.getIndex() > replica.applied().index()) {
+      if (active() && entry.getIndex() > replica.applied().index()) {
         lastStarted = entry.getIndex();
         byte[] batch = entry.getStateMachineLogEntry().getLogData().toByteArray();
         outcomes = replica.apply(new RaftPosition(entry.getTerm(), entry.getIndex()), batch,
@@ -196,7 +198,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   public void notifyTermIndexUpdated(long term, long index) {
     gate.lock();
     try {
-      if (!paused && !broken && index > replica.applied().index()) {
+      if (active() && index > replica.applied().index()) {
         replica.passed(new RaftPosition(term, index));
         setLastAppliedTermIndex(TermIndex.valueOf(term, index));
       }
@@ -212,7 +214,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   public long takeSnapshot() {
     gate.lock();
     try {
-      if (paused || broken) {
+      if (!active()) {
         return RaftLog.INVALID_LOG_INDEX;
       }
       long bytes = bytesSinceSnapshot.get();
@@ -244,7 +246,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     gate.lock();
     try {
       RaftPosition newest = snapshots.refresh();
-      if (newest.index() > replica.applied().index()) {
+      if (!closed && newest.index() > replica.applied().index()) {
         replica.replaceWith(snapshots.path(newest));
         snapshotsInstalled.incrementAndGet();
         LOG.info("installed snapshot {}", snapshots.path(newest));
@@ -333,14 +335,21 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     return entry.getLogData().size() + " bytes";
   }
 
+  /** Closes the replica after the entry in progress. Later entries stay in the Raft log for the next start. */
   @Override
   public void close() {
     gate.lock();
     try {
+      closed = true;
       replica.close();
     } finally {
       gate.unlock();
     }
+  }
+
+  /** Call with the gate held. */
+  private boolean active() {
+    return !paused && !broken && !closed;
   }
 
   private void breakDown(String message, Throwable cause) {

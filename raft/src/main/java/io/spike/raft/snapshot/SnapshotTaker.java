@@ -198,7 +198,7 @@ public final class SnapshotTaker implements AutoCloseable {
 
     /**
      * Ratis counts an entry as applied only after writers and readers may have seen it, and until then responds with the
-     * previous snapshot. A negative index means that a peer's snapshot is replacing the replica, so a retry is pointless.
+     * previous snapshot. A negative index means that the replica is being replaced or closed, so a retry is pointless.
      */
     private long cover(long target) throws IOException, InterruptedException, ExecutionException {
       Deadline late = Deadline.in(LIMIT);

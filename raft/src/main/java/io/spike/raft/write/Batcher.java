@@ -307,7 +307,7 @@ public final class Batcher {
     }
     List<byte[]> outcomes = BatchFrame.outcomes(reply);
     if (outcomes.size() != batch.size()) {
-      // This is the reply of a node that is about to halt.
+      // This is the reply of a node that is about to halt or close.
       refuse(batch, new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "this node's store has failed"));
       return;
     }
