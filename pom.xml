@@ -64,7 +64,9 @@
     <skipUnitTests>${skipTests}</skipUnitTests>
     <skipTests>false</skipTests>
     <!-- Test JVMs are too short-lived to repay the optimizing compiler. -->
-    <test.jvm.flags>${jvm.flags} -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.flags>
+    <test.jvm.flags>${jvm.flags} -Xmx1g -XX:TieredStopAtLevel=1</test.jvm.flags>
+    <!-- Modules whose integration tests run whole clusters in the test JVM use G1: a full collection pauses all nodes long enough to lose the quorum. -->
+    <integration.test.gc>Serial</integration.test.gc>
     <!-- Flags every JVM that loads Netty, RocksDB or our own native calls is started with. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
   </properties>
@@ -257,7 +259,7 @@
         <version>3.6.1</version>
         <configuration>
           <skipTests>${skipUnitTests}</skipTests>
-          <argLine>${test.jvm.flags}</argLine>
+          <argLine>${test.jvm.flags} -XX:+UseSerialGC</argLine>
           <forkCount>${test.forks}</forkCount>
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
@@ -271,7 +273,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${test.jvm.flags}</argLine>
+          <argLine>${test.jvm.flags} -XX:+Use${integration.test.gc}GC</argLine>
           <forkCount>${test.forks}</forkCount>
           <groups>(${tier.default}) | ${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos} | ${tier.kubernetes} | ${tier.nightly}</groups>
           <!-- A shared cluster holds little while tests read all of it, and the same on every machine. -->

@@ -11,6 +11,7 @@
   <description>The server: routes, authorization, node wiring</description>
   <properties>
     <test.forks>2</test.forks>
+    <integration.test.gc>G1</integration.test.gc>
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-api</artifactId></dependency>

@@ -11,6 +11,7 @@
   <description>Replication on Apache Ratis: batching, reads, snapshots, membership, TLS</description>
   <properties>
     <test.forks>2</test.forks>
+    <integration.test.gc>G1</integration.test.gc>
   </properties>
   <dependencies>
     <dependency><groupId>io.spike</groupId><artifactId>spike-store</artifactId></dependency>
