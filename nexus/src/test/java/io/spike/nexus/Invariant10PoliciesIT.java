@@ -83,7 +83,7 @@ class Invariant10PoliciesIT {
     put(cluster.client(0, TestCluster.SUPERUSER), "begin");
     beside(cluster, bob -> {
       Answer answer = bob.post(SECRETS + "?action=get", "{\"path\":\"revoked/secret\"}");
-      assertThat(answer.status()).isIn(200, 401);
+      assertThat(answer.status()).as(answer.toString()).isIn(200, 401);
       assertThat(answer.body()).doesNotContain("hidden");
       (answer.status() == 200 ? shown : denied).incrementAndGet();
     }, () -> {
@@ -111,7 +111,7 @@ class Invariant10PoliciesIT {
     long begin = store.state().sequence();
     beside(cluster, bob -> {
       Answer answer = bob.post(SECRETS, "{\"path\":\"revoked/written\",\"values\":{\"v\":\"bob\"}}");
-      assertThat(answer.status()).isIn(200, 401);
+      assertThat(answer.status()).as(answer.toString()).isIn(200, 401);
       written.addAndGet(answer.status() == 200 ? 1 : 0);
     }, () -> {
       for (int round = 0; round < ROUNDS; round++) {

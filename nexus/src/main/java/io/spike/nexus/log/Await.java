@@ -22,7 +22,14 @@ public final class Await {
   /** The future's result; rethrows its failure, or throws {@link TimeoutException} at the deadline. */
   public static <T extends @Nullable Object> T on(CompletableFuture<T> future, Instant deadline) throws Exception {
     long nanos = Math.max(0, Duration.between(Instant.now(), deadline).toNanos());
-    return unwrapped(() -> future.get(nanos, TimeUnit.NANOSECONDS));
+    return unwrapped(() -> {
+      try {
+        return future.get(nanos, TimeUnit.NANOSECONDS);
+      } catch (TimeoutException _) {
+        // The original has no message, and callers log it.
+        throw new TimeoutException("timed out");
+      }
+    });
   }
 
   private static <T extends @Nullable Object> T unwrapped(Callable<T> result) throws Exception {
