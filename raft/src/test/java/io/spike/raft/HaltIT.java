@@ -11,7 +11,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.server.RaftServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -75,7 +74,7 @@ class HaltIT {
 
   @Test
   void closingWhileRatisShutsDownDoesNotReportAStoreFailure(@TempDir Path directory) throws Exception {
-    try (TestCluster cluster = TestCluster.started(directory);
+    try (TestCluster cluster = TestCluster.started(directory, TestCluster::stableLeader);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       String name = cluster.follower();
       CompletableFuture<Boolean> applying = new CompletableFuture<>();
@@ -95,11 +94,10 @@ class HaltIT {
       });
       TestCluster.await("Ratis is shutting down", () -> ratis.getLifeCycleState().isClosingOrClosed());
 
-      threads.execute(() -> {
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(500));
-        resume.complete(true);
-      });
+      // Closing waits for the entry in progress, so a timer must release it.
+      CompletableFuture<Boolean> released = resume.completeOnTimeout(true, 500, TimeUnit.MILLISECONDS);
       cluster.kill(name);
+      released.join();
       shutdown.get();
       assertThat(cluster.halts()).noneMatch(halt -> halt.contains("could not be applied"));
     }
