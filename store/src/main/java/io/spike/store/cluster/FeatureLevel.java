@@ -7,7 +7,8 @@ package io.spike.store.cluster;
  * <p>Level 1: the {@link io.spike.store.entry.EntryKind}s of that level. Level 2: denials name the node. Level 3: a new
  * tenant must take the next number, an entry adds keys only for its own tenant, imported version numbers must leave
  * room for more, other commands in a proposal must precede a new tenant key, every secret operation can expect a
- * version, and metadata records exist. Level 4: trusted issuers, and the {@code put} permission.
+ * version, and metadata records exist. Level 4: trusted issuers, and the {@code put} permission. Level 5: SPIFFE ID
+ * patterns can use all of RE2.
  */
 public final class FeatureLevel {
 
@@ -25,7 +26,7 @@ public final class FeatureLevel {
   /** From this level on, a log can continue in a new cluster epoch. */
   public static final int EPOCHS = 3;
   /** The highest level that this version reads and writes. */
-  public static final int NEWEST = 4;
+  public static final int NEWEST = 5;
 
   /** The largest level that an entry can encode. */
   static final int LARGEST = 0xffff;
