@@ -19,7 +19,7 @@ public record AuditGap(String reason, String tenant, String message) {
   public static final String TENANT_UNAVAILABLE = "tenant_unavailable";
   /** Retention removed records. */
   public static final String RECORDS_EXPIRED = "records_expired";
-  /** Records never reached the log, or cannot be decrypted. */
+  /** Records never reached the log, may have been lost with a node, or cannot be decrypted. */
   public static final String RECORDS_MISSING = "records_missing";
 
   /** Denials above the rate limit were only counted, and the query needs their details. */

@@ -214,4 +214,11 @@ class OperatorCommandsTest {
     assertThat(unknown.err()).contains("'nexus-9' is not a member").hasLineCount(1);
     assertThat(unknown.exitCode()).isEqualTo(ExitCode.CONFLICT);
   }
+
+  @Test
+  void membersRemovePrintsTheWarning() {
+    nexus.answer("/v1/cluster/members?action=remove", 200, "{'members':[],'warning':'records may be lost'}");
+
+    assertThat(shell.run("operator members remove nexus-2").err()).isEqualTo("spike: records may be lost\n");
+  }
 }

@@ -51,8 +51,10 @@ import io.spike.nexus.inspect.Grants;
 import io.spike.nexus.journal.AccessJournal;
 import io.spike.nexus.journal.Journal;
 import io.spike.nexus.journal.JournalDrain;
+import io.spike.nexus.journal.JournalMarkers;
 import io.spike.nexus.journal.JournalTask;
 import io.spike.nexus.journal.RecordingMode;
+import io.spike.nexus.journal.StartupCheck;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
 import io.spike.nexus.metrics.ExpiryMetrics;
@@ -177,13 +179,14 @@ public final class NexusNode implements AutoCloseable {
         (proposal, deadline) -> raft.submit(proposal, raft.shortenWithoutQuorum(deadline)), clock, reader::confirm);
 
     // Denial and access records.
+    JournalMarkers markers = parts.add(JournalMarkers.open(directory(config, "journal")));
     Denials denials = parts.add(new Denials(store, writer, clock, self.name(), id, directory(config, "journal")));
     journal = parts.add(Journal.open(directory(config, "journal"), clock,
         tenant -> store.log().accesses(tenant, self.name()).start()));
     RecordingMode.OfTenant modes = tenant -> RecordingMode.of(store.state(), tenant);
-    JournalTask recording = parts
-        .add(new JournalTask(journal, store, writer, clock, self.name(), id, modes));
-    JournalDrain drain = new JournalDrain(raft, recording);
+    JournalTask recording = parts.add(new JournalTask(journal, store, writer, clock, self.name(), id, modes,
+        new StartupCheck(markers, store, reader::confirm, self.name())));
+    JournalDrain drain = new JournalDrain(store, raft, recording);
 
     // Keys: from Keepers, or from recovery shards.
     KeeperClient keepers = parts.add(new KeeperClient(identity, config.roles(), config.keepers()));

@@ -1,13 +1,17 @@
 package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.spike.api.AuditGap;
 import io.spike.nexus.journal.Journal;
+import io.spike.nexus.journal.JournalMarkers;
 import io.spike.nexus.journal.JournalTask;
 import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.log.Writer;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
+import io.spike.store.files.FileTrees;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
 import java.io.IOException;
@@ -173,5 +177,33 @@ class JournalTaskIT {
       answered.add(request);
     }
     return answer;
+  }
+
+  @Test
+  void deletedJournalAndMachineCrashMakeAuditResultsIncomplete() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1)) {
+      Path journal = cluster.config(0).dataDirectory().resolve("journal");
+      new AuditCaller(cluster, TestCluster.SUPERUSER).put("tenants/acme/db", "{}");
+      assertThat(gapsAfterRead(cluster)).isEmpty();
+
+      cluster.stop(0);
+      FileTrees.delete(journal);
+      cluster.startAgain(0);
+      assertThat(gapsAfterRead(cluster)).singleElement().asString().contains("journal directory was deleted");
+
+      cluster.stop(0);
+      JournalMarkers.open(journal, "earlier-boot");
+      cluster.startAgain(0);
+      assertThat(gapsAfterRead(cluster)).hasSize(2).last().asString().contains("without a clean shutdown");
+      assertThat(new AuditCaller(cluster, TestCluster.SUPERUSER).uses("{'path':'tenants/acme/db'}").gaps())
+          .extracting(AuditGap::reason, AuditGap::tenant).contains(tuple(AuditGap.RECORDS_MISSING, "acme"));
+    }
+  }
+
+  private static List<String> gapsAfterRead(TestCluster cluster) throws Exception {
+    cluster.awaitServing();
+    new AuditCaller(cluster, TestCluster.SUPERUSER).read("tenants/acme/db");
+    return recorded(cluster.shown()).stream().filter(record -> record.operation().equals("record answers"))
+        .map(AccessRecord::outcome).toList();
   }
 }

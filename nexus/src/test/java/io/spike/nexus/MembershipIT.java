@@ -3,11 +3,13 @@ package io.spike.nexus;
 import static io.spike.nexus.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.AuditGap;
 import io.spike.api.MemberDetails;
 import io.spike.api.MembersAnswer;
 import io.spike.api.wire.MemberCodecs;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
+import io.spike.store.cluster.FeatureLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -83,7 +85,9 @@ class MembershipIT {
 
       await("its zone leads", () -> cluster.leader() == 2);
       // The first one goes, though all others' settings begin with it.
-      assertThat(change(cluster, 1, "remove", "nexus-1").status()).isEqualTo(200);
+      RawHttps.Answer removed = change(cluster, 1, "remove", "nexus-1");
+      assertThat(removed.status()).isEqualTo(200);
+      assertThat(removed.body()).doesNotContain("warning");
       await("nexus-1 has ended", () -> cluster.halts().containsKey(0));
       put(cluster, 2, "after");
       assertThat(states(cluster, 1)).containsExactlyInAnyOrder("nexus-2 voter", "nexus-3 voter");
@@ -120,6 +124,23 @@ class MembershipIT {
       assertThat(LongStream.rangeClosed(1, store.state().sequence()).mapToObj(store.log()::requireEntry)
           .flatMap(entry -> store.accesses().in(entry).stream()).filter(record -> record.path().equals("read"))
           .mapToLong(AccessRecord::count).sum()).isGreaterThanOrEqualTo(served.get());
+    }
+  }
+
+  @Test
+  void removingAStoppedNodeWarnsAndMarksAuditResultsIncomplete(@TempDir Path data) throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 3)) {
+      int leader = cluster.leader();
+      int stopped = cluster.follower();
+      await("the newest feature level",
+          () -> cluster.shown().state().initialized().featureLevel() == FeatureLevel.NEWEST);
+      put(cluster, leader, "tenants/acme/db");
+      cluster.stop(stopped);
+
+      assertThat(change(cluster, leader, "remove", "nexus-" + (stopped + 1)).body())
+          .contains("could not commit its pending access records");
+      assertThat(new AuditCaller(cluster, cluster.client(leader, TestCluster.SUPERUSER))
+          .uses("{'path':'tenants/acme/db'}").gaps()).extracting(AuditGap::tenant).contains("acme");
     }
   }
 

@@ -1,7 +1,10 @@
 package io.spike.cli.operator;
 
 import io.spike.api.MemberDetails;
+import io.spike.api.MemberRequest;
 import io.spike.api.MembersAnswer;
+import io.spike.api.endpoint.Endpoint;
+import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.api.wire.MemberCodecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.ClusterVerb;
@@ -14,7 +17,7 @@ import io.spike.cli.Renderer;
 import io.spike.cli.Table;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
-import io.spike.client.Members;
+import io.spike.client.SpikeClient;
 import java.io.PrintStream;
 import java.util.List;
 
@@ -32,7 +35,7 @@ public final class OperatorMembers extends ClusterVerb {
   /** The operation to run before printing the members. */
   @FunctionalInterface
   private interface Act {
-    List<MemberDetails> on(Members members, String node);
+    MembersAnswer on(SpikeClient client, String node);
   }
 
   private OperatorMembers(boolean write, Command command, int fewest, int max, Act act) {
@@ -47,7 +50,7 @@ public final class OperatorMembers extends ClusterVerb {
   public static OperatorMembers list() {
     return new OperatorMembers(false,
         Command.named("list", "", "List the voting members and the nodes waiting to join."),
-        0, 0, (members, _) -> members.list());
+        0, 0, (client, _) -> client.call(OperatorEndpoints.MEMBERS));
   }
 
   public static OperatorMembers add() {
@@ -57,7 +60,7 @@ public final class OperatorMembers extends ClusterVerb {
             + "SPIKE_NEXUS_MEMBERS. It becomes a voter once it has caught up." + "\n\nExample:"
             + "\n  spike operator members add nexus-4"),
         1, 1,
-        Members::add);
+        change(OperatorEndpoints.ADD_MEMBER));
   }
 
   public static OperatorMembers remove() {
@@ -66,7 +69,7 @@ public final class OperatorMembers extends ClusterVerb {
         "The node may be running or down. A removed node shuts down and does not rejoin automatically.\n"
             + "The command fails if the remaining healthy nodes would not form a quorum." + "\n\nExample:"
             + "\n  spike operator members remove nexus-2"),
-        1, 1, Members::remove);
+        1, 1, change(OperatorEndpoints.REMOVE_MEMBER));
   }
 
   public static OperatorMembers transfer() {
@@ -74,7 +77,11 @@ public final class OperatorMembers extends ClusterVerb {
         "Transfer leadership to another node."
             + "\nIf no node is given, the cluster chooses one. Requests do not fail during the transfer."
             + "\n\nExample:" + "\n  spike operator transfer nexus-2"),
-        0, 1, Members::lead);
+        0, 1, change(OperatorEndpoints.OPERATOR_TRANSFER));
+  }
+
+  private static Act change(Endpoint<MemberRequest, MembersAnswer> endpoint) {
+    return (client, node) -> client.call(endpoint, new MemberRequest(node));
   }
 
   @Override
@@ -87,7 +94,10 @@ public final class OperatorMembers extends ClusterVerb {
     List<String> names = parsed.arguments(fewest, max);
     Format format = Format.of(parsed);
     return client -> {
-      print(console.out(), format, act.on(client.members(), names.isEmpty() ? "" : names.getFirst()));
+      MembersAnswer response = act.on(client, names.isEmpty() ? "" : names.getFirst());
+      print(console.out(), format, response.members());
+      if (!response.warning().isEmpty())
+        console.notice(response.warning());
       return ExitCode.OK;
     };
   }

@@ -2,6 +2,7 @@ package io.spike.nexus.cluster;
 
 import io.spike.api.ErrorCode;
 import io.spike.api.MemberDetails;
+import io.spike.api.MembersAnswer;
 import io.spike.api.Reason;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -107,7 +108,7 @@ public final class Membership {
   /**
    * Adds a node that is waiting to join. It becomes a voter once it has caught up; until then the call may be repeated.
    */
-  public Result<List<MemberDetails>> add(Call call, String name) throws Exception {
+  public Result<MembersAnswer> add(Call call, String name) throws Exception {
     Optional<Newcomer> newcomer = newcomers().stream().filter(one -> one.member().id().equals(name)).findFirst();
     if (newcomer.isPresent() && newcomer.get().report().reachable()) {
       int known = NodeStatus.decode(newcomer.get().report().facts()).featureLevel();
@@ -122,20 +123,21 @@ public final class Membership {
   }
 
   /** Removes a voter, running or not; the removed node shuts down. */
-  public Result<List<MemberDetails>> remove(Call call, String name) throws Exception {
+  public Result<MembersAnswer> remove(Call call, String name) throws Exception {
     return change(call, new MembershipRequest(MembershipRequest.Kind.REMOVE, name, false));
   }
 
-  private Result<List<MemberDetails>> change(Call call, MembershipRequest order) throws Exception {
+  private Result<MembersAnswer> change(Call call, MembershipRequest order) throws Exception {
     reader.confirm(call.deadline());
     Failure notReady = node.notReady().orElse(null);
     if (notReady != null) {
       throw notReady;
     }
     order(call, order.asTrial(true));
-    if (order.kind() == MembershipRequest.Kind.REMOVE) {
-      journals.drain(order.node());
-    }
+    String warning = order.kind() == MembershipRequest.Kind.REMOVE && !journals.drain(order.node(), call.deadline())
+        ? "node " + order.node() + " could not commit its pending access records; audit results that reach back to "
+            + "this time are marked as incomplete"
+        : "";
     Caller caller = call.permissions().on(store.state());
     Outcome outcome = writer.control(
         () -> store.control().memberChanged(caller, order.kind() == MembershipRequest.Kind.ADD, order.node()),
@@ -147,7 +149,7 @@ public final class Membership {
     }
     call.isDoneByEntry();
     order(call, order);
-    return new Result<>(list(), store.state().position());
+    return new Result<>(new MembersAnswer(list(), warning, null), store.state().position());
   }
 
   private void order(Call call, MembershipRequest order) throws Exception {
@@ -162,12 +164,12 @@ public final class Membership {
   }
 
   /** Transfers leadership to the named node, or to the best serving node if the name is empty. */
-  public Result<List<MemberDetails>> transfer(Call call, String name) throws Exception {
+  public Result<MembersAnswer> transfer(Call call, String name) throws Exception {
     String candidate = name.isEmpty() ? candidate() : name;
     if (!node.leaderName().filter(candidate::equals).isPresent()) {
       order(call, new MembershipRequest(MembershipRequest.Kind.LEAD, candidate, false));
     }
-    return new Result<>(list(), store.state().position());
+    return new Result<>(new MembersAnswer(list(), null), store.state().position());
   }
 
   private String candidate() throws Exception {

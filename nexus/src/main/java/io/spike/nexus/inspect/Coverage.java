@@ -1,6 +1,8 @@
 package io.spike.nexus.inspect;
 
 import io.spike.api.AuditGap;
+import io.spike.nexus.journal.LostJournal;
+import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
 import io.spike.store.audit.RetentionHead;
@@ -9,10 +11,13 @@ import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.Indexed;
 import io.spike.store.log.LogState;
+import io.spike.store.tenant.SettingPast;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
+import io.spike.store.tenant.TenantSetting;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +54,8 @@ final class Coverage {
   /** @param needsDenialDetails whether the query needs more than a count of denials */
   List<AuditGap> gaps(AuditFilter filter, IndexReader found, boolean needsDenialDetails) {
     LogState state = store.state();
-    Map<Integer, Indexed> missing = missing(filter, found);
+    List<Indexed> lostJournals = new ArrayList<>();
+    Map<Integer, Indexed> missing = missing(filter, found, lostJournals);
     List<AuditGap> gaps = new ArrayList<>();
     for (int number : tenants(filter, state)) {
       Tenant tenant = state.tenants().get(number);
@@ -60,7 +66,10 @@ final class Coverage {
         gaps.add(closed(tenant));
       } else {
         expired(number, filter).ifPresent(gaps::add);
-        Optional.ofNullable(missing.get(number)).map(newest -> missing(number, newest)).ifPresent(gaps::add);
+        Stream.concat(Stream.ofNullable(missing.get(number)),
+            lostJournals.stream().filter(lost -> mayAffect(lost, tenant)).limit(1))
+            .max(Comparator.comparingLong(gap -> gap.place().time()))
+            .ifPresent(newest -> gaps.add(missing(number, newest)));
       }
     }
     if (needsDenialDetails && selects(filter, Records.DENIALS)) {
@@ -138,11 +147,20 @@ final class Coverage {
         : List.of("", AuditFilter.FAILED, Indexed.DENIED).contains(filter.outcome());
   }
 
-  /** The newest gap of each tenant. When the missing requests began is not known, so the end of the filter excludes none. */
-  private static Map<Integer, Indexed> missing(AuditFilter filter, IndexReader found) {
+  /**
+   * The newest gap of each tenant. When the missing requests began is not known, so the end of the filter excludes none.
+   *
+   * @param lostJournals receives the gaps that name no tenant, newest first
+   */
+  private static Map<Integer, Indexed> missing(AuditFilter filter, IndexReader found, List<Indexed> lostJournals) {
     Map<Integer, Indexed> newest = new HashMap<>();
     found.gaps(filter.since(), gap -> {
-      if (gap.place().sequence() >= filter.from()) {
+      if (gap.place().sequence() < filter.from()) {
+        return;
+      }
+      if (LostJournal.parse(gap.what().path()).isPresent()) {
+        lostJournals.add(gap);
+      } else {
         Matcher lost = LOST_OF.matcher(gap.what().path());
         newest.putIfAbsent(lost.find() ? Integer.parseInt(lost.group(1)) : gap.tenant(), gap);
       }
@@ -150,10 +168,22 @@ final class Coverage {
     return newest;
   }
 
+  /** A tenant loses nothing with a journal if the node has committed records since the tenant's mode became strict. */
+  private boolean mayAffect(Indexed lostJournal, Tenant tenant) {
+    long reported = lostJournal.place().sequence();
+    if (tenant.named() > reported) {
+      return false;
+    }
+    SettingPast mode = SettingPast.of(tenant, TenantSetting.RECORDING, reported, store.log()::requireEntry);
+    return mode.value() != RecordingMode.STRICT.ordinal()
+        || mode.since() > LostJournal.parse(lostJournal.what().path()).orElseThrow().lastEntry();
+  }
+
   private AuditGap missing(int tenant, Indexed newest) {
+    String verb = LostJournal.parse(newest.what().path()).isPresent() ? " may be" : " are";
     return new AuditGap(AuditGap.RECORDS_MISSING, name(tenant),
         "records of " + describe(tenant) + " from before " + Clocks.instant(newest.place().time())
-            + " are missing from the log; spike audit query --operation '" + Indexed.GAP + "' lists them");
+            + verb + " missing from the log; spike audit query --operation '" + Indexed.GAP + "' lists them");
   }
 
   private AuditGap aggregated(AuditFilter filter, long time) {

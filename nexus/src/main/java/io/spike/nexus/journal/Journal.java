@@ -137,8 +137,8 @@ public final class Journal implements AutoCloseable {
   }
 
   /** Appends a record that reports lost records, even if the journal is full. */
-  void appendAnyway(int tenant, byte[] encrypted) throws Failure {
-    append(new Arrived(tenant, encrypted, Long.MAX_VALUE));
+  Waiting appendAnyway(int tenant, byte[] encrypted) throws Failure {
+    return append(new Arrived(tenant, encrypted, Long.MAX_VALUE));
   }
 
   private Waiting append(Arrived record) throws Failure {

@@ -2,6 +2,7 @@ package io.spike.nexus.journal;
 
 import io.spike.nexus.log.Await;
 import io.spike.raft.RaftNode;
+import io.spike.store.EventStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -21,26 +22,36 @@ public final class JournalDrain {
   /** Outlasts the removal, and ends by itself if the removal fails. */
   private static final Duration STRICT_FOR = Duration.ofMinutes(1);
 
+  private final EventStore store;
   private final RaftNode raft;
   private final JournalTask task;
 
-  public JournalDrain(RaftNode raft, JournalTask task) {
+  public JournalDrain(EventStore store, RaftNode raft, JournalTask task) {
+    this.store = store;
     this.raft = raft;
     this.task = task;
   }
 
-  /** Drains the named member. A failure is only logged, because a dead or broken node must be removable. */
-  public void drain(String node) throws InterruptedException {
+  /**
+   * Drains the named member. A dead or broken node must be removable, so a failure is only recorded as a gap in the
+   * audit log.
+   *
+   * @return whether the node has no pending records left
+   */
+  public boolean drain(String node, Instant deadline) throws Exception {
     try {
       if (node.equals(raft.status().self())) {
         drainThisNode();
       } else {
         Await.on(raft.ask(node, REQUEST.clone(), TIMEOUT), Instant.now().plus(TIMEOUT));
       }
+      return true;
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      LOG.warn("access records that node {} has not committed will be lost with its removal: {}", node, e.toString());
+      LOG.warn("node {} cannot commit its pending access records before its removal: {}", node, e.toString());
+      task.bringNow(task.report(LostJournal.of(store, node), "it could not commit them before its removal"), deadline);
+      return false;
     }
   }
 

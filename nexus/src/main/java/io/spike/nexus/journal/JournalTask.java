@@ -31,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +66,19 @@ public final class JournalTask implements AutoCloseable {
   private final ReentrantLock submitting = new ReentrantLock();
   private final RunningTask running;
   private volatile long drainingUntil = System.nanoTime();
+  /** Null once it has succeeded. Guarded by {@link #submitting}. */
+  private @Nullable Preparation preparation;
+
+  /** Work that must see the log before it has any record of this start. Repeated until it succeeds. */
+  @FunctionalInterface
+  public interface Preparation {
+    void run(JournalTask task, Instant deadline) throws Exception;
+  }
+
+  public JournalTask(Journal journal, EventStore store, Writer writer, InstantSource clock, String node, String self,
+      RecordingMode.OfTenant modes) {
+    this(journal, store, writer, clock, node, self, modes, (_, _) -> {});
+  }
 
   /**
    * Starts immediately.
@@ -73,7 +87,8 @@ public final class JournalTask implements AutoCloseable {
    * @param self its SPIFFE ID
    */
   public JournalTask(Journal journal, EventStore store, Writer writer, InstantSource clock, String node, String self,
-      RecordingMode.OfTenant modes) {
+      RecordingMode.OfTenant modes, Preparation preparation) {
+    this.preparation = preparation;
     this.journal = journal;
     this.store = store;
     this.writer = writer;
@@ -86,13 +101,19 @@ public final class JournalTask implements AutoCloseable {
         .when(RunCondition.withKeys(store)).asHeavy().start();
   }
 
-  private void bring(Supplier<Instant> deadline) throws Exception {
+  /** Returns false if some tenant's records must wait for its keys. */
+  private boolean bring(Supplier<Instant> deadline) throws Exception {
     submitting.lockInterruptibly();
     try {
+      if (preparation != null) {
+        preparation.run(this, deadline.get());
+        preparation = null;
+      }
       Set<Integer> behind = new HashSet<>();
       for (JournalFile file : journal.ended()) {
         bring(file, behind, deadline);
       }
+      return behind.isEmpty();
     } finally {
       submitting.unlock();
     }
@@ -101,7 +122,9 @@ public final class JournalTask implements AutoCloseable {
   /** Submits all pending records now, and stays {@linkplain #isDraining draining} for {@code period}. */
   void drain(Duration period, Instant deadline) throws Exception {
     drainingUntil = System.nanoTime() + period.toNanos();
-    bring(() -> deadline);
+    if (!bring(() -> deadline)) {
+      throw new IOException("some records belong to a tenant whose keys are unavailable");
+    }
   }
 
   /** Whether responses must wait for {@link #bringNow}. Ask after appending, so that a drain misses no record. */
@@ -215,11 +238,21 @@ public final class JournalTask implements AutoCloseable {
     }
   }
 
+  /** Records in the system tenant that a node's pending records may be lost. */
+  Waiting report(LostJournal lost, String why) throws Failure {
+    LOG.warn("{} may be missing from the audit log: {}", lost.text(), why);
+    return appendGap(lost.text(), why);
+  }
+
   private void tell(String lost, String why) throws Failure {
     LOG.error("{} will be missing from the audit log: {}", lost, why);
+    appendGap(lost, why);
+  }
+
+  private Waiting appendGap(String lost, String why) throws Failure {
     AccessRecord gap = new AccessRecord(self.spiffeId(), "record answers", lost, self.policy(), "",
         UUID.randomUUID().toString(), Clocks.nanos(clock), "lost: " + why);
-    journal.appendAnyway(SYSTEM, store.accesses().encrypt("", gap).encrypted());
+    return journal.appendAnyway(SYSTEM, store.accesses().encrypt("", gap).encrypted());
   }
 
   /** The first record from {@code next} on that is not in this node's view of the log. */

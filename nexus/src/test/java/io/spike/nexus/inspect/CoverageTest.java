@@ -3,6 +3,8 @@ package io.spike.nexus.inspect;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.nexus.journal.LostJournal;
+import io.spike.nexus.journal.RecordingMode;
 import io.spike.store.EventStore;
 import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
@@ -241,5 +243,26 @@ class CoverageTest {
   private void seal(long value) throws IOException {
     apply(encrypt(0,
         Mutation.of("acme", new TenantEvent.TenantChanged(acme, TenantSettings.of(TenantSetting.SEALED, value)))));
+  }
+
+  @Test
+  void lostJournalIsAGapOfEveryTenantThatExistedAndWasNotStrict() throws IOException {
+    int strict = createTenant("strict");
+    setStrict("strict", strict);
+    long lastEntry = record(acme, 1, "secret get", "tenants/acme/db", "");
+    setStrict("strict-since", createTenant("strict-since"));
+    record(0, 1, Indexed.GAP, new LostJournal("nexus-1", lastEntry).text(), "lost: its machine restarted");
+    createTenant("later");
+    follow();
+
+    assertThat(gaps(AuditFilter.ALL)).containsExactly("records_missing ", "records_missing acme",
+        "records_missing strict-since");
+    assertThat(gaps(AuditFilter.done(acme, 0, 0))).containsExactly("records_missing acme");
+    assertThat(gaps(AuditFilter.done(null, clock + 1, 0))).isEmpty();
+  }
+
+  private void setStrict(String name, int tenant) throws IOException {
+    apply(encrypt(0, Mutation.of(name, new TenantEvent.TenantChanged(tenant,
+        TenantSettings.of(TenantSetting.RECORDING, RecordingMode.STRICT.ordinal())))));
   }
 }

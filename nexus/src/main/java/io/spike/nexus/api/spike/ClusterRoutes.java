@@ -3,7 +3,6 @@ package io.spike.nexus.api.spike;
 import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
-import io.spike.api.MemberDetails;
 import io.spike.api.MemberRequest;
 import io.spike.api.MembersAnswer;
 import io.spike.api.Routes;
@@ -30,11 +29,11 @@ public final class ClusterRoutes {
   /** An operation on a node; the response lists all members. */
   @FunctionalInterface
   private interface Act {
-    Result<List<MemberDetails>> on(Call call, String node) throws Exception;
+    Result<MembersAnswer> on(Call call, String node) throws Exception;
   }
 
   private static SpikeRoute<MemberRequest> change(Endpoint<MemberRequest, MembersAnswer> endpoint, Act act) {
-    return route(endpoint, (call, request) -> act.on(call, request.node()).map(all -> new MembersAnswer(all, null)))
+    return route(endpoint, (call, request) -> act.on(call, request.node()))
         .on(Routes.CLUSTER_MEMBERS).checked(request -> fault(endpoint, request));
   }
 

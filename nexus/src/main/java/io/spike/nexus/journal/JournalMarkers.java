@@ -1,0 +1,94 @@
+package io.spike.nexus.journal;
+
+import io.spike.store.files.FileTrees;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Detects at startup that the journal may lack records. Record numbers cannot show this, because the lost records are
+ * the last of their run. A finding stays on disk until it is reported.
+ */
+public final class JournalMarkers implements AutoCloseable {
+
+  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+  /** Followed by the boot ID, because a killed process loses nothing unless the machine has restarted too. */
+  private static final String RUNNING = "running-";
+
+  private final Path directory;
+  private final String running;
+
+  /** Why records may be missing. */
+  enum Finding {
+    MACHINE_CRASHED("machine-crashed", "its machine restarted without a clean shutdown"),
+    /** No loss if this is the node's first start. */
+    CREATED("created", "its journal directory was deleted or its disk was replaced");
+
+    private final String file;
+    final String cause;
+
+    Finding(String file, String cause) {
+      this.file = file;
+      this.cause = cause;
+    }
+  }
+
+  private JournalMarkers(Path directory, String running) {
+    this.running = running;
+    this.directory = directory;
+  }
+
+  /** Call before anything else creates the journal's directory, and close after the journal. */
+  public static JournalMarkers open(Path directory) throws IOException {
+    return open(directory,
+        Files.isReadable(BOOT_ID) ? Files.readString(BOOT_ID).strip() : UUID.randomUUID().toString());
+  }
+
+  public static JournalMarkers open(Path directory, String bootId) throws IOException {
+    JournalMarkers markers = new JournalMarkers(directory, RUNNING + bootId);
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory);
+      FileTrees.force(directory.resolve(".."));
+      markers.create(Finding.CREATED.file);
+    }
+    try (DirectoryStream<Path> runs = Files.newDirectoryStream(directory, RUNNING + "*")) {
+      for (Path run : runs) {
+        if (!run.endsWith(markers.running)) {
+          markers.create(Finding.MACHINE_CRASHED.file);
+          Files.delete(run);
+        }
+      }
+    }
+    markers.create(markers.running);
+    return markers;
+  }
+
+  Optional<Finding> unreported() {
+    return Arrays.stream(Finding.values()).filter(finding -> Files.exists(directory.resolve(finding.file))).findFirst();
+  }
+
+  void clear(Finding finding) throws IOException {
+    delete(finding.file);
+  }
+
+  @Override
+  public void close() throws IOException {
+    delete(running);
+  }
+
+  /** Markers are empty files, so that they take no space from the records. */
+  private void create(String name) throws IOException {
+    Files.write(directory.resolve(name), new byte[0]);
+    FileTrees.force(directory);
+  }
+
+  private void delete(String name) throws IOException {
+    if (Files.deleteIfExists(directory.resolve(name))) {
+      FileTrees.force(directory);
+    }
+  }
+}

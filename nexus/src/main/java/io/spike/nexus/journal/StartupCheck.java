@@ -1,0 +1,31 @@
+package io.spike.nexus.journal;
+
+import io.spike.nexus.journal.JournalMarkers.Finding;
+import io.spike.nexus.log.Writer;
+import io.spike.store.EventStore;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Reports what {@link JournalMarkers} found in the audit log. */
+public record StartupCheck(JournalMarkers markers, EventStore store, Writer.CatchUp catchUp, String node)
+    implements
+      JournalTask.Preparation {
+
+  @Override
+  public void run(JournalTask task, Instant deadline) throws Exception {
+    for (Optional<Finding> found; (found = markers.unreported()).isPresent();) {
+      catchUp.await(deadline);
+      LostJournal lost = LostJournal.of(store, node);
+      if (found.get() != Finding.CREATED || hasServedThisCluster(lost)) {
+        task.report(lost, found.get().cause);
+      }
+      markers.clear(found.get());
+    }
+  }
+
+  /** After a restore, the log also has the records of the old cluster's node with the same name. */
+  private boolean hasServedThisCluster(LostJournal lost) {
+    return lost.lastEntry() != 0 && store.log().requireEntry(lost.lastEntry()).header()
+        .clusterEpoch() == store.state().position().clusterEpoch();
+  }
+}

@@ -1,0 +1,34 @@
+package io.spike.nexus.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.nexus.journal.JournalMarkers.Finding;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JournalMarkersTest {
+
+  @TempDir
+  Path directory;
+
+  @Test
+  void cleanShutdownAndProcessKillAreNotReported() throws IOException {
+    JournalMarkers.open(directory, "boot-1").close();
+    assertThat(JournalMarkers.open(directory, "boot-2").unreported()).isEmpty();
+    assertThat(JournalMarkers.open(directory, "boot-2").unreported()).isEmpty();
+  }
+
+  @Test
+  void machineCrashIsKeptAcrossRestartsUntilCleared() throws IOException {
+    JournalMarkers.open(directory, "boot-1");
+    JournalMarkers.open(directory, "boot-2").close();
+
+    try (JournalMarkers markers = JournalMarkers.open(directory, "boot-2")) {
+      assertThat(markers.unreported()).contains(Finding.MACHINE_CRASHED);
+      markers.clear(Finding.MACHINE_CRASHED);
+      assertThat(markers.unreported()).isEmpty();
+    }
+  }
+}
