@@ -1,7 +1,10 @@
 package io.spike.nexus.http;
 
 import io.spike.console.ConsoleSite;
+import io.spike.identity.PeerRefusedException;
+import io.spike.identity.http.MtlsRequest;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -15,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConsoleHandler extends Handler.Wrapper {
 
+  /** Set by proxies and browsers, but not by a workload that calls the API itself. */
+  private static final List<String> RELAY_HEADERS = List.of("Forwarded", "X-Forwarded-For", "Via", "Sec-Fetch-Site");
+
   private final ConsoleSite site;
 
   private ConsoleHandler(ConsoleSite site, Handler apis) {
@@ -23,7 +29,7 @@ public final class ConsoleHandler extends Handler.Wrapper {
   }
 
   /** Serves the site in front of the APIs; a null site means that the console is disabled. */
-  public static Handler before(Router apis, @Nullable ConsoleSite site) {
+  public static Handler before(Handler apis, @Nullable ConsoleSite site) {
     return site == null ? apis : new ConsoleHandler(site, apis);
   }
 
@@ -31,6 +37,9 @@ public final class ConsoleHandler extends Handler.Wrapper {
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     String path = String.valueOf(request.getHttpURI().getPath());
     ConsoleSite.Response own = site.checkOrigin(request.getHeaders().get(HttpHeader.ORIGIN));
+    if (own == null) {
+      own = checkProxy(request, path);
+    }
     if (own == null && !ConsoleSite.serves(path)) {
       return super.handle(request, response, callback);
     }
@@ -44,5 +53,23 @@ public final class ConsoleHandler extends Handler.Wrapper {
     own.headers().forEach(response.getHeaders()::put);
     response.write(true, ByteBuffer.wrap(own.body()), callback);
     return true;
+  }
+
+  /**
+   * A proxy that presents an SVID would lend its identity to everyone who reaches it. Not every proxy reveals itself, so
+   * the console's files are refused too: such a setup then fails on first use.
+   */
+  private ConsoleSite.@Nullable Response checkProxy(Request request, String path) {
+    if (site.checkHost(request.getHttpURI().getAuthority()) != null
+        || !(ConsoleSite.serves(path) || RELAY_HEADERS.stream().anyMatch(request.getHeaders()::contains))) {
+      return null;
+    }
+    try {
+      return ConsoleSite.Response.text(403, "This request arrived with the SVID of " + MtlsRequest.peer(request)
+          + ", so anyone who can reach the console could act as that identity. Configure the proxy to connect without"
+          + " a client certificate.");
+    } catch (PeerRefusedException _) {
+      return null;
+    }
   }
 }
