@@ -3,13 +3,30 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.identity.SpiffeId;
 import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.access.Access;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Permissions;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.ReadMode;
+import io.spike.nexus.cipher.TenantCipher;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.Writer;
+import io.spike.nexus.seal.TenantRotations;
+import io.spike.nexus.tenant.OperatorGrants;
+import io.spike.nexus.tenant.Tenants;
+import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.log.LogState;
+import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.Tenant;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -170,5 +187,33 @@ class CipherRotationIT {
     Answer drops = pilot(0).post(ROTATE, "{\"key\":\"cipher\",\"dropOldRecovery\":true}");
     assertThat(drops.status()).isEqualTo(400);
     assertThat(drops.header("X-Spike-Message")).isEqualTo("dropOldRecovery applies only to root key rotation");
+  }
+
+  @Test
+  void cipherKeyRotatesByUseAndOldBlobsStillDecrypt(@TempDir Path spool) throws Exception {
+    List<byte[]> blobs = encrypt(0);
+    int before = cipherEpoch(0);
+
+    encryptRotatingEvery(Long.MAX_VALUE, spool);
+    assertThat(cipherEpoch(0)).isEqualTo(before);
+    encryptRotatingEvery(1, spool);
+    assertThat(cipherEpoch(0)).isEqualTo(before + 1);
+    openEverywhere(blobs);
+  }
+
+  private static void encryptRotatingEvery(long encryptions, Path spool) throws Exception {
+    NexusNode node = cluster.node(0);
+    EventStore store = node.store();
+    Reader reader = new Reader(store, node.raft()::confirmRead, Instant::now);
+    Writer writer = new Writer(store, node.raft()::submit, Instant::now);
+    TenantRotations rotations = new TenantRotations(store, writer, Instant::now, Duration.ZERO, encryptions,
+        "spiffe://spike.ist/spike/nexus/1");
+    Authorizer authorizer = new Authorizer(cluster.roles, store::allowing,
+        new OperatorGrants(store, reader, writer, Instant::now));
+    Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.CIPHER_ENCRYPT,
+        ReservedPaths.CIPHER);
+    new TenantCipher(store, new Tenants(store, reader, writer, false), reader, SMALL.length, spool,
+        rotations::countEncryption)
+        .encrypt(new Call(new Permissions(authorizer, access, ""), "r", ReadMode.DEFAULT, Call.deadlineFromNow()), SMALL);
   }
 }

@@ -9,6 +9,7 @@ import io.spike.store.EventStore;
 import io.spike.store.crypto.CipherKeys;
 import io.spike.store.tenant.TenantPath;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Gives authorized callers the cipher keys of the tenant in their ID. Authorized like a read, on a view that includes
@@ -19,8 +20,10 @@ final class CallerKeys {
   private final EventStore store;
   private final Reader reader;
   private final Tenants tenants;
+  private final Consumer<String> onEncryption;
 
-  CallerKeys(EventStore store, Reader reader, Tenants tenants) {
+  CallerKeys(EventStore store, Reader reader, Tenants tenants, Consumer<String> onEncryption) {
+    this.onEncryption = onEncryption;
     this.store = store;
     this.reader = reader;
     this.tenants = tenants;
@@ -39,7 +42,9 @@ final class CallerKeys {
     if (TenantPath.NAME.matcher(name).matches()) {
       tenants.existingOrNew(call, name);
     }
-    return reader.read(call, _ -> work.under(store.cipherKeys(tenants.known(name))));
+    Result<T> encrypted = reader.read(call, _ -> work.under(store.cipherKeys(tenants.known(name))));
+    onEncryption.accept(name);
+    return encrypted;
   }
 
   /**

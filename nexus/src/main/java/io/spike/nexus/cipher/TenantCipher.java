@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Encrypts and decrypts with the keys of the caller's tenant. Encrypted data is the nonce, ciphertext and tag,
@@ -23,9 +24,10 @@ public final class TenantCipher {
   /**
    * @param maxBytes the largest plaintext that the APIs accept
    * @param spool a directory for large ciphertexts, private to this node
+   * @param onEncryption called with the tenant's name after each encryption
    */
-  public TenantCipher(EventStore store, Tenants tenants, Reader reader, int maxBytes, Path spool) throws IOException {
-    this.keys = new CallerKeys(store, reader, tenants);
+  public TenantCipher(EventStore store, Tenants tenants, Reader reader, int maxBytes, Path spool, Consumer<String> onEncryption) throws IOException {
+    this.keys = new CallerKeys(store, reader, tenants, onEncryption);
     this.large = new LargeBlobs(keys, Spool.in(spool));
     this.maxBytes = maxBytes;
   }

@@ -4,6 +4,7 @@ import io.spike.nexus.api.spike.CipherRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.cipher.CipherKeyImport;
 import io.spike.nexus.cipher.TenantCipher;
+import io.spike.nexus.seal.TenantRotations;
 import java.io.IOException;
 import java.util.List;
 
@@ -12,10 +13,10 @@ public final class CipherFeature {
 
   private CipherFeature() {}
 
-  public static List<SpikeRoute<?>> routes(NodeContext node) throws IOException {
+  public static List<SpikeRoute<?>> routes(NodeContext node, TenantRotations rotations) throws IOException {
     return CipherRoutes.of(
         new TenantCipher(node.store(), node.tenants(), node.reader(), node.config().maxCipherBytes(),
-            node.config().dataDirectory().resolve("spool")),
+            node.config().dataDirectory().resolve("spool"), rotations::countEncryption),
         new CipherKeyImport(node.store(), node.tenants(), node.reader(), node.writer()));
   }
 }

@@ -22,14 +22,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Rotates tenant keys. One log entry makes the new key current (*TenantKeyRotated*); the leader then re-encrypts older
- * data in small steps (*PayloadsResealed*) and removes the old key (*TenantKeyRetired*). Cipher keys rotate only on
- * request (*CipherKeyRotated*), and all older ones are kept. Thread-safe except for {@link #step}.
+ * data in small steps (*PayloadsResealed*) and removes the old key (*TenantKeyRetired*). Cipher keys rotate on
+ * request or by use (*CipherKeyRotated*), and all older ones are kept. Thread-safe except for {@link #step}.
  */
 public final class TenantRotations {
 
@@ -44,6 +45,7 @@ public final class TenantRotations {
   /** Bytes per step, kept small so as not to delay other writes. */
   private static final int BYTES = 256 * 1024;
   private static final Duration STEP = Duration.ofSeconds(5);
+  private static final Duration ROTATION_IN_REQUEST = Duration.ofSeconds(2);
 
   private final EventStore store;
   private final Writer writer;
@@ -57,7 +59,8 @@ public final class TenantRotations {
 
   /**
    * @param every the age at which the leader rotates a tenant key; zero for no age limit
-   * @param entries the log growth after which the leader rotates it regardless of age
+   * @param entries the log growth after which the leader rotates it regardless of age, and the mean number of
+   *     encryptions per cipher key
    * @param self this node's SPIFFE ID
    */
   public TenantRotations(EventStore store, Writer writer, InstantSource clock, Duration every, long entries,
@@ -105,6 +108,27 @@ public final class TenantRotations {
   void renewCipher(Call call, String name) throws InterruptedException {
     attempt("cipher key rotation", () -> rotate(new TenantMutation.RotateCipherKey(tenant(name).number(), name,
         tenant(name).cipherEpoch() + 1), UUID.randomUUID().toString(), call.deadline(), call.permissions()::on));
+  }
+
+  /**
+   * Call for each encryption with a tenant's cipher key. Rotates the key with a probability of one in {@code entries},
+   * which needs no counter that nodes share or that survives restarts. With {@link #MAX_ENTRIES}, the chance that a key
+   * reaches 2^32 encryptions is e^-16. A failed rotation does not fail the encryption.
+   */
+  public void countEncryption(String name) {
+    if (ThreadLocalRandom.current().nextLong(entries) != 0) {
+      return;
+    }
+    try {
+      Tenant tenant = tenant(name);
+      rotate(new TenantMutation.RotateCipherKey(tenant.number(), name, tenant.cipherEpoch() + 1),
+          UUID.randomUUID().toString(), Instant.now().plus(ROTATION_IN_REQUEST), _ -> self);
+      LOG.info("rotated the cipher key of tenant {} to limit its number of encryptions", tenant.number());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } catch (Exception e) {
+      LOG.warn("automatic cipher key rotation failed: {}", e.getMessage());
+    }
   }
 
   private static Failure overtaken(int epoch) {
