@@ -21,13 +21,23 @@ import org.jspecify.annotations.Nullable;
  * @param notCarried what was not imported unchanged
  * @param history a page of the tenant's history in that log, as {@link AuditHistory} JSON, if the chunk has one; not
  *     copied
+ * @param warnings imported policies and secrets that will not work in this cluster as they are
  * @param err null on success
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 @Json
 public record TenantImportAnswer(String tenant, String logKey, Position position, Instant time, String file,
     long number, boolean last, long versions, long versionsThere, long policies, long policiesThere,
-    List<Loss> notCarried, @OmitEmpty byte @Nullable [] history, @Nullable ErrorCode err) {
+    List<Loss> notCarried, @OmitEmpty byte @Nullable [] history, @OmitEmpty List<String> warnings,
+    @Nullable ErrorCode err) {
+
+  /** A result without warnings. */
+  public TenantImportAnswer(String tenant, String logKey, Position position, Instant time, String file, long number,
+      boolean last, long versions, long versionsThere, long policies, long policiesThere, List<Loss> notCarried,
+      byte @Nullable [] history, @Nullable ErrorCode err) {
+    this(tenant, logKey, position, time, file, number, last, versions, versionsThere, policies, policiesThere,
+        notCarried, history, List.of(), err);
+  }
 
   /** Something that was not transferred, and why. */
   @Json

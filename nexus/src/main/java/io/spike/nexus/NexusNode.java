@@ -241,7 +241,7 @@ public final class NexusNode implements AutoCloseable {
     RunningTask keyRefresh = auth.startKeyRefresh();
     parts.<AutoCloseable>add(keyRefresh::stop);
     spike = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(), CipherFeature.routes(node, tenantRotations),
-        auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, partCounting),
+        auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, partCounting, identity),
         KeyFeature.routes(node, collector, unsealing, restoration, rotations, tenantRotations, tenants),
         ClusterRoutes.of(state,
             new ClusterReport(state, raft, config.keepers(), comparisons::suspicion, backupTask::status, store.log()),

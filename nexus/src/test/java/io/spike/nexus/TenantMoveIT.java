@@ -498,4 +498,22 @@ class TenantMoveIT {
       return parts.encrypt(part, there.shown().tenantParts().importKey());
     }
   }
+
+  @Test
+  void importWarnsAboutIdentitiesOfAnUntrustedDomain(TestCluster here) throws Exception {
+    AuditCaller pilot = new AuditCaller(here, SCOPED + "domains");
+    new AuditCaller(here, TestCluster.SUPERUSER).ok("/v1/secrets/typed/write", "{'path':'tenants/domains/db',"
+        + "'data':{'v':'1'},'attributes':{'type':'workload','spiffeId':'spiffe://old.example/app'}}");
+    pilot.allowRead("old", "spiffe://old\\\\.example/app", "tenants/domains/db");
+    pilot.allowRead("same", "spiffe://spike\\\\.ist/app", "tenants/domains/db");
+    pilot.allowRead("any", "spiffe://.*/app", "tenants/domains/db");
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    List<byte[]> parts = export(pilot.client(), "domains", line(to, "/v1/tenants/import-key"));
+
+    for (boolean dryRun : List.of(true, false)) {
+      assertThat(take(to, parts, "", dryRun)).flatMap(TenantImportAnswer::warnings).satisfiesExactly(
+          secret -> assertThat(secret).startsWith("secret tenants/domains/db names the trust domain old.example,"),
+          policy -> assertThat(policy).startsWith("policy old names the trust domain old.example,"));
+    }
+  }
 }

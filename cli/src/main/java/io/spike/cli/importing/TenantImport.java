@@ -76,6 +76,7 @@ public final class TenantImport extends ClusterVerb {
     if (part.number() == 0)
       console.notice("tenant " + part.tenant() + " as of " + part.position() + ", "
           + part.time().truncatedTo(ChronoUnit.SECONDS) + ", signed by " + part.logKey());
+    part.warnings().forEach(console::notice);
     report.versions(part.versions(), part.versionsThere());
     report.policies(part.policies(), part.policiesThere());
     part.notCarried().forEach(loss -> report.notCarried(loss.what(), loss.why()));

@@ -2,6 +2,7 @@ package io.spike.nexus.feature;
 
 import io.spike.api.wire.AuditCodecs;
 import io.spike.api.wire.ValuesJson;
+import io.spike.identity.SvidSource;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.api.spike.TenantGrantRoutes;
 import io.spike.nexus.api.spike.TenantMoveRoutes;
@@ -32,7 +33,7 @@ public final class TenantFeature {
   }
 
   public List<SpikeRoute<?>> routes(SecretFeature secrets, PolicyFeature policy, OperatorGrants grants,
-      PartCounting counting) {
+      PartCounting counting, SvidSource identity) {
     EventStore store = node.store();
     Reader reader = node.reader();
     Writer writer = node.writer();
@@ -42,7 +43,8 @@ public final class TenantFeature {
     routes.addAll(TenantPartRoutes.of(new PartLimits(store, node.tenants(), reader, writer, counting)));
     routes.addAll(TenantMoveRoutes.of(new TenantRestore(store, reader, writer, secrets.metadata, node.clock()),
         new TenantExport(store, reader, AuditCodecs.HISTORY::encode),
-        new TenantImport(store, reader, writer, secrets.imports, policy.policies, lifecycle, ValuesJson::areValues)));
+        new TenantImport(store, reader, writer, secrets.imports, policy.policies, lifecycle, ValuesJson::areValues,
+            trustDomain -> identity.current().bundles().containsKey(trustDomain))));
     return routes;
   }
 }

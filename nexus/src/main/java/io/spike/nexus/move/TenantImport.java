@@ -59,6 +59,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
@@ -68,6 +70,8 @@ import java.util.stream.LongStream;
 public final class TenantImport {
 
   private static final int SYSTEM = 0;
+  /** The start of an ID, or of an ID pattern that spells out its trust domain. */
+  private static final Pattern TRUST_DOMAIN = Pattern.compile("\\^?spiffe://([a-z0-9_.-]+)[/$]");
   private static final byte[] NO_VALUES = "null".getBytes(UTF_8);
 
   private final EventStore store;
@@ -77,10 +81,15 @@ public final class TenantImport {
   private final Policies policies;
   private final TenantLifecycle tenants;
   private final Predicate<byte[]> isValues;
+  private final Predicate<String> isTrusted;
 
-  /** @param isValues whether bytes are values of a secret in their stored form */
+  /**
+   * @param isValues whether bytes are values of a secret in their stored form
+   * @param isTrusted whether this node has the bundle of a trust domain
+   */
   public TenantImport(EventStore store, Reader reader, Writer writer, SecretImport versions, Policies policies,
-      TenantLifecycle tenants, Predicate<byte[]> isValues) {
+      TenantLifecycle tenants, Predicate<byte[]> isValues, Predicate<String> isTrusted) {
+    this.isTrusted = isTrusted;
     this.store = store;
     this.reader = reader;
     this.writer = writer;
@@ -101,7 +110,7 @@ public final class TenantImport {
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Taken(Origin origin, long number, boolean last, Count versions, Count policies, List<Loss> losses,
-      byte[] history) {}
+      List<String> warnings, byte[] history) {}
 
   /** How many items were imported, and how many already existed. */
   public record Count(long carried, long there) {}
@@ -127,7 +136,7 @@ public final class TenantImport {
       Taking taking = new Taking(call, part, dryRun);
       taking.run();
       return new Result<>(new Taken(part.origin(), part.number(), part.last(), taking.versionCount.count(),
-          taking.policyCount.count(), taking.losses, part.history()), taking.position());
+          taking.policyCount.count(), taking.losses, taking.warnings, part.history()), taking.position());
     }
   }
 
@@ -168,6 +177,7 @@ public final class TenantImport {
     private final Counting versionCount = new Counting();
     private final Counting policyCount = new Counting();
     private final List<Loss> losses = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private LogPosition reached = store.state().position();
 
     Taking(Call call, TenantPart part, boolean dryRun) {
@@ -231,6 +241,7 @@ public final class TenantImport {
         losses.add(new Loss("secret " + full, "it has a different type or SPIFFE ID in this cluster"));
         return;
       }
+      checkTrustDomain("secret " + full, attributes.spiffeId());
       metadata(tenant, MetadataFields.name(secret.path()), secret.metadata(), "metadata of " + full);
       for (MovedSecret.Version version : secret.versions()) {
         try {
@@ -324,11 +335,21 @@ public final class TenantImport {
       } else if (here.isPresent() || fault != null) {
         losses.add(new Loss("policy " + policy.name(),
             fault != null ? fault : "a different policy with this name already exists in this cluster"));
+        return;
       } else {
         if (!dryRun) {
           reached = policies.give(call, part.origin().tenant(), draft, OptionalLong.of(0));
         }
         policyCount.add(true);
+      }
+      checkTrustDomain("policy " + policy.name(), policy.text().spiffeIdPattern());
+    }
+
+    private void checkTrustDomain(String what, String idOrPattern) {
+      Matcher id = TRUST_DOMAIN.matcher(idOrPattern.replace("\\.", ".").replace("\\-", "-").replace("[.]", "."));
+      if (id.lookingAt() && !isTrusted.test(id.group(1))) {
+        warnings.add(what + " names the trust domain " + id.group(1) + ", whose SVIDs this cluster does not accept; "
+            + "change its SPIFFE ID, or federate with that trust domain");
       }
     }
 

@@ -89,7 +89,7 @@ public final class TenantMoveRoutes {
         taken.number(), taken.last(), taken.versions().carried(), taken.versions().there(),
         taken.policies().carried(), taken.policies().there(),
         taken.losses().stream().map(loss -> new TenantImportAnswer.Loss(loss.what(), loss.why())).toList(),
-        taken.history().length == 0 ? null : taken.history(), null),
+        taken.history().length == 0 ? null : taken.history(), taken.warnings(), null),
         result.position());
   }
 
