@@ -124,4 +124,12 @@ public final class AttributeRules {
     }
     return null;
   }
+
+  /** The warning for a version that is written outside the secret's validity period; empty inside it. */
+  public static String validityWarning(SecretAttributes attributes, Instant now) {
+    return attributes.isValid(now)
+        ? ""
+        : "the secret is outside its validity period, so this version cannot be read now; change the period with "
+            + "'spike secret metadata put'";
+  }
 }

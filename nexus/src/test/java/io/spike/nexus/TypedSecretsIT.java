@@ -223,6 +223,8 @@ class TypedSecretsIT {
     assertRefused(admin, "secret_expired");
     assertThat(call(admin, SecretEndpoints.WRITE_JSON, "{'path':'" + path + "','data':" + VALUE + "}").warning())
         .contains("outside its validity period");
+    assertThat(ok(vault(admin, "POST", "data", "{'data':" + VALUE + "}")).body())
+        .contains("outside its validity period");
 
     String anyTime = "{'path':'" + path + "','ignoreValidity':true}";
     assertThat(post(shop, SecretEndpoints.READ_TYPED, anyTime).status()).isEqualTo(403);

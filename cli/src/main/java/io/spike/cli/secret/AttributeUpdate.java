@@ -13,6 +13,7 @@ import io.spike.cli.ExitCode;
 import io.spike.cli.Failures;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -87,6 +88,9 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
         List<String> missing = flags.missingFrom(old.attributes());
         if (!missing.isEmpty())
           console.notice("labels or annotations to remove were not found: " + String.join(", ", missing));
+        // A future start is usually intended here, because the same command can set it.
+        if (data != null && written.attributes().isExpired(Instant.now()))
+          console.notice(AttributeRules.validityWarning(written.attributes(), Instant.now()));
         return new Written(written.version(), lostKeys);
       } catch (SpikeException e) {
         if (e.outcomeUnknown())

@@ -2,6 +2,7 @@ package io.spike.nexus.api.spike;
 
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
+import io.spike.api.AttributeRules;
 import io.spike.api.Limits;
 import io.spike.api.RemoveVersionsAnswer;
 import io.spike.api.RemoveVersionsRequest;
@@ -113,10 +114,7 @@ public final class SecretEditRoutes {
       List<String> lost = keys == null ? List.of() : without(before, keys);
       List<String> missing = replaced == null ? List.of() : without(removedKeys, before);
       List<String> neighbours = version.number() == 1 ? secrets.names().neighbours(call, place) : List.of();
-      String warning = written.value().metadata().attributes().isValid(Instant.now())
-          ? ""
-          : "the secret is outside its validity period, so this version cannot be read now; change the period with "
-              + "'spike secret metadata put'";
+      String warning = AttributeRules.validityWarning(written.value().metadata().attributes(), Instant.now());
       return new Result<>(new WriteSecretAnswer(version.number(), lost, missing, neighbours, warning, null),
           written.position());
     }

@@ -1,5 +1,6 @@
 package io.spike.nexus.api.vault;
 
+import io.spike.api.AttributeRules;
 import io.spike.api.ErrorCode;
 import io.spike.api.Limits;
 import io.spike.api.wire.GoTime;
@@ -19,6 +20,7 @@ import io.spike.nexus.secret.VersionChange.Action;
 import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogPosition;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -188,6 +190,10 @@ final class SecretRoutes {
 
   private static HttpResponse written(Call call, VaultRequest asked, Result<SecretService.Found> made) {
     SecretService.Found now = made.value();
+    String warning = AttributeRules.validityWarning(now.metadata().attributes(), Instant.now());
+    if (!warning.isEmpty()) {
+      asked.warn(warning);
+    }
     return Envelope.data(200, call, asked, made.position(),
         out -> metadata(out, now.metadata().customMetadata(), now.version()));
   }
