@@ -275,3 +275,16 @@ tests:
           - exp_labels: {severity: warning, node: nexus-2}
             exp_annotations:
               summary: "The clock of nexus-2 is 2s off; check its NTP synchronization"
+  - name: missing recovery shards alert until they are exported
+    interval: 1m
+    input_series:
+      - {series: 'spike_recovery_shards_exported{instance="a"}', values: '0x20 1x10'}
+    alert_rule_test:
+      - eval_time: 18m
+        alertname: SpikeNoRecoveryShards
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "No valid recovery shards have been exported: a total outage would lose all data, and backups cannot be restored"
+              description: "Run 'spike operator recover' and store the shards offline."
+      - {eval_time: 25m, alertname: SpikeNoRecoveryShards}

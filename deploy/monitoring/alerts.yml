@@ -68,6 +68,13 @@ groups:
         annotations:
           summary: "The SVID of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           description: "Renew it. With the Helm chart's self-signed identities, restart the pods one at a time; after expiry, the cluster needs its recovery shards."
+      - alert: SpikeNoRecoveryShards
+        expr: max by (cluster, namespace) (spike_recovery_shards_exported) == 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "No valid recovery shards have been exported: a total outage would lose all data, and backups cannot be restored"
+          description: "Run 'spike operator recover' and store the shards offline."
       - alert: SpikeZoneIndispensable
         expr: max by (cluster, namespace) (spike_zone_indispensable) == 1
         for: 10m

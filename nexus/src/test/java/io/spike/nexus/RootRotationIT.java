@@ -12,6 +12,8 @@ import io.spike.nexus.RawHttps.Answer;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.SecretBytes;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -189,6 +191,28 @@ class RootRotationIT {
         assertThat(bad.body()).isEqualTo("{\"epoch\":0,\"err\":\"api_bad_request\"}");
       }
       assertThat(cluster.node(0).store().state().cluster()).extracting(Cluster::rootEpoch).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void metricShowsWhetherValidRecoveryShardsWereExported() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 1)) {
+      assertThat(metrics(cluster)).contains("\nspike_recovery_shards_exported 0.0\n");
+      recover(cluster);
+      assertThat(rotate(cluster, false).status()).isEqualTo(200);
+      TestCluster.await("it waits", () -> status(cluster).contains("waiting for 'spike operator recover'"));
+      assertThat(metrics(cluster)).contains("\nspike_recovery_shards_exported 1.0\n");
+
+      assertThat(rotate(cluster, true).status()).isEqualTo(200);
+      TestCluster.await("it is closed", () -> !status(cluster).contains("rotation"));
+      assertThat(metrics(cluster)).contains("\nspike_recovery_shards_exported 0.0\n");
+    }
+  }
+
+  private static String metrics(TestCluster cluster) throws IOException {
+    URI address = URI.create("http://127.0.0.1:" + cluster.node(0).healthPort().orElseThrow() + "/metrics");
+    try (InputStream text = address.toURL().openStream()) {
+      return new String(text.readAllBytes(), UTF_8);
     }
   }
 

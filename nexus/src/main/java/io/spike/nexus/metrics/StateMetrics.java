@@ -108,6 +108,8 @@ final class StateMetrics implements MultiCollector {
     }
     all.add(
         gauge("spike_log_sequence", "Sequence number of the last log entry in this node's store.", state.sequence()));
+    all.add(gauge("spike_recovery_shards_exported", "1 if valid recovery shards have been exported.",
+        state.initialized().hasRecoveryShards() ? 1 : 0));
     all.add(gauge("spike_log_time_seconds", "Log time of the last log entry in this node's store, in Unix seconds.",
         state.logTime() / NANOS_PER_SECOND));
   }

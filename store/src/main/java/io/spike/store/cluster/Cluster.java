@@ -117,6 +117,11 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     return Stream.concat(Stream.of(root), Optional.ofNullable(rotation).map(Rotation::from).stream()).toList();
   }
 
+  /** Whether recovery shards were exported for a root key that still decrypts this cluster. */
+  public boolean hasRecoveryShards() {
+    return openEpochs().stream().anyMatch(epoch -> epoch.number() == recoverable);
+  }
+
   /** The state after *ShardsDistributed*, for the first share set or that of the rotation in progress. */
   private Cluster withDistributed(Header header) {
     return new Cluster(clusterId, root, rotation == null ? null : rotation.withDistributed(), true, featureLevel,
