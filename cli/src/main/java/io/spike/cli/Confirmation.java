@@ -33,6 +33,12 @@ public final class Confirmation {
     return false;
   }
 
+  /** Prints {@code warning}, and returns whether to proceed. Only a person is asked, so scripts never block. */
+  public static boolean warn(Parsed parsed, Console console, String warning) throws CommandException {
+    console.notice(warning);
+    return !console.isInteractive() || given(parsed, console, "Continue?");
+  }
+
   private static String line(Console console) throws CommandException {
     StringBuilder line = new StringBuilder();
     try {

@@ -131,6 +131,11 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
     return in == System.in && isTerminal(0);
   }
 
+  /** Whether a person can answer a prompt: standard error is a terminal, and standard input is not redirected. */
+  public boolean isInteractive() {
+    return terminal && (in != System.in || isTyped());
+  }
+
   /** Flushes standard output; throws if the reader has gone, as with {@code | head}. */
   public void flush() throws CommandException {
     if (out.checkError())

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
 import java.util.List;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -237,6 +240,51 @@ class SecretToolsTest {
 
     assertThat(shell.run("apply --prune -f -").err()).contains("nothing to prune in tenants/acme/clusters/prod/",
         "sealed");
+  }
+
+  @Test
+  void pruneWithAnExportOfOneNamespaceListsOnlyThatNamespace() {
+    String folder = "tenants/acme/clusters/prod/namespaces/web/";
+    nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'" + folder + "secrets/db'}],'next':''}")
+        .answer(Routes.SECRETS_TYPED_READ, 200, "{'secret':{'version':1,'attributes':{},"
+            + "'creationTimestamp':'2026-01-01T00:00:00Z','lastUpdated':'2026-01-01T00:00:00Z'},'data':{'k':'v'}}")
+        .answer(READ_METADATA, 200, "{'currentVersion':1,'newestVersion':1}");
+    Shell.Result export = shell.run("export --tenant acme --cluster prod --namespace web --as-of 1.5");
+    assertThat(export.out()).as(export.err()).contains("\"partial\": true");
+    assertThat(shell.run("export --tenant acme --cluster prod --as-of 1.5").out()).contains("web")
+        .doesNotContain("partial");
+
+    nexus.requests.clear();
+    shell.input = export.out().getBytes(UTF_8);
+    assertThat(shell.run("apply --prune -f -").err()).isEmpty();
+    assertThat(nexus.requests).filteredOn(request -> request.startsWith(Routes.SECRETS_NAMES)).singleElement()
+        .asString().contains("'" + folder + "'");
+  }
+
+  @Test
+  void pruneOfAnUnnamedNamespaceWarnsAndAsksOnATerminal(@TempDir Path directory) throws IOException {
+    String folder = "tenants/acme/clusters/prod/namespaces/pay/";
+    nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'" + folder + "secrets/db'}],'next':''}");
+    secret(folder + "secrets/db", 1, "{}", "{}");
+    Path file = Files.writeString(directory.resolve("web.json"),
+        "{'tenants':{'acme':{'clusters':{'prod':{'namespaces':{'web':{}}}}}}}".replace('\'', '"'));
+
+    shell.terminal = true;
+    shell.input = "n\n".getBytes(UTF_8);
+    assertThat(shell.run("apply --prune -f " + file).out()).endsWith("Operation canceled.\n");
+    assertThat(writes()).isEmpty();
+
+    shell.terminal = false;
+    assertThat(shell.run("apply --prune -f " + file).err()).contains("the file does not name: " + folder);
+    assertThat(writes()).hasSize(1);
+  }
+
+  @Test
+  void putWithAttributesWarnsAboutAnExpiredSecret() {
+    nexus.answer(Routes.SECRETS_DETAILS, 404, NOT_FOUND).answer(Routes.SECRETS_TYPED_WRITE, 200,
+        "{'secret':{'version':2,'attributes':{'expirationDate':'2001-01-01T00:00:00Z'}}}");
+
+    assertThat(shell.run("secret put b k=v --label a=b").err()).contains("outside its validity period");
   }
 
   @Test

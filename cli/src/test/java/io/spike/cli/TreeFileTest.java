@@ -68,7 +68,8 @@ class TreeFileTest {
       {'tenants':{'a':{'clusters':{'..':{}}}}}             | tenants.a.clusters[".."] is not a valid name
       {'tenants':{'a':{'clusters':{'x\\n':{}}}}}           | must not contain control characters
       {'tenants':{'a':{'clusters':{'c':null}}}}            | tenants.a.clusters.c must be a JSON object
-      {'tenants':{'a':{'clusters':{'c':{'secrets':{}}}}}}  | expected namespaces or global_secrets
+      {'tenants':{'a':{'clusters':{'c':{'secrets':{}}}}}}  | expected namespaces, global_secrets or partial
+      {'tenants':{'a':{'clusters':{'c':{'partial':'yes'}}}}} | c.partial must be true or false
       {'tenants':{'a':{'clusters':{'c':{'namespaces':{'':{}}}}}}} | namespaces[""] is not a valid name
       """)
   void anErrorInTheHierarchyNamesTheField(String file, String message) {

@@ -6,16 +6,22 @@ import io.spike.api.wire.RawJson;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a file.
  *
- * @param clusters the folder of each cluster that the file names, even if it lists no secret there
+ * @param scopes the folder of each cluster that the file names, even if it lists no secret there; for a partial
+ *     cluster, the folders of its namespaces instead
+ * @param namespaces the folder of each namespace that the file names, even if it lists no secret there
  * @param secrets in file order
  */
-record SecretTree(List<String> clusters, List<Secret> secrets) {
+record SecretTree(List<String> scopes, Set<String> namespaces, List<Secret> secrets) {
+
+  /** Marks a cluster of which the file describes only the namespaces that it names. */
+  static final String PARTIAL = "partial";
 
   /** The whole tree is held in memory; the launcher sets the heap size to match. */
   static final int MAX_MIB = 64;
@@ -34,5 +40,9 @@ record SecretTree(List<String> clusters, List<Secret> secrets) {
   /** Empty if a file cannot describe the path. */
   static Optional<SecretLocation> locate(String path) {
     return SecretLocation.parse(path).filter(_ -> Stream.of(path.split("/")).allMatch(SecretTree::isSegment));
+  }
+
+  static String namespaceFolder(String tenant, String cluster, String namespace) {
+    return SecretLocation.clusterFolder(tenant, cluster) + "namespaces/" + namespace + "/";
   }
 }

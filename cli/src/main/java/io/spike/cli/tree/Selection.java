@@ -27,6 +27,8 @@ record Selection(String tenant, String cluster, String namespace) {
   String folderOf(String name) {
     if (cluster.isEmpty())
       return "tenants/" + name + "/";
-    return SecretLocation.clusterFolder(name, cluster) + (namespace.isEmpty() ? "" : "namespaces/" + namespace + "/");
+    return namespace.isEmpty()
+        ? SecretLocation.clusterFolder(name, cluster)
+        : SecretTree.namespaceFolder(name, cluster, namespace);
   }
 }

@@ -3,6 +3,7 @@ package io.spike.cli.tree;
 import io.spike.api.SecretLocation;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
+import io.spike.cli.Confirmation;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.Progress;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code spike apply}: validates the whole file and plans every change before the first write. */
 public final class TreeApply extends ClusterVerb {
@@ -32,13 +34,14 @@ public final class TreeApply extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("apply", "", "Create or update secrets from a JSON file.",
+    return Confirmation.addTo(Command.named("apply", "", "Create or update secrets from a JSON file.",
         "The file is a tree of tenants, clusters, namespaces and secrets, as 'spike export' writes it.",
         "An invalid file changes nothing. Unchanged secrets are not rewritten, so the command is safe to run again.",
         "\nExamples:\n  spike apply -f secrets.json\n  spike apply -f secrets.json --prune --dry-run")
         .with(Flag.value("FILE", "file to apply; - is standard input; required", "-f", FILE))
         .with(Flag.toggle("show what differs and change nothing; exit with 10 if anything differs", DRY_RUN))
-        .with(Flag.toggle("in the clusters that the file names, soft-delete the secrets that it does not list", PRUNE));
+        .with(Flag.toggle("in the clusters that the file names, soft-delete the secrets that it does not list; "
+            + "an export of one namespace prunes only that namespace", PRUNE)));
   }
 
   @Override
@@ -59,7 +62,7 @@ public final class TreeApply extends ClusterVerb {
       if (plan.isEmpty())
         console.notice("the file lists no secrets");
       if (!parsed.has(DRY_RUN))
-        return apply(client, plan, console);
+        return isConfirmed(parsed, console, tree, plan) ? apply(client, plan, console) : ExitCode.OK;
       plan.forEach(change -> console.out().println(change.describe(true)));
       return plan.stream().anyMatch(Change::isDrift) ? ExitCode.CHANGES : ExitCode.OK;
     };
@@ -84,9 +87,10 @@ public final class TreeApply extends ClusterVerb {
   private static List<String> unlisted(SpikeClient client, SecretTree tree, Console console) throws CommandException {
     List<String> paths = new ArrayList<>();
     Set<String> compared = tree.secrets().stream().map(SecretTree.Secret::location)
-        .map(location -> SecretLocation.clusterFolder(location.tenant(), location.cluster()))
+        .flatMap(location -> Stream.of(SecretLocation.clusterFolder(location.tenant(), location.cluster()),
+            namespaceFolder(location)))
         .collect(Collectors.toSet());
-    Parallel.map(tree.clusters(), cluster -> Map.entry(cluster, Folders.live(client, cluster)), listing -> {
+    Parallel.map(tree.scopes(), folder -> Map.entry(folder, Folders.live(client, folder)), listing -> {
       // To a caller who has only policies, a sealed tenant looks empty. Comparing a secret there would have failed.
       if (listing.getValue().isEmpty() && !compared.contains(listing.getKey()))
         console.notice("nothing to prune in " + listing.getKey()
@@ -98,6 +102,21 @@ public final class TreeApply extends ClusterVerb {
       console.notice("not pruning " + Folders.count(found - paths.size()) + " outside the hierarchy");
     paths.removeAll(tree.secrets().stream().map(secret -> secret.location().path()).collect(Collectors.toSet()));
     return paths;
+  }
+
+  /** A file that was written for some namespaces, but is not marked as partial, would empty all others. */
+  private static boolean isConfirmed(Parsed parsed, Console console, SecretTree tree, List<Change> plan)
+      throws CommandException {
+    List<String> emptied = plan.stream().filter(change -> change.desired() == null)
+        .flatMap(change -> SecretTree.locate(change.path()).stream()).filter(location -> !location.isGlobal())
+        .map(TreeApply::namespaceFolder).filter(folder -> !tree.namespaces().contains(folder)).distinct().toList();
+    return emptied.isEmpty() || Confirmation.warn(parsed, console,
+        PRUNE + " deletes all secrets in namespaces that the file does not name: " + String.join(", ", emptied)
+            + "; to keep them, add \"" + SecretTree.PARTIAL + "\": true to the cluster in the file");
+  }
+
+  private static String namespaceFolder(SecretLocation location) {
+    return SecretTree.namespaceFolder(location.tenant(), location.cluster(), location.namespace());
   }
 
   private static int apply(SpikeClient client, List<Change> plan, Console console) throws CommandException {

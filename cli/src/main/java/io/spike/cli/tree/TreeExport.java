@@ -89,7 +89,7 @@ public final class TreeExport extends ClusterVerb {
       if (secrets.isEmpty() && !selection.isEverything())
         throw new CommandException(ExitCode.NOT_FOUND,
             "No secrets that you may list were found; check the names, your permissions and the tenant's state.");
-      byte[] file = TreeWriter.write(secrets);
+      byte[] file = TreeWriter.write(secrets, !selection.namespace().isEmpty());
       Snapshot.requireWithinLimit(file.length);
       return file;
     } catch (SpikeException e) {

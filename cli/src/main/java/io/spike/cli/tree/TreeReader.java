@@ -5,16 +5,22 @@ import io.spike.api.Validation;
 import io.spike.cli.CommandException;
 import io.spike.cli.tree.JsonWalker.Field;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import tools.jackson.core.JsonToken;
 
 /** Reads and validates the tenants, clusters and namespaces of a file. */
 final class TreeReader {
 
   private final JsonWalker json;
-  private final List<String> clusters = new ArrayList<>();
+  private final List<String> scopes = new ArrayList<>();
+  private final Set<String> namespaces = new HashSet<>();
   private final List<SecretTree.Secret> secrets = new ArrayList<>();
   private boolean hasTenants;
+  /** Of the cluster that is being read. */
+  private boolean partial;
 
   private TreeReader(JsonWalker json) {
     this.json = json;
@@ -24,7 +30,7 @@ final class TreeReader {
   static SecretTree read(String name, String content) throws CommandException {
     TreeReader reader = new TreeReader(new JsonWalker(name, content));
     reader.json.document(reader::root);
-    return new SecretTree(reader.clusters, reader.secrets);
+    return new SecretTree(reader.scopes, reader.namespaces, reader.secrets);
   }
 
   private void root(Field root) {
@@ -46,15 +52,25 @@ final class TreeReader {
   }
 
   private void cluster(String tenant, Field cluster) {
-    clusters.add(SecretLocation.clusterFolder(tenant, cluster.name()));
+    List<String> named = new ArrayList<>();
+    partial = false;
     json.object(cluster, field -> {
       switch (field.name()) {
-        case "namespaces" -> segments(field,
-            namespace -> only(namespace, "secrets", all -> secrets(all, tenant, cluster.name(), namespace.name())));
+        case "namespaces" -> segments(field, namespace -> {
+          named.add(SecretTree.namespaceFolder(tenant, cluster.name(), namespace.name()));
+          only(namespace, "secrets", all -> secrets(all, tenant, cluster.name(), namespace.name()));
+        });
+        case SecretTree.PARTIAL -> {
+          partial = json.is(JsonToken.VALUE_TRUE);
+          if (!partial && !json.is(JsonToken.VALUE_FALSE))
+            json.reject(field, "must be true or false");
+        }
         case "global_secrets" -> secrets(field, tenant, cluster.name(), "");
-        default -> json.reject(field, "is not a known field; expected namespaces or global_secrets");
+        default -> json.reject(field, "is not a known field; expected namespaces, global_secrets or partial");
       }
     });
+    namespaces.addAll(named);
+    scopes.addAll(partial ? named : List.of(SecretLocation.clusterFolder(tenant, cluster.name())));
   }
 
   private void secrets(Field all, String tenant, String cluster, String namespace) {

@@ -18,8 +18,12 @@ final class TreeWriter {
 
   private TreeWriter() {}
 
-  /** The caller wipes the result. */
-  static byte[] write(List<SecretTree.Secret> secrets) {
+  /**
+   * The caller wipes the result.
+   *
+   * @param partial whether the clusters may have namespaces and global secrets that are not in {@code secrets}
+   */
+  static byte[] write(List<SecretTree.Secret> secrets, boolean partial) {
     Map<String, Map<String, Cluster>> tenants = new TreeMap<>();
     for (SecretTree.Secret secret : secrets) {
       SecretLocation location = secret.location();
@@ -31,7 +35,7 @@ final class TreeWriter {
       folder.put(location.name(), fields(secret));
     }
     Map<String, Object> document = new TreeMap<>();
-    tenants.forEach((name, clusters) -> document.put(name, Map.of("clusters", clusters(clusters))));
+    tenants.forEach((name, clusters) -> document.put(name, Map.of("clusters", clusters(clusters, partial))));
     return indented(Renderer.json(Map.of("tenants", document)));
   }
 
@@ -44,12 +48,13 @@ final class TreeWriter {
     return file;
   }
 
-  private static Fields clusters(Map<String, Cluster> clusters) {
+  private static Fields clusters(Map<String, Cluster> clusters, boolean partial) {
     Fields all = new Fields();
     clusters.forEach((name, cluster) -> {
       Fields namespaces = new Fields();
       cluster.namespaces.forEach((namespace, secrets) -> namespaces.add(namespace, Map.of("secrets", secrets)));
-      all.add(name, new Fields().add("namespaces", namespaces).add("global_secrets", cluster.global));
+      Fields fields = new Fields().add("namespaces", namespaces).add("global_secrets", cluster.global);
+      all.add(name, partial ? fields.add(SecretTree.PARTIAL, true) : fields);
     });
     return all;
   }
