@@ -3,6 +3,7 @@ package io.spike.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.Routes;
 import io.spike.cli.Shell.Result;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -133,14 +134,16 @@ class OperatorCommandsTest {
 
   @Test
   void rotateRootSaysWhichEpochIsCurrentAndWhatTheRotationWaitsFor() {
-    nexus.answer(ROTATE, 200, "{'epoch':2,'rotation':'waits for something'}");
+    nexus.answer(ROTATE, 200, "{'epoch':2,'rotation':'waits for something'}").answer(Routes.CLUSTER, 200,
+        "{'rootKey':{'epoch':1,'recovery':1}}");
     Result rotated = shell.run("operator rotate root");
     assertThat(rotated.out()).isEqualTo("The root key is now at epoch 2: waits for something.\n");
-    assertThat(rotated.err()).contains("existing backups can be decrypted only with the old recovery shards");
+    assertThat(rotated.err()).contains("existing backups can be decrypted only with the old recovery shards",
+        "including any that you rotated before").doesNotContain("never exported");
     nexus.answer(ROTATE, 200, "{'epoch':3}");
     assertThat(shell.run("operator rotate root --drop-old-recovery").out())
         .isEqualTo("The root key is now at epoch 3.\n");
-    assertThat(nexus.requests).containsExactly(ROTATE + " {'key':'root','tenant':'','dropOldRecovery':false}",
+    assertThat(nexus.requests).filteredOn(request -> request.startsWith(ROTATE)).containsExactly(ROTATE + " {'key':'root','tenant':'','dropOldRecovery':false}",
         ROTATE + " {'key':'root','tenant':'','dropOldRecovery':true}");
     nexus.answer(ROTATE, 409, "{'epoch':0,'err':'entity_exists'}", "X-Spike-Message", "it is being rotated already");
     Result again = shell.run("operator rotate root");
@@ -220,5 +223,32 @@ class OperatorCommandsTest {
     nexus.answer("/v1/cluster/members?action=remove", 200, "{'members':[],'warning':'records may be lost'}");
 
     assertThat(shell.run("operator members remove nexus-2").err()).isEqualTo("spike: records may be lost\n");
+  }
+
+  @Test
+  void rotateRootAsksBeforeItDiscardsTheOnlyShards() {
+    nexus.answer(ROTATE, 200, "{'epoch':2}").answer(Routes.CLUSTER, 200, "{'rootKey':{'epoch':1,'recovery':0}}");
+    shell.terminal = true;
+    shell.input = "n\n".getBytes(UTF_8);
+    assertThat(shell.run("operator rotate root").err()).contains("backups of that epoch can never be restored");
+
+    nexus.answer(Routes.CLUSTER, 200, "{'rootKey':{'epoch':1,'recovery':1}}");
+    assertThat(shell.run("operator rotate root --drop-old-recovery").err()).contains("nobody has valid recovery shards");
+    assertThat(nexus.requests).containsOnly(Routes.CLUSTER);
+
+    assertThat(shell.run("operator rotate root --drop-old-recovery --yes").out()).contains("epoch 2");
+  }
+
+  @Test
+  void tenantSealAsksIfOnlyKeyHoldersCanUnseal() {
+    String held = "{'tenants':[{'name':'acme','state':'%s','shards':5,'threshold':3}]}";
+    nexus.answer("/v1/tenants?action=get", 200, held.formatted("active")).answer("/v1/tenants?action=seal", 200,
+        held.formatted("sealed"));
+    shell.terminal = true;
+    shell.input = "n\n".getBytes(UTF_8);
+
+    assertThat(shell.run("tenant seal acme").err()).contains("takes 3 of its key holders' 5 shards");
+    assertThat(nexus.requests).noneMatch(request -> request.contains("action=seal"));
+    assertThat(shell.run("tenant seal acme --yes").out()).isEqualTo("Tenant acme is sealed.\n");
   }
 }

@@ -1,14 +1,19 @@
 package io.spike.cli.operator;
 
+import io.spike.api.RootKeyStatus;
 import io.spike.api.RotateAnswer;
 import io.spike.api.RotateRequest;
 import io.spike.cli.ClusterVerb;
 import io.spike.cli.CommandException;
+import io.spike.cli.Confirmation;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code spike operator rotate root}. */
 public final class OperatorRotateRoot extends ClusterVerb {
@@ -21,12 +26,12 @@ public final class OperatorRotateRoot extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("root", "", "Rotate the root key without downtime.",
+    return Confirmation.addTo(Command.named("root", "", "Rotate the root key without downtime.",
         "Distributes new shards to the Keepers, then rewraps all keys; 'spike status' shows progress. The old\n"
             + "recovery shards stay valid until you export new ones with 'spike operator recover', which completes\n"
             + "the rotation.")
         .with(Flag.toggle("complete a new or pending rotation without exporting recovery shards; the old shards stop "
-            + "working and nobody holds new ones", DROP));
+            + "working and nobody holds new ones", DROP)));
   }
 
   @Override
@@ -34,6 +39,9 @@ public final class OperatorRotateRoot extends ClusterVerb {
     parsed.arguments(0, 0);
     boolean drop = parsed.has(DROP);
     return client -> {
+      List<String> risks = risks(client.cluster().rootKey(), drop);
+      if (!risks.isEmpty() && !Confirmation.warn(parsed, console, String.join("; ", risks)))
+        return ExitCode.OK;
       RotateAnswer answer = client.rotate(RotateRequest.root(drop));
       console.out().println("The root key is now at epoch " + answer.epoch()
           + (answer.rotation() == null ? "." : ": " + answer.rotation() + "."));
@@ -41,7 +49,20 @@ public final class OperatorRotateRoot extends ClusterVerb {
           "existing backups can be decrypted only with the old recovery shards; keep those shards until "
               + "you delete the backups. If no backups are scheduled, run 'spike operator backup save' when "
               + "the rotation is complete.");
+      console.notice("if the old root key may have leaked, now run 'spike operator rotate tenant' and 'rotate cipher' "
+          + "for every tenant, including any that you rotated before this command");
       return ExitCode.OK;
     };
+  }
+
+  private static List<String> risks(@Nullable RootKeyStatus key, boolean drop) {
+    List<String> risks = new ArrayList<>();
+    if (key != null && key.rotation() == null && key.recovery() != key.epoch())
+      risks.add("the recovery shards of root epoch " + key.epoch() + " were never exported, and a rotation discards "
+          + "them: unless you run 'spike operator recover' first, backups of that epoch can never be restored");
+    if (drop)
+      risks.add("after " + DROP + ", nobody has valid recovery shards: a total outage loses all data until you run "
+          + "'spike operator recover'");
+    return risks;
   }
 }

@@ -18,7 +18,7 @@ public final class TenantCommands {
         .add("update", () -> TenantWrite.update())
         .add("suspend", () -> TenantState.suspend())
         .add("resume", () -> TenantState.resume())
-        .add("seal", () -> TenantState.seal())
+        .add("seal", () -> new TenantSeal())
         .add("unseal", () -> new TenantUnseal())
         .add("erase", () -> new TenantErase())
         .add("usage", () -> TenantShow.usage())

@@ -10,7 +10,7 @@ import io.spike.cli.line.Parsed;
 import io.spike.client.Tenants;
 import java.util.function.BiFunction;
 
-/** {@code spike tenant suspend}, {@code resume}, {@code seal}, {@code close}, {@code open} and {@code return-key}. */
+/** {@code spike tenant suspend}, {@code resume}, {@code close}, {@code open} and {@code return-key}. */
 public final class TenantState extends ClusterVerb {
 
   private final Command command;
@@ -42,12 +42,6 @@ public final class TenantState extends ClusterVerb {
   public static TenantState open() {
     return new TenantState(Tenants::open, "open",
         "Allow superusers to access a tenant's values again. Requires the tenant's administrator (pilot) role.");
-  }
-
-  public static TenantState seal() {
-    return new TenantState(Tenants::seal, "seal",
-        "Seal a tenant: all nodes wipe its keys from memory until 'spike tenant unseal'.",
-        "Its data stays stored and encrypted. Other tenants are not affected.");
   }
 
   public static TenantState returnKey() {

@@ -1,0 +1,43 @@
+package io.spike.cli.tenant;
+
+import io.spike.api.TenantDetails;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Confirmation;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+
+/** {@code spike tenant seal}. */
+public final class TenantSeal extends ClusterVerb {
+
+  public TenantSeal() {
+    super(true);
+  }
+
+  @Override
+  protected Command declare() {
+    return Confirmation.addTo(Command.named("seal", "<name>",
+        "Seal a tenant: all nodes wipe its keys from memory until 'spike tenant unseal'.",
+        "Its data stays stored and encrypted. Other tenants are not affected.",
+        "On a terminal, prompts for confirmation if the tenant holds its own key."));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    String name = TenantArguments.name(parsed);
+    return client -> {
+      if (console.isInteractive() && !isConfirmed(parsed, console, client.tenants().get(name)))
+        return ExitCode.OK;
+      console.out().println("Tenant " + name + " is " + client.tenants().seal(name).state() + ".");
+      return ExitCode.OK;
+    };
+  }
+
+  private static boolean isConfirmed(Parsed parsed, Console console, TenantDetails tenant) throws CommandException {
+    return tenant.shards() == 0 || tenant.state().equals("sealed") || Confirmation.warn(parsed, console,
+        "unsealing tenant " + tenant.name() + " takes " + tenant.threshold() + " of its key holders' " + tenant.shards()
+            + " shards, and its data is lost without them; if any are missing, run 'spike tenant hold-key' first");
+  }
+}
