@@ -37,7 +37,8 @@ final class FakeNexus implements AutoCloseable {
 
   private static final int MAX_BODY = 1 << 24;
 
-  private record Answer(int status, String body, Map<String, String> headers) {}
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Answer(int status, byte[] body, Map<String, String> headers) {}
 
   final List<String> requests = new CopyOnWriteArrayList<>();
   final List<String> requestIds = new CopyOnWriteArrayList<>();
@@ -67,7 +68,12 @@ final class FakeNexus implements AutoCloseable {
   /** From now on {@code target} (path and query, perhaps with a body behind a space) is answered so; {@code '} in the body stands for a double quote. */
   FakeNexus answer(String target, int status, String body, String... headers) {
     Map<String, String> map = headers.length == 0 ? Map.of() : Map.of(headers[0], headers[1]);
-    answers.put(target, new Answer(status, body.replace('\'', '"'), map));
+    answers.put(target, new Answer(status, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8), map));
+    return this;
+  }
+
+  FakeNexus answer(String target, byte[] body) {
+    answers.put(target, new Answer(200, body, Map.of()));
     return this;
   }
 
@@ -132,10 +138,10 @@ final class FakeNexus implements AutoCloseable {
       modes.add(request.getHeaders().get("X-Spike-As-Of") + " " + request.getHeaders().get("X-Spike-Consistency"));
       Answer answer = answers.containsKey(requests.getLast())
           ? answers.get(requests.getLast())
-          : answers.getOrDefault(target, new Answer(400, "{\"err\":\"api_bad_request\"}", Map.of()));
+          : answers.getOrDefault(target, new Answer(400, "{\"err\":\"api_bad_request\"}".getBytes(StandardCharsets.UTF_8), Map.of()));
       response.setStatus(answer.status);
       answer.headers.forEach((name, value) -> response.getHeaders().put(name, value));
-      response.write(true, ByteBuffer.wrap(answer.body.getBytes(StandardCharsets.UTF_8)), callback);
+      response.write(true, ByteBuffer.wrap(answer.body), callback);
       return true;
     }
   }

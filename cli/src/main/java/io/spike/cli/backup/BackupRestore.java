@@ -53,15 +53,14 @@ public final class BackupRestore extends ClusterVerb {
           .usage("this backup is not signed; if you trust its source, add " + UNSIGNED + ".");
     }
     return client -> {
-      if (to == null) {
-        send(client, name, console);
-      } else {
-        sendEarlier(client, name, backup, to, console);
-      }
+      Backup restored = to == null ? send(client, name, console) : sendEarlier(client, name, backup, to, console);
       console.out()
           .print("The cluster is restored to position " + (to == null ? backup.position().toString() : to.toString())
               + ". Recovery shards needed to unseal it: " + BackupText.shards(backup.cluster())
               + ".\nRun 'spike operator restore' once for each shard.\n");
+      console.notice("everything after " + BackupText.time(restored) + " is undone, including revocations. After "
+          + "unsealing, repeat later deletions of policies and issuers, token revocations, tenant suspensions and "
+          + "erasures, and secret rotations; an audit export of the old cluster lists them. Keep the old cluster stopped");
       return ExitCode.OK;
     };
   }
@@ -79,7 +78,7 @@ public final class BackupRestore extends ClusterVerb {
   }
 
   /** Builds it next to the backup, where there is room. */
-  private static void sendEarlier(SpikeClient client, String name, Backup backup, Position to, Console console)
+  private static Backup sendEarlier(SpikeClient client, String name, Backup backup, Position to, Console console)
       throws CommandException {
     if (!backup.cluster().keeps(to.epoch(), to.sequence())) {
       throw CommandException
@@ -93,7 +92,7 @@ public final class BackupRestore extends ClusterVerb {
       try (Progress _ = Progress.start(console, "replaying the backup up to " + to)) {
         EarlierBackup.write(file, to.sequence(), scratch, earlier);
       }
-      send(client, earlier.toString(), console);
+      return send(client, earlier.toString(), console);
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(TO + ": " + e.getMessage() + ".");
     } catch (IOException e) {

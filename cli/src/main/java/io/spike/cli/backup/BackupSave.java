@@ -8,6 +8,7 @@ import io.spike.cli.Progress;
 import io.spike.cli.Target;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;
+import io.spike.store.backup.Backup;
 import java.io.IOException;
 
 /** {@code spike operator backup save}. */
@@ -35,7 +36,11 @@ public final class BackupSave extends ClusterVerb {
       } catch (IOException e) {
         throw new CommandException(ExitCode.USAGE, e.getMessage() + ".");
       }
-      BackupText.print(BackupText.read(name, console), console);
+      Backup backup = BackupText.read(name, console);
+      BackupText.print(backup, console);
+      if (!backup.cluster().hasRecoveryShards())
+        console.notice("this backup cannot be restored yet, because its recovery shards have not been exported; run "
+            + "'spike operator recover' now");
       return ExitCode.OK;
     };
   }

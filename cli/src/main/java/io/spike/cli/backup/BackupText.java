@@ -91,7 +91,7 @@ final class BackupText {
     return fields;
   }
 
-  private static String time(Backup backup) {
+  static String time(Backup backup) {
     return Instant.ofEpochSecond(0, backup.time()).toString();
   }
 }

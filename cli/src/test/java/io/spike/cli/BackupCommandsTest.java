@@ -1,0 +1,66 @@
+package io.spike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.Routes;
+import io.spike.store.EventStore;
+import io.spike.store.cluster.ClusterProposals;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.RootKey;
+import io.spike.store.crypto.SecretBytes;
+import io.spike.store.log.BatchFrame;
+import io.spike.store.proposal.Caller;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import io.spike.store.log.Replica.RaftPosition;
+
+class BackupCommandsTest {
+
+  private static final Caller NODE = new Caller("spiffe://spike.ist/spike/nexus", "role", "");
+  private static final Instant TIME = Instant.parse("2026-01-02T03:04:05Z");
+
+  @TempDir
+  Path directory;
+
+  @Test
+  void saveWarnsAboutUnexportedShardsAndRestoreAboutRevocations() throws Exception {
+    try (FakeNexus nexus = new FakeNexus()) {
+      nexus.answer(Routes.BACKUP_SAVE, backup()).answer(Routes.BACKUP_RESTORE, 200, "{}");
+      Shell shell = Shell.connectedTo(nexus.address());
+      shell.directory = directory;
+
+      assertThat(shell.run("operator backup save spike.backup").err())
+          .contains("its recovery shards have not been exported");
+      assertThat(shell.run("operator backup restore spike.backup").err())
+          .contains("everything after 2026-01-02T03:04:05", "including revocations");
+    }
+  }
+
+  private byte[] backup() throws Exception {
+    try (EventStore store = EventStore.open(directory.resolve("store"));
+        SecretBytes key = Crypto.randomKey();
+        RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
+      apply(store, ClusterProposals.initialize(root, 2,
+          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), NODE));
+      store.unseal(key.duplicate());
+      apply(store, store.control().distributed(NODE, 1));
+      while (!store.backups().possible()) {
+        apply(store, store.control().featureLevel(NODE));
+      }
+      ByteArrayOutputStream file = new ByteArrayOutputStream();
+      store.backups().write(file);
+      return file.toByteArray();
+    }
+  }
+
+  private static void apply(EventStore store, byte[] proposal) throws IOException {
+    store.replica().apply(new RaftPosition(1, store.replica().applied().index() + 1),
+        BatchFrame.encode(TimeUnit.SECONDS.toNanos(TIME.getEpochSecond()), List.of(proposal)));
+  }
+}
