@@ -20,6 +20,9 @@ final class WorkloadConnector implements Connector {
     ConnectionConfig around = ConnectionConfig.of(console, options.addresses());
     try {
       Identity identity = identity(around.svid(), options.timeout(), around.roles());
+      for (String warning : around.svid().permissionWarnings()) {
+        console.notice(warning);
+      }
       return SpikeClient.open(ClientSettings.of(around.addresses(), identity, new IsNexus(around.roles()))
           .withZone(options.zone()));
     } catch (IdentityUnavailableException e) {

@@ -63,6 +63,7 @@ public final class FileSvidSource implements SvidSource {
   public static FileSvidSource open(SvidFiles files, Duration initTimeout, Predicate<SpiffeId> wanted)
       throws IdentityUnavailableException {
     FileSvidSource source = new FileSvidSource(files, files.await(initTimeout, wanted));
+    FileExposure.warnings(files).forEach(LOG::warn);
     Thread.ofPlatform().daemon().name("svid-files").start(source::poll);
     return source;
   }

@@ -104,6 +104,11 @@ public final class SvidConfig {
     return files != null;
   }
 
+  /** One clause for each key file that every user can read, and each bundle that every user can write. */
+  public List<String> permissionWarnings() {
+    return files == null ? List.of() : FileExposure.warnings(files);
+  }
+
   /** Opens a source that follows rotation; see {@link FileSvidSource#open} and {@link WorkloadSvidSource#open}. */
   public SvidSource open(Duration initTimeout, Predicate<SpiffeId> wanted) throws IdentityUnavailableException {
     return files == null

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPairGenerator;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -70,6 +71,24 @@ class FileSvidSourceTest {
     }
     FileSvidSource source = unpolled();
     assertThat(new PeerVerifier(source).verify(handshake(source, source).server())).hasToString(ID);
+  }
+
+  @Test
+  void readableKeyAndWritableBundleAreReportedUnlessTheirDirectoryIsPrivate() throws Exception {
+    SvidConfig config = SvidConfig.from(variables(files));
+    Files.setPosixFilePermissions(files.key(), PosixFilePermissions.fromString("rw-r--r--"));
+    Files.setPosixFilePermissions(files.bundle(), PosixFilePermissions.fromString("rw-rw-rw-"));
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+    assertThat(config.permissionWarnings()).isEmpty();
+
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+    assertThat(config.permissionWarnings()).satisfiesExactly(
+        key -> assertThat(key).contains("can read the private key", files.key().toString()),
+        bundle -> assertThat(bundle).contains("can write the bundle", files.bundle().toString()));
+
+    Files.setPosixFilePermissions(files.key(), PosixFilePermissions.fromString("rw-r-----"));
+    Files.setPosixFilePermissions(files.bundle(), PosixFilePermissions.fromString("rw-r--r--"));
+    assertThat(config.permissionWarnings()).isEmpty();
   }
 
   @Test
