@@ -62,6 +62,7 @@ import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codec;
 import io.spike.client.Failure.Verdict;
+import io.spike.identity.SpiffeId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -96,7 +97,18 @@ public final class SpikeClient implements AutoCloseable {
 
   /** Creates a client that reports each call to {@code observer}. */
   public static SpikeClient open(ClientSettings settings, CallObserver observer) {
+    if (acceptsAnyWorkload(settings))
+      System.getLogger(SpikeClient.class.getName()).log(System.Logger.Level.WARNING,
+          "the isNexus predicate accepts IDs of other workloads, so any workload with an SVID can pose as SPIKE and receive "
+              + "secrets and tokens; accept only the IDs at or below spiffe://<trust domain>/spike/nexus");
     return new SpikeClient(new Attempts(settings, observer), CallOptions.DEFAULT);
+  }
+
+  private static boolean acceptsAnyWorkload(ClientSettings settings) {
+    String trustDomain = settings.credentials() instanceof Credentials.Token token
+        ? token.bundle().trustDomain()
+        : settings.identity().current().id().trustDomain();
+    return settings.isNexus().test(new SpiffeId(trustDomain, "/any-other-workload"));
   }
 
   /** Returns a client that shares this one's connections but uses the given call options. */

@@ -47,6 +47,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -604,5 +605,22 @@ class SpikeClientTest {
     ClientSettings settings = ClientSettings.of(List.of(closedPort().toString()), source, FakeNode.NEXUS::equals);
     assertThat(catchThrowableOfType(IllegalArgumentException.class, () -> settings.withDeadline(tooLong)))
         .hasMessage(message);
+  }
+
+  @Test
+  void openWarnsIfAnyWorkloadIsAcceptedAsAServer() {
+    List<String> logged = new ArrayList<>();
+    Logger logger = Logger.getLogger(SpikeClient.class.getName());
+    logger.setFilter(record -> !logged.add(record.getMessage()));
+    try (SvidSource identity = AUTHORITY.svidSource(PILOT)) {
+      List<String> addresses = List.of("https://127.0.0.1:1");
+      SpikeClient.open(ClientSettings.of(addresses, identity, FakeNode.NEXUS::equals)).close();
+      assertThat(logged).isEmpty();
+
+      SpikeClient.open(ClientSettings.of(addresses, identity, id -> id.trustDomain().equals("spike.ist"))).close();
+      assertThat(logged).singleElement().asString().contains("accepts IDs of other workloads");
+    } finally {
+      logger.setFilter(null);
+    }
   }
 }

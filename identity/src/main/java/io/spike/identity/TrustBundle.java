@@ -46,6 +46,10 @@ public final class TrustBundle {
     return new TrustBundle(trustDomain, PemFiles.certificates(file), file);
   }
 
+  public String trustDomain() {
+    return trustDomain;
+  }
+
   /** Returns the trust domain that the certificates in a PEM file name; empty if they name none or several. */
   public static Optional<String> trustDomainOf(Path file) throws IOException {
     Set<String> domains = new HashSet<>();
