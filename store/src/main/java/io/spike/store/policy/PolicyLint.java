@@ -74,7 +74,10 @@ public final class PolicyLint {
       }
       all.covering(policy).ifPresent(other -> findings.add(new Finding(policy.name(), Rule.SHADOWED,
           "policy " + other.name() + " already grants everything that this policy grants")));
-      if (!used.test(policy)) {
+      if (isForOldCipherPaths(policy)) {
+        findings.add(new Finding(policy.name(), Rule.UNUSED, "pathPattern names a cipher path of SPIKE 0.8.0, "
+            + "which has no effect; grant execute on ^" + ReservedPaths.CIPHER + "$ instead"));
+      } else if (!used.test(policy)) {
         findings.add(new Finding(policy.name(), Rule.UNUSED, "pathPattern does not match any existing secret"));
       }
     }
@@ -93,6 +96,11 @@ public final class PolicyLint {
         : Optional.of(field + (start ? "" : " can match in the middle of a string: start it with ^")
             + (start || end ? "" : ", and")
             + (end ? "" : (start ? "" : " it") + " allows any suffix: end it with $ or .*"));
+  }
+
+  private static boolean isForOldCipherPaths(ActivePolicy policy) {
+    return policy.text().pathPattern().contains("cipher") && !policy.isAboutPath(ReservedPaths.CIPHER)
+        && (policy.isAboutPath("spike/system/cipher/encrypt") || policy.isAboutPath("spike/system/cipher/decrypt"));
   }
 
   private static boolean crossesTenants(String prefix) {

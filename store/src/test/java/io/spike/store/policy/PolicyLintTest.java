@@ -121,4 +121,15 @@ class PolicyLintTest {
     assertThat(PolicyLint.of(List.of(policy), PolicySet.of("", List.of(policy)), _ -> false))
         .containsExactly(new Finding("p", Rule.UNUSED, "pathPattern does not match any existing secret"));
   }
+
+  @ParameterizedTest
+  @CsvSource({"^spike/system/cipher/encrypt$,true", "^spike/system/cipher/(en|de)crypt$,true",
+      "^spike/system/cipher/.*$,false", "^.*crypt$,false"})
+  void policyForTheOldCipherPathsIsReported(String path, boolean reported) {
+    ActivePolicy policy = policy("p", ALICE, path, Permission.EXECUTE);
+
+    assertThat(PolicyLint.of(List.of(policy), PolicySet.of("", List.of(policy)), _ -> false).stream()
+        .anyMatch(finding -> finding.text().contains("grant execute on ^spike/system/cipher/exec$")))
+        .isEqualTo(reported);
+  }
 }
