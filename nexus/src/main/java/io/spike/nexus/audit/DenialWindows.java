@@ -147,8 +147,12 @@ final class DenialWindows {
     return folds;
   }
 
-  /** Writes all aggregates. Once {@code written} returns false, that one and the rest are kept for the next flush. */
-  void flush(long now, Predicate<Denial> written) {
+  /**
+   * Writes all aggregates. Once {@code written} returns false, that one and the rest are kept for the next flush.
+   *
+   * @return whether all were written
+   */
+  boolean flush(long now, Predicate<Denial> written) {
     boolean goesOn = true;
     for (Denial fold : takeFolds(now)) {
       goesOn = goesOn && written.test(fold);
@@ -156,6 +160,7 @@ final class DenialWindows {
         putBack(fold);
       }
     }
+    return goesOn;
   }
 
   /** Keeps an aggregate or single denial that could not be written, for the next flush. */

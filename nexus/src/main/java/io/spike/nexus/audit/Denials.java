@@ -145,8 +145,12 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     bringLeft();
     forgetRecorded();
     if (!closed) {
-      windows.flush(Clocks.nanos(clock), folded -> !closed && written(folded, FOLD_DEADLINE));
-      forgetRecorded();
+      if (windows.flush(Clocks.nanos(clock), folded -> !closed && written(folded, FOLD_DEADLINE))) {
+        forgetRecorded();
+      } else {
+        // The log may be unavailable for long, and a crash must not lose what accumulates meanwhile.
+        keep();
+      }
     }
   }
 

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Denials kept on disk while this node is sealed, encrypted so that it can read them after unsealing. There is one file
+ * Denials kept on disk while this node is sealed or the log is unavailable, encrypted so that it can read them after unsealing. There is one file
  * per node start, rewritten on each change. Not thread-safe.
  */
 final class PendingDenials {

@@ -1,0 +1,56 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Access;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.DeniedException;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Permissions;
+import io.spike.nexus.audit.Denials;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.Writer;
+import io.spike.nexus.tenant.OperatorGrants;
+import io.spike.store.EventStore;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+@ExtendWith(SharedCluster.class)
+class DenialsWithoutLeaderIT {
+
+  private static final int RECORDED_SINGLY = 10;
+
+  @Test
+  void aggregatedDenialsAreSavedToDiskWhileTheLogIsUnavailable(TestCluster cluster, @TempDir Path directory)
+      throws Exception {
+    EventStore store = cluster.shown();
+    InstantSource clock = InstantSource.fixed(Instant.now().plusSeconds(60));
+    Writer unavailable = new Writer(store, (_, _) -> CompletableFuture.failedFuture(new TimeoutException()), clock);
+    Authorizer authorizer = new Authorizer(cluster.roles, (_, _, _) -> Optional.empty(),
+        new OperatorGrants(store, new Reader(store, cluster.node(0).raft()::confirmRead, clock), unavailable, clock));
+    Permissions stranger = new Permissions(authorizer,
+        new Access(authorizer.principal(SpiffeId.parse(TestCluster.STRANGER)), Operation.SECRET_GET, "db"), "");
+    DeniedException denial = catchThrowableOfType(DeniedException.class, () -> stranger.on(store.state()));
+
+    try (Denials denials = new Denials(store, unavailable, clock, "node", "spiffe://spike.ist/spike/nexus", directory)) {
+      for (int i = 0; i < RECORDED_SINGLY; i++) {
+        assertThatThrownBy(() -> denials.of(denial, "single", Call.deadlineFromNow()))
+            .isInstanceOf(TimeoutException.class);
+      }
+      denials.of(denial, "aggregated", Call.deadlineFromNow());
+
+      TestCluster.await("the aggregate is on disk",
+          () -> directory.toFile().list((_, name) -> name.endsWith(".denials")).length == 1);
+    }
+  }
+}
