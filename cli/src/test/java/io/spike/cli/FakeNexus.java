@@ -138,7 +138,8 @@ final class FakeNexus implements AutoCloseable {
       modes.add(request.getHeaders().get("X-Spike-As-Of") + " " + request.getHeaders().get("X-Spike-Consistency"));
       Answer answer = answers.containsKey(requests.getLast())
           ? answers.get(requests.getLast())
-          : answers.getOrDefault(target, new Answer(400, "{\"err\":\"api_bad_request\"}".getBytes(StandardCharsets.UTF_8), Map.of()));
+          : answers.getOrDefault(target,
+              new Answer(400, "{\"err\":\"api_bad_request\"}".getBytes(StandardCharsets.UTF_8), Map.of()));
       response.setStatus(answer.status);
       answer.headers.forEach((name, value) -> response.getHeaders().put(name, value));
       response.write(true, ByteBuffer.wrap(answer.body), callback);

@@ -143,7 +143,8 @@ class OperatorCommandsTest {
     nexus.answer(ROTATE, 200, "{'epoch':3}");
     assertThat(shell.run("operator rotate root --drop-old-recovery").out())
         .isEqualTo("The root key is now at epoch 3.\n");
-    assertThat(nexus.requests).filteredOn(request -> request.startsWith(ROTATE)).containsExactly(ROTATE + " {'key':'root','tenant':'','dropOldRecovery':false}",
+    assertThat(nexus.requests).filteredOn(request -> request.startsWith(ROTATE)).containsExactly(
+        ROTATE + " {'key':'root','tenant':'','dropOldRecovery':false}",
         ROTATE + " {'key':'root','tenant':'','dropOldRecovery':true}");
     nexus.answer(ROTATE, 409, "{'epoch':0,'err':'entity_exists'}", "X-Spike-Message", "it is being rotated already");
     Result again = shell.run("operator rotate root");
@@ -233,7 +234,8 @@ class OperatorCommandsTest {
     assertThat(shell.run("operator rotate root").err()).contains("backups of that epoch can never be restored");
 
     nexus.answer(Routes.CLUSTER, 200, "{'rootKey':{'epoch':1,'recovery':1}}");
-    assertThat(shell.run("operator rotate root --drop-old-recovery").err()).contains("nobody has valid recovery shards");
+    assertThat(shell.run("operator rotate root --drop-old-recovery").err())
+        .contains("nobody has valid recovery shards");
     assertThat(nexus.requests).containsOnly(Routes.CLUSTER);
 
     assertThat(shell.run("operator rotate root --drop-old-recovery --yes").out()).contains("epoch 2");

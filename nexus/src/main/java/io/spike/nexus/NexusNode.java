@@ -240,7 +240,8 @@ public final class NexusNode implements AutoCloseable {
     AuthFeature auth = new AuthFeature(node, identity);
     RunningTask keyRefresh = auth.startKeyRefresh();
     parts.<AutoCloseable>add(keyRefresh::stop);
-    spike = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(), CipherFeature.routes(node, tenantRotations),
+    spike = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(),
+        CipherFeature.routes(node, tenantRotations),
         auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, partCounting, identity),
         KeyFeature.routes(node, collector, unsealing, restoration, rotations, tenantRotations, tenants),
         ClusterRoutes.of(state,

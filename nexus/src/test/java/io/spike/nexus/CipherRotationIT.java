@@ -214,6 +214,7 @@ class CipherRotationIT {
         ReservedPaths.CIPHER);
     new TenantCipher(store, new Tenants(store, reader, writer, false), reader, SMALL.length, spool,
         rotations::countEncryption)
-        .encrypt(new Call(new Permissions(authorizer, access, ""), "r", ReadMode.DEFAULT, Call.deadlineFromNow()), SMALL);
+        .encrypt(new Call(new Permissions(authorizer, access, ""), "r", ReadMode.DEFAULT, Call.deadlineFromNow()),
+            SMALL);
   }
 }

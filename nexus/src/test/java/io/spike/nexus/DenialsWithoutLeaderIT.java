@@ -42,7 +42,8 @@ class DenialsWithoutLeaderIT {
         new Access(authorizer.principal(SpiffeId.parse(TestCluster.STRANGER)), Operation.SECRET_GET, "db"), "");
     DeniedException denial = catchThrowableOfType(DeniedException.class, () -> stranger.on(store.state()));
 
-    try (Denials denials = new Denials(store, unavailable, clock, "node", "spiffe://spike.ist/spike/nexus", directory)) {
+    try (
+        Denials denials = new Denials(store, unavailable, clock, "node", "spiffe://spike.ist/spike/nexus", directory)) {
       for (int i = 0; i < RECORDED_SINGLY; i++) {
         assertThatThrownBy(() -> denials.of(denial, "single", Call.deadlineFromNow()))
             .isInstanceOf(TimeoutException.class);

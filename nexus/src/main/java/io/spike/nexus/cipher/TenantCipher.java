@@ -26,7 +26,8 @@ public final class TenantCipher {
    * @param spool a directory for large ciphertexts, private to this node
    * @param onEncryption called with the tenant's name after each encryption
    */
-  public TenantCipher(EventStore store, Tenants tenants, Reader reader, int maxBytes, Path spool, Consumer<String> onEncryption) throws IOException {
+  public TenantCipher(EventStore store, Tenants tenants, Reader reader, int maxBytes, Path spool,
+      Consumer<String> onEncryption) throws IOException {
     this.keys = new CallerKeys(store, reader, tenants, onEncryption);
     this.large = new LargeBlobs(keys, Spool.in(spool));
     this.maxBytes = maxBytes;
