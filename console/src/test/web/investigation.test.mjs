@@ -66,6 +66,9 @@ before(async () => {
   await put("tenants/acme/smtp", '{"password":"mail-2"}');
   const issuer = ["--tenant", "acme", "--issuer", variable("CONSOLE_TEST_PROVIDER"), "--client-id", "console"];
   spike("auth", "issuer", "create", "sso", ...issuer, "--spiffe-id", "/tenant/acme/people/{sub}");
+  // With a second provider in the cluster, the tenant's needs a mix-up defense.
+  const company = ["--issuer", "https://sso.example.org", "--jwks-url", `${variable("CONSOLE_TEST_PROVIDER")}/jwks`];
+  spike("auth", "issuer", "create", "company", ...company, "--client-id", "spike");
   const auditor = ["--spiffe-id", "/spike/pilot/scope/tenants/acme/role/auditor", "--bound-claim", "sub=ann"];
   spike("auth", "role", "put", "sso", "auditor", "--tenant", "acme", ...auditor);
   browser = await launchBrowser();

@@ -71,9 +71,11 @@ async function redeemCode(): Promise<string | undefined> {
   if (!redirect.has("state")) return undefined;
   const pending: PendingLogin | null = JSON.parse(sessionStorage.getItem(PENDING) ?? "null");
   sessionStorage.removeItem(PENDING);
-  history.replaceState(null, "", location.pathname + (pending?.returnTo ?? ""));
+  // A provider can have a redirect URI of its own next to the console's.
+  const redirectPath = location.pathname;
+  history.replaceState(null, "", `./${pending?.returnTo ?? ""}`);
   // RFC 9207: a code from another provider must not be sent to this one.
-  if (pending?.state !== redirect.get("state") || pending.provider !== (redirect.get("iss") ?? pending.provider)) {
+  if (pending?.state !== redirect.get("state") || redirect.getAll("iss").some((iss) => iss !== pending.provider)) {
     throw new Error("the provider's response does not belong to a login from this tab; sign in again");
   }
   const code = redirect.get("code");
@@ -81,7 +83,8 @@ async function redeemCode(): Promise<string | undefined> {
     throw new Error(`the identity provider reported: ${redirect.get("error_description") ?? redirect.get("error")}`);
   }
   const { tenant, issuer, role, codeVerifier } = pending;
-  return (await api.login({ tenant, issuer, role, code, codeVerifier })).token;
+  const iss = redirect.get("iss") ?? "";
+  return (await api.login({ tenant, issuer, role, code, codeVerifier, iss, redirectPath })).token;
 }
 
 /** 256 random bits. */

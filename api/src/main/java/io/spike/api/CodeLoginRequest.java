@@ -8,10 +8,16 @@ package io.spike.api;
  * @param role the role; empty for {@code default}
  * @param code the authorization code from the provider's redirect
  * @param codeVerifier the PKCE code verifier
+ * @param iss the {@code iss} parameter of the provider's redirect, if it has one
+ * @param redirectPath the path at which the redirect arrived
  */
 @Json
 public record CodeLoginRequest(@OmitEmpty String tenant, String issuer, @OmitEmpty String role, String code,
-    String codeVerifier) {
+    String codeVerifier, @OmitEmpty String iss, @OmitEmpty String redirectPath) {
+
+  public CodeLoginRequest(String tenant, String issuer, String role, String code, String codeVerifier) {
+    this(tenant, issuer, role, code, codeVerifier, "", "");
+  }
 
   /** Omits the code and the verifier. */
   @Override

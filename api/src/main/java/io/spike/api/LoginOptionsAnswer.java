@@ -10,7 +10,15 @@ import org.jspecify.annotations.Nullable;
  * @param clientId the public OAuth client
  * @param scopes the scopes to request in addition to {@code openid}
  * @param caBundle PEM certificates to trust for the provider; empty for the client's trust store
+ * @param untrusted whether the provider might relay another one's login. The client must then not use the device flow, and must require
+ *     {@code iss} in the authorization response or use a redirect URI for this provider alone
  */
 @Json
 public record LoginOptionsAnswer(String issuer, String clientId, List<String> scopes, @OmitEmpty String caBundle,
-    @Nullable ErrorCode err) {}
+    @OmitEmpty boolean untrusted, @Nullable ErrorCode err) {
+
+  public LoginOptionsAnswer(String issuer, String clientId, List<String> scopes, String caBundle,
+      @Nullable ErrorCode err) {
+    this(issuer, clientId, scopes, caBundle, false, err);
+  }
+}

@@ -46,7 +46,7 @@ public final class Routes {
   public static final String POLICY_HISTORY = "/v1/acl/history";
   /** {@code POST}, extension: checks policies for likely mistakes. For superuser and scoped pilots. */
   public static final String POLICY_LINT = "/v1/acl/lint";
-  /** Extension: put or replace ({@link #ACTION_NONE}), get, delete and list trusted issuers. */
+  /** Extension: put or replace ({@link #ACTION_NONE}), check, get, delete and list trusted issuers. */
   public static final String ISSUERS = "/v1/acl/issuers";
   /** {@code POST}, extension: exchanges a JWT for a token. */
   public static final String LOGIN = "/v1/acl/login";
@@ -188,6 +188,8 @@ public final class Routes {
   public static final String ACTION_AUTHORIZE = "authorize";
   /** Finishes a login to the console. */
   public static final String ACTION_CODE = "code";
+  /** Extension: validate an issuer without storing it. */
+  public static final String ACTION_CHECK = "check";
 
   private Routes() {}
 

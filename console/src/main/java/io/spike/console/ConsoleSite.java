@@ -9,6 +9,7 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The console at one origin, independent of the HTTP server that serves it. Immutable. */
@@ -16,6 +17,8 @@ public final class ConsoleSite {
 
   public static final String PATH = "/ui/";
 
+  /** The redirect URI of a provider that must not share the usual one. */
+  private static final Pattern OWN_REDIRECT = Pattern.compile(PATH + "provider-[0-9a-f]+");
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final Map<String, String> CONTENT_TYPES = Map.of("index.html", "text/html; charset=utf-8", "main.js",
       "text/javascript; charset=utf-8", "style.css", "text/css; charset=utf-8", "icon.svg", "image/svg+xml");
@@ -98,7 +101,9 @@ public final class ConsoleSite {
     if (!path.startsWith(PATH)) {
       return new Response(302, Map.of("Location", PATH), new byte[0]);
     }
-    String name = path.equals(PATH) ? "index.html" : path.substring(PATH.length());
+    String name = path.equals(PATH) || OWN_REDIRECT.matcher(path).matches()
+        ? "index.html"
+        : path.substring(PATH.length());
     if (name.equals("config.json")) {
       return Response.of(200, "application/json", config.getBytes(UTF_8));
     }

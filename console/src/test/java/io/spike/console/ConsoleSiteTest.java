@@ -40,6 +40,12 @@ class ConsoleSiteTest {
   }
 
   @Test
+  void servesThePageAtAProvidersRedirectUri() {
+    assertThat(site.serve("GET", "/ui/provider-0a1b").body()).isEqualTo(site.serve("GET", "/ui/").body());
+    assertThat(site.serve("GET", "/ui/provider-0a1b/main.js").status()).isEqualTo(404);
+  }
+
+  @Test
   void acceptsItsOwnHostAndOrigin() {
     assertThat(site.url()).isEqualTo("https://spike.example.org/ui/");
     assertThat(site.checkHost("spike.example.org")).isNull();

@@ -259,7 +259,7 @@ public final class NexusNode implements AutoCloseable {
       metrics.backups(backupTask::proven);
     }
     VaultKvApi vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
-        auth.chain(), new MountResolver(store, reader), spike.roots());
+        auth.issuers(), auth.chain(), new MountResolver(store, reader), spike.roots());
     Audit audit = new Audit(denials, new AccessJournal(store, journal, recording, modes));
     Router router = new Router(config.lite() ? List.of(spike) : List.of(vault, spike), auth.chain(), authorizer, audit,
         line -> {

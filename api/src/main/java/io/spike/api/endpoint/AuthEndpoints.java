@@ -49,6 +49,9 @@ public final class AuthEndpoints {
   public static final Endpoint<PutIssuerRequest, IssuersAnswer> PUT_ISSUER = Endpoint
       .write(Routes.ISSUERS, PutIssuerRequest.class, IssuersAnswer.class, "issuer put");
 
+  /** Validate an issuer, and return it as a put would. Stores nothing, and does not fetch the issuer's keys. */
+  public static final Endpoint<PutIssuerRequest, IssuersAnswer> CHECK_ISSUER = Endpoint
+      .read(Routes.ISSUERS, PutIssuerRequest.class, IssuersAnswer.class, "issuer get").withAction(Routes.ACTION_CHECK);
   /** Read an issuer. */
   public static final Endpoint<IssuerRequest, IssuersAnswer> GET_ISSUER = Endpoint
       .read(Routes.ISSUERS, IssuerRequest.class, IssuersAnswer.class, "issuer get").withAction(Routes.ACTION_GET);

@@ -1,5 +1,6 @@
 package io.spike.cli.login;
 
+import io.spike.api.MixUpDefense;
 import io.spike.api.Pkce;
 import io.spike.cli.Browser;
 import io.spike.cli.CommandException;
@@ -23,19 +24,27 @@ final class BrowserFlow {
     String state = random();
     String nonce = random();
     String verifier = random();
-    try (CallbackServer callback = CallbackServer.start(port, state)) {
+    boolean ownUri = provider.isUntrusted() && !provider.sendsIss();
+    String path = ownUri ? "/" + MixUpDefense.redirectSegment(provider.issuer()) : CallbackServer.USUAL_PATH;
+    try (CallbackServer callback = CallbackServer.start(port, path, state)) {
       String url = page + (page.getRawQuery() == null ? "?" : "&") + provider.form(Map.of("response_type", "code",
           "scope", provider.scope(), "redirect_uri", callback.uri(), "state", state, "nonce", nonce, "code_challenge",
           Pkce.challenge(verifier), "code_challenge_method", "S256"));
-      console.err()
-          .println("To log in, open this URL in a browser on this machine, or run 'spike login " + Login.DEVICE + "':");
+      console.err().println("To log in, open this URL in a browser on this machine"
+          + (provider.isUntrusted() ? ":" : ", or run 'spike login " + Login.DEVICE + "':"));
       console.err().println("  " + url);
+      if (ownUri)
+        console.err().println("The provider must allow the redirect URI " + callback.uri() + ".");
       if (openBrowser)
         Browser.open(url, console);
-      OAuthResponse redirect = callback.await();
-      // RFC 9207: a code from another provider must not be sent to this one.
-      if (!redirect.get("iss").isEmpty() && !redirect.get("iss").equals(provider.issuer()))
-        throw OidcProvider.invalid("the redirect came from another issuer, '" + redirect.get("iss") + "'");
+      CallbackServer.Redirect arrived = callback.await();
+      OAuthResponse redirect = arrived.response();
+      String iss = redirect.get("iss");
+      if (!MixUpDefense.accepts(provider.issuer(), provider.isUntrusted(), iss, arrived.path()))
+        throw OidcProvider.invalid((iss.isEmpty()
+            ? "the redirect does not name its issuer and may be from another one"
+            : "the redirect came from another issuer, '" + iss + "'")
+            + ", so its code was not used; tell the cluster's administrator");
       String idToken = provider.post(tokenEndpoint, Map.of("grant_type", "authorization_code", "code",
           redirect.successful().require("code"), "redirect_uri", callback.uri(), "code_verifier", verifier))
           .successful().require("id_token");

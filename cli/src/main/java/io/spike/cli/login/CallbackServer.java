@@ -20,23 +20,28 @@ import java.util.concurrent.TimeUnit;
 final class CallbackServer implements AutoCloseable {
 
   private static final String HOST = "127.0.0.1";
-  private static final String PATH = "/callback";
+  static final String USUAL_PATH = "/callback";
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final HttpServer server;
+  private final String path;
   private final byte[] state;
-  private final BlockingQueue<OAuthResponse> redirects = new ArrayBlockingQueue<>(1);
+  private final BlockingQueue<Redirect> redirects = new ArrayBlockingQueue<>(1);
 
-  private CallbackServer(HttpServer server, String state) {
+  /** @param path where it arrived, which need not be the path that was requested */
+  record Redirect(String path, OAuthResponse response) {}
+
+  private CallbackServer(HttpServer server, String path, String state) {
     this.server = server;
+    this.path = path;
     this.state = state.getBytes(UTF_8);
   }
 
-  static CallbackServer start(int port, String state) throws CommandException {
+  static CallbackServer start(int port, String path, String state) throws CommandException {
     try {
       HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(HOST), port), 0);
-      CallbackServer callback = new CallbackServer(server, state);
-      server.createContext(PATH, callback::handle);
+      CallbackServer callback = new CallbackServer(server, path, state);
+      server.createContext("/", callback::handle);
       server.setExecutor(Thread::startVirtualThread);
       server.start();
       return callback;
@@ -47,11 +52,11 @@ final class CallbackServer implements AutoCloseable {
   }
 
   String uri() {
-    return "http://" + HOST + ":" + server.getAddress().getPort() + PATH;
+    return "http://" + HOST + ":" + server.getAddress().getPort() + path;
   }
 
-  OAuthResponse await() throws CommandException, InterruptedException {
-    OAuthResponse redirect = redirects.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+  Redirect await() throws CommandException, InterruptedException {
+    Redirect redirect = redirects.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     if (redirect == null)
       throw new CommandException(ExitCode.UNAVAILABLE, "The login was not completed within " + TIMEOUT.toMinutes()
           + " minutes; check that the identity provider allows the redirect URI " + uri() + ".");
@@ -72,7 +77,7 @@ final class CallbackServer implements AutoCloseable {
       exchange.getResponseBody().write(page);
     } finally {
       if (expected) {
-        var _ = redirects.offer(redirect);
+        var _ = redirects.offer(new Redirect(exchange.getRequestURI().getRawPath(), redirect));
       }
     }
   }

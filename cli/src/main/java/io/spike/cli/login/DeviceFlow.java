@@ -25,6 +25,11 @@ final class DeviceFlow {
 
   static String idToken(OidcProvider provider, Console console, Sleeper sleeper)
       throws CommandException, InterruptedException {
+    // Nothing in this grant shows which provider issued the user code.
+    if (provider.isUntrusted())
+      throw CommandException.usage("the device flow is disabled for a tenant's own provider, which could relay another "
+          + "provider's code; omit " + Login.DEVICE
+          + ". In an SSH session, forward the callback port and use --no-browser.");
     if (!provider.has(ENDPOINT))
       throw CommandException
           .usage("the identity provider does not support the device flow; omit " + Login.DEVICE + ".");

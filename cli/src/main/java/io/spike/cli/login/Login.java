@@ -134,7 +134,8 @@ public final class Login implements Verb {
       String jwt = parsed.has(JWT_FILE)
           ? readJwt(parsed.value(JWT_FILE, ""), console)
           : idToken(
-              client.call(AuthEndpoints.LOGIN_OPTIONS, new IssuerRequest(context.get(TENANT), context.get(ISSUER))),
+              client.call(AuthEndpoints.LOGIN_OPTIONS,
+                  new IssuerRequest(context.get(TENANT), context.get(ISSUER), true)),
               parsed, console);
       return client.login(new LoginRequest(context.get(TENANT), context.get(ISSUER), context.get(ROLE), jwt));
     } catch (SpikeException e) {

@@ -45,7 +45,9 @@ final class OAuthResponse {
     OAuthResponse response = new OAuthResponse("its redirect", OK);
     for (String pair : query.split("&", -1)) {
       String[] parts = pair.split("=", 2);
-      response.parameters.putIfAbsent(parts[0], parts.length == 2 ? URLDecoder.decode(parts[1], UTF_8) : "");
+      // A repeated parameter then matches nothing, so an iss in the redirect URI cannot hide the provider's own.
+      response.parameters.merge(parts[0], parts.length == 2 ? URLDecoder.decode(parts[1], UTF_8) : "",
+          (first, second) -> first + " " + second);
     }
     return response;
   }

@@ -3,6 +3,7 @@ package io.spike.cli.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.LoginOptionsAnswer;
+import io.spike.api.MixUpDefense;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import io.spike.cli.ExitCode;
@@ -69,6 +70,15 @@ final class OidcProvider implements AutoCloseable {
 
   String issuer() {
     return settings.issuer();
+  }
+
+  /** Whether the provider might relay another one's login. */
+  boolean isUntrusted() {
+    return settings.untrusted();
+  }
+
+  boolean sendsIss() {
+    return metadata.get(MixUpDefense.ISS_SUPPORTED).equals("true");
   }
 
   String scope() {

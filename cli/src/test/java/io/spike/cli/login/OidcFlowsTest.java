@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.spike.api.LoginOptionsAnswer;
+import io.spike.api.MixUpDefense;
 import io.spike.cli.CommandException;
 import io.spike.cli.Console;
 import java.io.ByteArrayOutputStream;
@@ -50,6 +51,7 @@ class OidcFlowsTest {
   /** The token endpoint's responses: a status, a space and a body. */
   private final Queue<String> responses = new ConcurrentLinkedQueue<>();
   private final List<Long> waits = new ArrayList<>();
+  private volatile boolean sendsIss;
   private HttpServer server;
   private String issuer;
   private OidcProvider provider;
@@ -63,7 +65,8 @@ class OidcFlowsTest {
       case "/device" ->
         "200 {'device_code':'d','user_code':'AB-CD','verification_uri':'@/enter','interval':2,'expires_in':40}";
       default -> "200 {'issuer':'@','authorization_endpoint':'@/auth?p=1','token_endpoint':'@/token',"
-          + "'device_authorization_endpoint':'@/device'}";
+          + "'device_authorization_endpoint':'@/device','authorization_response_iss_parameter_supported':" + sendsIss
+          + "}";
     }));
     server.start();
     provider = discover(issuer);
@@ -130,6 +133,51 @@ class OidcFlowsTest {
     assertThatThrownBy(login::get).hasMessageContaining(message);
   }
 
+  private void distrust() throws Exception {
+    provider.close();
+    provider = OidcProvider.discover(new LoginOptionsAnswer(issuer, "spike", List.of(), "", true, null), console);
+  }
+
+  @Test
+  void untrustedProviderHasNoDeviceFlow() throws Exception {
+    distrust();
+
+    assertThatThrownBy(this::device).hasMessageContaining("omit --device");
+    assertThat(err.toString(UTF_8)).doesNotContain("AB-CD");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, ''", "true, ''", "false, &iss=https://sso.example", "true, &iss=@&iss=https://sso.example"})
+  void untrustedProviderNeverReceivesAnotherProvidersCode(boolean claimsIss, String iss) throws Exception {
+    sendsIss = claimsIss;
+    distrust();
+    FutureTask<String> login = browser();
+    OAuthResponse request = authorizationRequest();
+    responses.add("200 {'id_token':'" + idToken(request.get("nonce")) + "'}");
+
+    open(URI.create(request.get("redirect_uri"))
+        .resolve("/callback?code=c&state=" + request.get("state") + iss.replace("@", issuer)));
+
+    assertThatThrownBy(login::get).hasMessageContaining("its code was not used");
+    assertThat(responses).as("the token endpoint's unused responses").hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void untrustedProviderLogsInWithIssOrItsOwnRedirectUri(boolean withIss) throws Exception {
+    sendsIss = withIss;
+    distrust();
+    FutureTask<String> login = browser();
+    OAuthResponse request = authorizationRequest();
+    String idToken = idToken(request.get("nonce"));
+    responses.add("200 {'id_token':'" + idToken + "'}");
+
+    redirect(request, "code=c&state=" + request.get("state") + (withIss ? "&iss=" + issuer : ""));
+
+    assertThat(login.get()).isEqualTo(idToken);
+    assertThat(request.get("redirect_uri")).endsWith(withIss ? "/callback" : MixUpDefense.redirectSegment(issuer));
+  }
+
   @Test
   void aCallbackPortInUseIsExplained() {
     assertThatThrownBy(() -> BrowserFlow.idToken(provider, server.getAddress().getPort(), false, console))
@@ -165,12 +213,16 @@ class OidcFlowsTest {
   private OAuthResponse authorizationRequest() {
     String text = await().pollInterval(Duration.ofMillis(5)).until(() -> err.toString(UTF_8),
         printed -> printed.contains("/auth?") && printed.endsWith("\n"));
-    return OAuthResponse.fromQuery(text.substring(text.indexOf('?') + 1).strip());
+    return OAuthResponse.fromQuery(text.substring(text.indexOf('?') + 1).lines().findFirst().orElseThrow());
   }
 
   private static int redirect(OAuthResponse request, String query) throws Exception {
+    return open(URI.create(request.get("redirect_uri") + "?" + query));
+  }
+
+  private static int open(URI url) throws Exception {
     try (HttpClient client = HttpClient.newHttpClient()) {
-      return client.send(HttpRequest.newBuilder(URI.create(request.get("redirect_uri") + "?" + query)).build(),
+      return client.send(HttpRequest.newBuilder(url).build(),
           BodyHandlers.discarding()).statusCode();
     }
   }

@@ -12,6 +12,7 @@ import io.spike.nexus.http.RejectedCredentialException;
 import io.spike.nexus.issuer.InvalidJwtException;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.IssuerRegistry;
+import io.spike.nexus.issuer.ProviderTrust;
 import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.token.Token;
@@ -61,6 +62,19 @@ public final class Logins {
     reader.confirm(Call.deadlineFromNow());
     Optional<TrustedIssuer> own = issuers.find(tenant, name);
     return own.isPresent() || tenant.isEmpty() ? own : issuers.find("", name);
+  }
+
+  /** Whether an interactive login through the issuer needs a mix-up defense. Throws a 400 if it allows none at all. */
+  public boolean needsMixUpDefense(Issuer issuer) throws Failure {
+    if (issuer.clientId().isEmpty()) {
+      throw Failure.badRequest("this issuer has no client ID for interactive login; log in with a JWT instead");
+    }
+    return switch (issuers.trust(issuer)) {
+      case TRUSTED -> false;
+      case UNTRUSTED -> true;
+      case UNAPPROVED -> throw Failure.badRequest("interactive login is disabled, because the tenant could have chosen"
+          + " this issuer's provider; " + ProviderTrust.HOW_TO_APPROVE);
+    };
   }
 
   /**

@@ -58,6 +58,10 @@ public final class AuthFeature {
     return PeriodicTask.every("issuer-keys", REFRESH_INTERVAL, registry::refresh).start();
   }
 
+  public Issuers issuers() {
+    return issuers;
+  }
+
   public Tokens tokens() {
     return tokens;
   }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An issuer's role with its parsed template. It decides which identities the role may yield. Immutable. */
@@ -44,6 +46,28 @@ final class Binding {
   /** Whether the template's literal segments name a built-in role or a scope. */
   boolean isPrivileged() {
     return !privileges.roles.isEmpty() || privileges.scope.isPresent();
+  }
+
+  /**
+   * Whether JWTs that differ in one of these claims get separate identities, which have no permissions by default. A
+   * tenant's identities do not qualify, because policy templates cover all of them.
+   */
+  boolean isSeparatedBy(List<String> claims) {
+    return !isPrivileged() && !template.prefix().isAtOrBelow(new SpiffeId(template.prefix().trustDomain(), "/tenant"))
+        && claims.stream().anyMatch(template::distinguishes);
+  }
+
+  /** Whether a bound claim of the role or of its issuer excludes any JWT. */
+  boolean isBound(Map<String, List<String>> issuerClaims) {
+    return narrows(role.boundClaims()) || narrows(issuerClaims);
+  }
+
+  /** Whether {@code email} decides the identity or the login, although {@code email_verified} may be absent. */
+  boolean trustsUnverifiedEmail(Map<String, List<String>> issuerClaims) {
+    Set<String> bound = Stream.concat(issuerClaims.keySet().stream(), role.boundClaims().keySet().stream())
+        .map(Claims::name).collect(Collectors.toSet());
+    // Claims rejects every value but true, so it is enough that the claim must be present.
+    return (template.uses("email") || bound.contains("email")) && !bound.contains("email_verified");
   }
 
   SpiffeId identity(Claims claims) throws InvalidJwtException {
@@ -82,7 +106,7 @@ final class Binding {
     if (root != null && !template.prefix().isAtOrBelow(root)) {
       return "a tenant's issuer yields only IDs of that tenant; start the SPIFFE ID with " + root.path() + "/";
     }
-    return template.hasClaims() || narrows(role.boundClaims()) || narrows(issuerClaims)
+    return template.hasClaims() || isBound(issuerClaims)
         ? null
         : "every JWT of the issuer would get this identity; bind a claim, or use one in the SPIFFE ID";
   }

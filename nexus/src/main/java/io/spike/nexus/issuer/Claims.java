@@ -32,7 +32,7 @@ record Claims(Map<String, Object> all) {
   }
 
   private @Nullable Object select(String selector) throws InvalidJwtException {
-    if (selector.equals("email") || selector.equals("/email")) {
+    if (name(selector).equals("email")) {
       // Some providers let users enter any address.
       if (scalar(all.get("email_verified")).filter(verified -> !verified.equals("true")).isPresent()) {
         throw new InvalidJwtException("the email address is not verified");
@@ -46,6 +46,11 @@ record Claims(Map<String, Object> all) {
       value = value instanceof Map<?, ?> object ? object.get(name.replace("~1", "/").replace("~0", "~")) : null;
     }
     return value;
+  }
+
+  /** The name of the top-level claim that a selector stands for; a pointer to a nested claim stays as it is. */
+  static String name(String selector) {
+    return selector.lastIndexOf('/') == 0 ? selector.substring(1) : selector;
   }
 
   private static Optional<String> scalar(@Nullable Object value) {

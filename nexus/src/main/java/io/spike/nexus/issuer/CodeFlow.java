@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTParser;
+import io.spike.api.CodeLoginRequest;
 import io.spike.api.Issuer;
+import io.spike.api.MixUpDefense;
 import io.spike.api.Pkce;
 import io.spike.api.Reason;
 import io.spike.nexus.call.Failure;
@@ -37,7 +39,7 @@ public final class CodeFlow {
 
   @FunctionalInterface
   private interface Step {
-    String run(IssuerClient provider, String redirect) throws IOException, Failure;
+    String run(IssuerClient provider, String console) throws IOException, Failure;
   }
 
   /** @param redirectUri the console's URL; null if it is disabled */
@@ -46,8 +48,10 @@ public final class CodeFlow {
   }
 
   /** The provider's sign-in page. The challenge is also the nonce, which binds the ID token to the verifier. */
-  public String authorizationUrl(Issuer issuer, String state, String challenge) throws Failure {
-    return withProvider(issuer, (provider, redirect) -> {
+  public String authorizationUrl(Issuer issuer, boolean untrusted, String state, String challenge) throws Failure {
+    return withProvider(issuer, (provider, console) -> {
+      String redirect = redirectUri(console, issuer,
+          untrusted && !Boolean.TRUE.equals(provider.metadata().get(MixUpDefense.ISS_SUPPORTED)));
       URI page = provider.discover("authorization_endpoint");
       String scope = Stream.concat(Stream.of("openid"), issuer.scopes().stream()).distinct()
           .collect(Collectors.joining(" "));
@@ -59,11 +63,18 @@ public final class CodeFlow {
   }
 
   /** Redeems a code for an ID token, which the caller must verify. */
-  public String idToken(Issuer issuer, String code, String verifier) throws Failure {
-    return withProvider(issuer, (provider, redirect) -> {
+  public String idToken(Issuer issuer, boolean untrusted, CodeLoginRequest login) throws Failure {
+    if (!MixUpDefense.accepts(issuer.issuer(), untrusted, login.iss(), login.redirectPath())) {
+      throw Failure.badRequest("the authorization code may be from another provider, so it was not used; reload the"
+          + " console and sign in again, and if this recurs, tell the cluster's administrator");
+    }
+    String verifier = login.codeVerifier();
+    return withProvider(issuer, (provider, console) -> {
+      String redirect = redirectUri(console, issuer,
+          MixUpDefense.arrivedAtOwnUri(issuer.issuer(), login.redirectPath()));
       URI endpoint = provider.discover("token_endpoint");
       HttpResponse<String> response = provider.post(endpoint, form(Map.of("grant_type", "authorization_code",
-          "client_id", issuer.clientId(), "code", code, "redirect_uri", redirect, "code_verifier", verifier)));
+          "client_id", issuer.clientId(), "code", login.code(), "redirect_uri", redirect, "code_verifier", verifier)));
       try {
         Map<String, Object> fields = JSONObjectUtils.parse(response.body());
         if (fields.get("error") instanceof String error && response.statusCode() < 500) {
@@ -82,6 +93,10 @@ public final class CodeFlow {
         throw new IOException(endpoint + " responded with status " + response.statusCode() + " and a malformed body");
       }
     });
+  }
+
+  private static String redirectUri(String console, Issuer issuer, boolean own) {
+    return own ? console + MixUpDefense.redirectSegment(issuer.issuer()) : console;
   }
 
   private String withProvider(Issuer issuer, Step step) throws Failure {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ final class IdentityTemplate {
   private final List<Segment> rest;
 
   /** Literal text if {@code filter} is null; otherwise a claim's selector. */
-  private record Segment(String text, @Nullable UnaryOperator<String> filter) {}
+  private record Segment(String text, @Nullable UnaryOperator<String> filter, boolean lossy) {}
 
   private IdentityTemplate(SpiffeId prefix, List<Segment> rest) {
     this.prefix = prefix;
@@ -54,11 +55,11 @@ final class IdentityTemplate {
             "each segment must be one {claim}, or consist of letters, digits, '.', '_' and '-'");
       }
       if (part.group(3) == null) {
-        rest.add(new Segment(part.group(1), filter(part.group(2))));
+        rest.add(new Segment(part.group(1), filter(part.group(2)), "basename".equals(part.group(2))));
       } else if (rest.isEmpty()) {
         literal.append(part.group());
       } else {
-        rest.add(new Segment(part.group(3), null));
+        rest.add(new Segment(part.group(3), null, false));
       }
     }
     if (literal.isEmpty()) {
@@ -101,6 +102,19 @@ final class IdentityTemplate {
 
   boolean hasClaims() {
     return !rest.isEmpty();
+  }
+
+  boolean uses(String claim) {
+    return segmentsOf(claim).findAny().isPresent();
+  }
+
+  /** Whether different values of the claim always yield different IDs. */
+  boolean distinguishes(String claim) {
+    return segmentsOf(claim).anyMatch(segment -> !segment.lossy);
+  }
+
+  private Stream<Segment> segmentsOf(String claim) {
+    return rest.stream().filter(segment -> segment.filter != null && Claims.name(segment.text).equals(claim));
   }
 
   /** An ID that the template could yield. */

@@ -10,9 +10,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.text.ParseException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** A few requests to an issuer, under one deadline. Follows no redirects, and its errors never quote a response. */
 final class IssuerClient implements AutoCloseable {
@@ -24,6 +26,7 @@ final class IssuerClient implements AutoCloseable {
   private final long deadline = System.nanoTime() + TIMEOUT.toNanos();
   private final KeyLocation location;
   private final HttpClient client;
+  private @Nullable Map<String, Object> metadata;
 
   IssuerClient(KeyLocation location) throws IOException {
     this.location = location;
@@ -37,20 +40,34 @@ final class IssuerClient implements AutoCloseable {
   /** The URL in a field of the discovery document. */
   URI discover(String field) throws IOException {
     URI from = location.firstUrl();
-    String document = get(from);
+    Map<String, Object> fields = metadata();
     try {
-      var fields = JSONObjectUtils.parse(document);
-      if (!location.issuer().equals(fields.get("issuer"))) {
-        throw new IOException(from + " names a different issuer; the two must match exactly");
-      }
       URI found = KeyLocation.url(String.valueOf(fields.get(field)));
       if (KeyLocation.isLoopback(found) && !KeyLocation.isLoopback(from)) {
         throw new IOException(from + " has a " + field + " on loopback");
       }
       return found;
-    } catch (ParseException | RuntimeException _) {
+    } catch (IllegalArgumentException _) {
       throw new IOException(from + " is not a discovery document with an https " + field);
     }
+  }
+
+  /** The discovery document, which is fetched once. */
+  Map<String, Object> metadata() throws IOException {
+    if (metadata == null) {
+      URI from = location.firstUrl();
+      String document = get(from);
+      try {
+        Map<String, Object> fields = JSONObjectUtils.parse(document);
+        if (!location.issuer().equals(fields.get("issuer"))) {
+          throw new IOException(from + " names a different issuer; the two must match exactly");
+        }
+        metadata = fields;
+      } catch (ParseException | RuntimeException _) {
+        throw new IOException(from + " is not a discovery document");
+      }
+    }
+    return metadata;
   }
 
   String get(URI url) throws IOException {

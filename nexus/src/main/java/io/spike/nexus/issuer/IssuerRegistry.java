@@ -25,6 +25,8 @@ import java.util.concurrent.Executors;
 /** Looks up issuers in this node's current state, and caches their parsed definitions and keys. Thread-safe. */
 public final class IssuerRegistry {
 
+  private static final int SYSTEM = 0;
+
   private final EventStore store;
   private final Roles trustRoots;
   private final InstantSource clock;
@@ -59,6 +61,26 @@ public final class IssuerRegistry {
   List<Issuer> list(int tenant) {
     return store.issuers().entries(tenant).stream().map(entry -> at(entry).definition())
         .sorted(Comparator.comparing(Issuer::name)).toList();
+  }
+
+  List<Issuer> systemIssuers() {
+    return list(SYSTEM);
+  }
+
+  /** For an issuer with a client ID, stored or not. */
+  public ProviderTrust trust(Issuer issuer) {
+    return ProviderTrust.of(issuer, systemIssuers(), () -> store.state().tenants().entrySet().stream()
+        .anyMatch(tenant -> tenant.getValue().state() != Tenant.State.ERASED
+            && mayHaveOtherProvider(tenant.getKey(), issuer)));
+  }
+
+  /** A sealed tenant counts if it has any issuer, because a stolen login could be used once it is unsealed. */
+  private boolean mayHaveOtherProvider(int tenant, Issuer issuer) {
+    return store.isOpen(tenant)
+        ? list(tenant).stream()
+            .filter(other -> !(other.tenant().equals(issuer.tenant()) && other.name().equals(issuer.name())))
+            .anyMatch(other -> ProviderTrust.hasOtherProvider(other, issuer))
+        : !store.issuers().entries(tenant).isEmpty();
   }
 
   /** The issuer as the entry at {@code sequence} wrote it. */

@@ -92,12 +92,6 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     parse(where + "spiffeId", role.spiffeId(), _ -> new Binding(role, trustRoots));
     String fault = new Binding(role, trustRoots).fault(issuer.tenant(), issuer.boundClaims());
     require(fault == null, where + fault);
-    PublicService service = PublicService.of(issuer.issuer()).orElse(null);
-    if (service != null && !service.isOwnerBound(issuer.boundClaims(), role.boundClaims())) {
-      throw Failure
-          .badRequest(where + "anyone can get a JWT from " + service.issuer() + "; bind a claim that names your"
-              + " organization without a wildcard, such as " + service.ownerClaims().getFirst() + "=NAME");
-    }
     require(TOKEN_TYPES.contains(role.tokenType()), where + "tokenType must be batch, service or periodic");
     require(role.ttlSeconds() >= 0 && role.ttlSeconds() <= maxTtl.toSeconds(),
         where + "the TTL must be at most " + maxTtl.toSeconds() + " seconds; SPIKE_NEXUS_TOKEN_TTL sets this limit");
@@ -106,11 +100,29 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
         where + "the maximum TTL must be between the TTL and " + maxRenewal.toSeconds() + " seconds");
   }
 
+  /**
+   * Throws a 400 if a new or changed role admits a public service's other customers. A role that keeps its ID passes, so
+   * that one which an earlier version accepted does not block a change of the keys or of other roles.
+   */
+  static void requireOwnerBound(@Nullable Issuer old, Issuer wanted) throws Failure {
+    for (IssuerRole role : wanted.roles()) {
+      Optional<PublicService> service = PublicService.admittingStrangers(wanted, role);
+      if (service.isPresent() && (old == null || old.roles().stream().noneMatch(was -> was.id() == role.id()))) {
+        throw Failure.badRequest("role '" + role.name() + "': " + service.get().advice());
+      }
+    }
+  }
+
   /** Why only a superuser may replace {@code old} with {@code wanted}; empty if a tenant's pilot may. */
-  Optional<String> whySuperuserOnly(@Nullable Issuer old, Issuer wanted) {
+  Optional<String> whySuperuserOnly(@Nullable Issuer old, Issuer wanted, List<Issuer> systemIssuers) {
     Optional<KeyLocation> location = KeyLocation.of(wanted);
     if (location.isPresent() && (old == null || !location.equals(KeyLocation.of(old)))) {
       return Optional.of("only a superuser can set URLs that the server fetches; use static keys instead");
+    }
+    if (!wanted.clientId().isEmpty() && Stream.concat(Stream.ofNullable(old), systemIssuers.stream())
+        .noneMatch(approved -> ProviderTrust.sameProvider(approved, wanted))) {
+      return Optional.of("only a superuser can choose the provider at which people sign in; omit the client ID, or use"
+          + " the provider URL and CA of a system issuer that has one");
     }
     boolean sameTrust = old != null && old.with(List.of(), 0).equals(wanted.with(List.of(), 0));
     for (IssuerRole role : wanted.roles()) {

@@ -2,6 +2,9 @@ package io.spike.nexus.issuer;
 
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
+import io.spike.api.IssuerWarning;
+import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
@@ -18,6 +21,7 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.issuer.IssuerHead;
 import io.spike.store.log.LogPosition;
+import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
@@ -31,6 +35,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes, reads, lists and deletes trusted issuers. Thread-safe. */
@@ -76,7 +83,8 @@ public final class Issuers {
       if (cas.orElse(version) != version) {
         throw Failure.conflict(version);
       }
-      check(call, tenant, old, wanted);
+      requireAllowed(call, tenant, old, wanted);
+      requireKeys(old, wanted);
       try {
         LogPosition written = write(call, tenant, head, wanted);
         return new Result<>(wanted.with(wanted.roles(), written.sequence()), written);
@@ -91,14 +99,53 @@ public final class Issuers {
     }
   }
 
-  private void check(Call call, int tenant, @Nullable Issuer old, Issuer wanted) throws Exception {
+  /** Returns what {@link #put} would, with the old version. Fetches nothing, because an auditor may call it. */
+  public Result<Issuer> check(Call call, Issuer sent, OptionalLong cas) throws Exception {
+    Issuer draft = inTenant(sent, tenantOf(call, sent.tenant()));
+    rules.validate(draft);
+    return reader.read(call, _ -> {
+      int tenant = withKeys(draft.tenant());
+      IssuerHead head = store.issuers().head(tenant, draft.name());
+      Issuer old = head.exists() ? registry.at(head.last()).definition() : null;
+      long version = old == null ? 0 : old.version();
+      Issuer wanted = withRoleIds(draft, old);
+      wanted = wanted.with(wanted.roles(), version);
+      if (!wanted.equals(old)) {
+        if (cas.orElse(version) != version) {
+          throw Failure.conflict(version);
+        }
+        requireAllowed(call, tenant, old, wanted);
+        requireOpenToCaller(call, store.state(), tenant);
+      }
+      return wanted;
+    });
+  }
+
+  /** The warnings about an issuer that the caller has just read or written. */
+  public List<IssuerWarning> warnings(Issuer issuer) {
+    return Stream.concat(IssuerWarnings.ofRoles(issuer, rules.trustRoots()).stream(),
+        IssuerWarnings.ofProvider(issuer, registry).stream()).toList();
+  }
+
+  private void requireAllowed(Call call, int tenant, @Nullable Issuer old, Issuer wanted) throws Exception {
+    IssuerRules.requireOwnerBound(old, wanted);
     if (old == null && store.issuers().entries(tenant).size() >= IssuerRules.MAX_ISSUERS) {
       throw Failure.badRequest("a tenant is limited to " + IssuerRules.MAX_ISSUERS + " issuers; delete one first");
     }
-    Optional<String> reason = call.principal().scope().flatMap(_ -> rules.whySuperuserOnly(old, wanted));
+    Optional<String> reason = call.principal().scope()
+        .flatMap(_ -> rules.whySuperuserOnly(old, wanted, registry.systemIssuers()));
     if (reason.isPresent()) {
       throw call.permissions().explainedDenial(reason.get());
     }
+  }
+
+  private static void requireOpenToCaller(Call call, LogState view, int tenant) throws Failure {
+    if (call.principal().scope().isEmpty() && OperatorClosure.isClosed(view, tenant)) {
+      throw Failure.badRequest(OperatorClosure.NO_ISSUERS);
+    }
+  }
+
+  private static void requireKeys(@Nullable Issuer old, Issuer wanted) throws Failure {
     Optional<KeyLocation> location = KeyLocation.of(wanted);
     if (location.isPresent() && (old == null || !location.equals(KeyLocation.of(old)))) {
       try {
@@ -114,9 +161,7 @@ public final class Issuers {
         IssuerRegistry.encode(wanted));
     Outcome.Accepted accepted = writer.write(call, call.requestId(), List.of(mutation), view -> {
       Caller caller = call.permissions().on(view);
-      if (call.principal().scope().isEmpty() && OperatorClosure.isClosed(view, tenant)) {
-        throw Failure.badRequest(OperatorClosure.NO_ISSUERS);
-      }
+      requireOpenToCaller(call, view, tenant);
       return new Writer.Authorized(tenant, caller);
     });
     return new LogPosition(accepted.clusterEpoch(), accepted.sequence());
@@ -154,6 +199,27 @@ public final class Issuers {
 
   public Result<List<Issuer>> list(Call call, String tenant) throws Exception {
     return reader.read(call, _ -> registry.list(withKeys(tenantOf(call, tenant))));
+  }
+
+  /**
+   * The names under which logins work in a Vault namespace: those that the caller may list, and the one through which it
+   * logged in.
+   */
+  public SortedSet<String> visibleNames(Call call, String namespace) throws Exception {
+    reader.confirm(call.deadline());
+    SortedSet<String> names = new TreeSet<>();
+    for (String tenant : List.of(namespace, "")) {
+      // A tenant's pilot is authorized for the system's path too, which then stands for its own tenant.
+      if (tenantOf(call, tenant).equals(tenant) && store.tenant(tenant).isPresent()
+          && call.permissions().wouldAllow(Operation.ISSUER_LIST, IssuerNames.resource(tenant, ""), store.state())) {
+        registry.list(withKeys(tenant)).forEach(issuer -> names.add(issuer.name()));
+      }
+    }
+    Credential own = call.principal().credential();
+    if (own.login() != null && (own.tenant().isEmpty() || own.tenant().equals(namespace))) {
+      names.add(own.login().issuer());
+    }
+    return names;
   }
 
   public LogPosition delete(Call call, String tenant, String name) throws Exception {

@@ -77,8 +77,12 @@ final class JwtVerifier {
     if (!issuer.issuer().equals(claims.getIssuer())) {
       throw new InvalidJwtException("claim 'iss' does not match the issuer");
     }
-    if (issuer.audiences().stream().noneMatch(claims.getAudience()::contains)) {
+    List<String> matching = issuer.audiences().stream().filter(claims.getAudience()::contains).toList();
+    if (matching.isEmpty()) {
       throw new InvalidJwtException("claim 'aud' does not contain an audience of the issuer");
+    }
+    if (matching.stream().allMatch(issuer.clientId()::equals)) {
+      requireIssuedTo(issuer.clientId(), claims);
     }
     if (claims.getExpirationTime() == null) {
       throw new InvalidJwtException("claim 'exp' is missing");
@@ -88,6 +92,25 @@ final class JwtVerifier {
     }
     if (claims.getNotBeforeTime() != null && claims.getNotBeforeTime().toInstant().isAfter(now.plus(CLOCK_SKEW))) {
       throw new InvalidJwtException("the JWT is not valid yet");
+    }
+  }
+
+  /**
+   * Providers also list a client in the {@code aud} of other clients' access tokens. Those name their own client in
+   * {@code azp} (OpenID Connect Core, section 3.1.3.7) or {@code client_id} (RFC 9068).
+   */
+  private static void requireIssuedTo(String clientId, JWTClaimsSet claims) throws InvalidJwtException {
+    for (String claim : List.of("azp", "client_id")) {
+      Object client = claims.getClaim(claim);
+      if (client != null && !client.equals(clientId)) {
+        throw new InvalidJwtException(
+            "claim '" + claim + "' names another client than the issuer's client ID; to accept"
+                + " that client's JWTs, give them an audience of their own");
+      }
+    }
+    if (claims.getClaim("azp") == null && !claims.getAudience().stream().allMatch(clientId::equals)) {
+      throw new InvalidJwtException(
+          "claim 'aud' has other audiences besides the client ID, so claim 'azp' is required");
     }
   }
 }

@@ -48,6 +48,10 @@ public final class TrustedIssuer {
           .orElseThrow(() -> new InvalidJwtException(IssuerNames.isRole(role)
               ? "the issuer has no role '" + role + "'"
               : "the role name is invalid"));
+      if (PublicService.disables(definition, binding)) {
+        throw new InvalidJwtException("the role is disabled until an administrator changes it: "
+            + PublicService.admittingStrangers(definition, binding.role()).orElseThrow().advice());
+      }
       return new Identity(binding.identity(claims), binding.role(), subject);
     } catch (InvalidJwtException e) {
       throw e.signedFor(subject);
@@ -68,8 +72,11 @@ public final class TrustedIssuer {
                 + " bytes of text without control characters"));
   }
 
-  /** Whether the role with this ID still exists and may still yield {@code id}. */
-  public boolean yields(long role, SpiffeId id) {
-    return bindings.stream().anyMatch(binding -> binding.role().id() == role && binding.allows(id));
+  /** The role with this ID, if it still exists and may still yield {@code id}. */
+  public Optional<IssuerRole> role(long role, SpiffeId id) {
+    return bindings.stream()
+        .filter(binding -> binding.role().id() == role && binding.allows(id)
+            && !PublicService.disables(definition, binding))
+        .map(Binding::role).findFirst();
   }
 }

@@ -60,6 +60,10 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
     return new Token(id, tenant, issued, time, latest, renewable, type, login);
   }
 
+  Token withLatest(long time) {
+    return new Token(id, tenant, issued, until, time, renewable, type, login);
+  }
+
   byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(Tokens.LONGEST);
     out.put((byte) (type.format | (login == null ? 0 : WITH_LOGIN))).putLong(issued).putLong(until).putLong(latest)

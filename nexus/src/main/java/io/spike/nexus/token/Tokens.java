@@ -19,8 +19,8 @@ import io.spike.store.crypto.UnopenableException;
 import io.spike.store.log.LogState;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.TokenExpiry;
-import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Refusal;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -107,6 +107,32 @@ public final class Tokens {
     return new Issued(text(whole), token);
   }
 
+  /**
+   * Issues another token to {@code caller}, within the limits of its own token and of that token's role.
+   *
+   * @param parent the caller's token, if it sent one
+   * @return empty if {@code parent} is no longer valid
+   */
+  public Optional<Issued> create(Credential caller, Optional<String> parent, Lifetime wanted) throws Exception {
+    if (parent.isEmpty()) {
+      return Optional.of(issue(caller, wanted, Token.UNLIMITED));
+    }
+    Optional<Valid> valid = valid(parent.get());
+    if (valid.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(issue(caller, new Lifetime(wanted.type(), valid.get().limits.ttl(wanted.ttl()), wanted.maxTtl()),
+        requireTimeLeft(valid.get().token)));
+  }
+
+  /** Returns the token's limit for renewals, which a change of its role can move into the past. */
+  private long requireTimeLeft(Token token) throws Failure {
+    if (token.latest() <= Clocks.nanos(clock)) {
+      throw Failure.badRequest("the token is past its role's maximum TTL; log in again");
+    }
+    return token.latest();
+  }
+
   /** The TTL granted for a requested TTL, in nanoseconds; 0 requests the default. */
   public long length(long wanted) {
     return wanted <= 0 ? life.toNanos() : Math.min(wanted, life.toNanos());
@@ -118,15 +144,31 @@ public final class Tokens {
 
   /** The claims of a currently valid token; otherwise empty. Reflects every revocation acknowledged by any node. */
   public Optional<Token> find(String text) throws Exception {
+    return valid(text).map(Valid::token);
+  }
+
+  /** A valid token with its current expiry, and the limit for renewals that its role allows now. */
+  private record Valid(Token token, RoleLimits limits) {}
+
+  private Optional<Valid> valid(String text) throws Exception {
     Optional<Token> token = read(text);
     if (token.isEmpty()) {
-      return token;
+      return Optional.empty();
     }
     catchUp();
-    Optional<Long> stored = until(hash(text));
-    return whyInvalid(token.get(), stored).isPresent()
+    Token current = until(hash(text)).map(token.get()::withUntil).orElse(token.get());
+    return current.until() <= Clocks.nanos(clock)
         ? Optional.empty()
-        : token.map(valid -> stored.map(valid::withUntil).orElse(valid));
+        : limits(current).map(limits -> new Valid(current.withLatest(limits.latest(current)), limits));
+  }
+
+  /** Empty if the token's role no longer exists. */
+  private Optional<RoleLimits> limits(Token token) throws TenantClosedException {
+    Credential.Login login = token.login();
+    return login == null
+        ? Optional.of(RoleLimits.NONE)
+        : issuers.find(token.tenant(), login.issuer()).flatMap(issuer -> issuer.role(login.role(), token.id()))
+            .map(RoleLimits::of);
   }
 
   /** Waits until this node knows every acknowledged renewal and revocation. */
@@ -172,11 +214,9 @@ public final class Tokens {
     if (until <= Clocks.nanos(clock)) {
       return Optional.of(until == 0 ? "the token was revoked" : EXPIRED);
     }
-    Credential.Login login = token.login();
-    return login == null || issuers.find(token.tenant(), login.issuer())
-        .filter(issuer -> issuer.yields(login.role(), token.id())).isPresent()
-            ? Optional.empty()
-            : Optional.of("the token's issuer or role was removed or changed");
+    return limits(token).isPresent()
+        ? Optional.empty()
+        : Optional.of("the token's issuer or role was removed or changed");
   }
 
   /** The claims of a token that this cluster issued, valid or not; empty for a non-canonical encoding. */
@@ -228,21 +268,26 @@ public final class Tokens {
   }
 
   /**
-   * Renews a token, up to its maximum TTL; empty if it is no longer valid.
+   * Renews a token, within its maximum TTL and the current limits of its role; empty if it is no longer valid.
    *
    * @param wanted the new TTL, nanoseconds; 0 for the one that it was created with, which a periodic token always gets
    */
   public Optional<Token> renew(Call call, String text, long wanted) throws Exception {
-    Optional<Token> token = find(text);
-    if (token.isEmpty()) {
-      return token;
+    Optional<Valid> valid = valid(text);
+    if (valid.isEmpty()) {
+      return Optional.empty();
     }
-    if (token.get().type() == Token.Type.BATCH) {
+    Token token = valid.get().token;
+    RoleLimits limits = valid.get().limits;
+    if (token.type() == Token.Type.BATCH) {
       throw Failure.badRequest("batch tokens cannot be renewed");
     }
-    long ttl = wanted == 0 || token.get().type() == Token.Type.PERIODIC ? creationTtl(text) : wanted;
-    long until = Math.min(Clocks.nanos(clock) + length(ttl), token.get().latest());
-    return write(call, text, until) ? Optional.of(token.get().withUntil(until)) : Optional.empty();
+    if (limits.isBatch()) {
+      throw Failure.badRequest("the token's role allows only batch tokens, which cannot be renewed; log in again");
+    }
+    long ttl = wanted == 0 || token.type() == Token.Type.PERIODIC ? creationTtl(text) : wanted;
+    long until = Math.min(Clocks.nanos(clock) + length(limits.ttl(ttl)), requireTimeLeft(token));
+    return write(call, text, until) ? Optional.of(token.withUntil(until)) : Optional.empty();
   }
 
   /** Revokes a token on all nodes; an invalid token stays invalid. */

@@ -8,7 +8,9 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.spike.api.CodeLoginRequest;
 import io.spike.api.Issuer;
+import io.spike.api.MixUpDefense;
 import io.spike.api.Pkce;
 import io.spike.nexus.call.Failure;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +28,8 @@ class CodeFlowTest {
   private final CodeFlow flow = new CodeFlow("https://spike.example.org/ui/");
   private final HttpServer provider;
   private final String url;
+  private final List<String> tokenRequests = new CopyOnWriteArrayList<>();
+  private volatile boolean sendsIss;
   private volatile int tokenStatus = 200;
   private volatile String tokenResponse = "";
 
@@ -32,8 +37,12 @@ class CodeFlowTest {
     provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     url = "http://127.0.0.1:" + provider.getAddress().getPort();
     provider.createContext("/.well-known/", exchange -> respond(exchange, 200, """
-        {"issuer":"%1$s","authorization_endpoint":"%1$s/auth?a=b","token_endpoint":"%1$s/token"}""".formatted(url)));
-    provider.createContext("/token", exchange -> respond(exchange, tokenStatus, tokenResponse));
+        {"issuer":"%1$s","authorization_endpoint":"%1$s/auth?a=b","token_endpoint":"%1$s/token",
+         "authorization_response_iss_parameter_supported":%2$s}""".formatted(url, sendsIss)));
+    provider.createContext("/token", exchange -> {
+      tokenRequests.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+      respond(exchange, tokenStatus, tokenResponse);
+    });
     provider.start();
   }
 
@@ -44,7 +53,7 @@ class CodeFlowTest {
 
   @Test
   void aCallerCannotAddParametersToTheAuthorizationUrl() throws Failure {
-    assertThat(flow.authorizationUrl(issuer(url, ""), "x&redirect_uri=y", "c")).startsWith(url + "/auth?a=b&")
+    assertThat(flow.authorizationUrl(issuer(url, ""), false, "x&redirect_uri=y", "c")).startsWith(url + "/auth?a=b&")
         .containsOnlyOnce("&redirect_uri=").contains("redirect_uri=https%3A%2F%2Fspike.example.org%2Fui%2F");
   }
 
@@ -54,28 +63,65 @@ class CodeFlowTest {
         .serialize();
     tokenResponse = "{\"id_token\":\"" + idToken + "\"}";
 
-    assertThat(flow.idToken(issuer(url, ""), "code", "mine")).isEqualTo(idToken);
-    assertThatThrownBy(() -> flow.idToken(issuer(url, ""), "code", "other")).hasMessageContaining("does not belong");
+    assertThat(flow.idToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "mine")))
+        .isEqualTo(idToken);
+    assertThatThrownBy(() -> flow.idToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "other")))
+        .hasMessageContaining("does not belong");
+  }
+
+  @Test
+  void untrustedProviderWithoutIssGetsItsOwnRedirectUri() throws Failure {
+    String segment = MixUpDefense.redirectSegment(url);
+    assertThat(flow.authorizationUrl(issuer(url, ""), true, "s", "c")).contains("%2Fui%2F" + segment + "&");
+
+    sendsIss = true;
+    assertThat(flow.authorizationUrl(issuer(url, ""), true, "s", "c")).contains("%2Fui%2F&");
+  }
+
+  @Test
+  void untrustedProviderReceivesOnlyItsOwnCodes() throws Failure {
+    tokenResponse = "{\"id_token\":\""
+        + new PlainJWT(new JWTClaimsSet.Builder().claim("nonce", Pkce.challenge("v")).build()).serialize() + "\"}";
+    String own = MixUpDefense.redirectSegment(url);
+    String other = "https://sso.example.org";
+
+    for (List<String> redirect : List.of(List.of("", ""), List.of("", "/ui/"), List.of(other, "/ui/" + own),
+        List.of("", "/ui/" + MixUpDefense.redirectSegment(other)))) {
+      assertThatThrownBy(() -> redeemUntrusted(redirect.get(0), redirect.get(1)))
+          .hasMessageContaining("another provider");
+    }
+    assertThat(tokenRequests).isEmpty();
+
+    redeemUntrusted(url, "/ui/");
+    redeemUntrusted("", "/ui/" + own);
+    assertThat(tokenRequests).satisfiesExactly(first -> assertThat(first).endsWith("%2Fui%2F"),
+        second -> assertThat(second).endsWith("%2Fui%2F" + own));
+  }
+
+  private void redeemUntrusted(String iss, String path) throws Failure {
+    flow.idToken(issuer(url, ""), true, new CodeLoginRequest("acme", "sso", "", "code", "v", iss, path));
   }
 
   @Test
   void aRejectedCodeIsNotAnOutage() {
     tokenStatus = 400;
     tokenResponse = "{\"error\":\"invalid_grant\",\"error_description\":\"private\"}";
-    assertThatThrownBy(() -> flow.idToken(issuer(url, ""), "code", "v")).hasMessageContaining("invalid_grant")
+    assertThatThrownBy(() -> flow.idToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "v")))
+        .hasMessageContaining("invalid_grant")
         .hasMessageNotContaining("private");
 
     tokenStatus = 502;
     tokenResponse = "<html>";
-    assertThatThrownBy(() -> flow.idToken(issuer(url, ""), "code", "v")).isInstanceOfSatisfying(Failure.class,
-        failure -> assertThat(failure.code().status()).isEqualTo(503));
+    assertThatThrownBy(() -> flow.idToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "v")))
+        .isInstanceOfSatisfying(Failure.class,
+            failure -> assertThat(failure.code().status()).isEqualTo(503));
   }
 
   @Test
   void needsTheConsoleAndAUrlThatASuperuserHasSet() {
-    assertThatThrownBy(() -> flow.authorizationUrl(issuer("", "static keys"), "s", "c"))
+    assertThatThrownBy(() -> flow.authorizationUrl(issuer("", "static keys"), false, "s", "c"))
         .hasMessageContaining("discovery");
-    assertThatThrownBy(() -> new CodeFlow(null).authorizationUrl(issuer(url, ""), "s", "c"))
+    assertThatThrownBy(() -> new CodeFlow(null).authorizationUrl(issuer(url, ""), false, "s", "c"))
         .hasMessageContaining("disabled");
   }
 

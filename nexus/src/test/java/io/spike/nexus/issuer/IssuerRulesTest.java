@@ -1,15 +1,18 @@
 package io.spike.nexus.issuer;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
+import io.spike.api.IssuerWarning;
 import io.spike.identity.Roles;
 import io.spike.nexus.call.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,17 +81,71 @@ class IssuerRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"repository_owner, acme, true", "repository, acme/*, true", "sub, repo:acme/shop:*, true",
-      "repository_owner, acme*, false", "sub, repo:*, false", "ref, refs/heads/main, false"})
-  void a_public_ci_service_needs_an_owner(String claim, String value, boolean valid) throws Failure {
-    String github = "https://token.actions.githubusercontent.com";
-    Issuer issuer = new Issuer("ci", "", github, List.of("spike"), github, "", "", "", Map.of(claim, List.of(value)),
-        "", "", List.of(), List.of(new IssuerRole("r", "/ci/deploy", Map.of(), "", 0, 0, 0)), 0);
+  @CsvSource(textBlock = """
+      token.actions.githubusercontent.com, repository_owner,            acme,                          true
+      token.actions.githubusercontent.com, repository,                  acme/*,                        true
+      token.actions.githubusercontent.com, sub,                         repo:acme/shop:*,              true
+      token.actions.githubusercontent.com, repository_owner,            acme*,                         false
+      token.actions.githubusercontent.com, sub,                         repo:*,                        false
+      token.actions.githubusercontent.com, ref,                         refs/heads/main,               false
+      app.terraform.io,                    terraform_organization_name, acme,                          true
+      app.terraform.io,                    /sub,                        organization:acme:project:*,   true
+      app.terraform.io,                    sub,                         organization:acme*,            false
+      app.terraform.io,                    sub,                         organization:*:project:shop:*, false
+      app.eu.terraform.io,                 terraform_workspace_name,    prod,                          false
+      agent.buildkite.com,                 organization_slug,           acme,                          true
+      agent.buildkite.com,                 pipeline_slug,               deploy,                        false
+      accounts.google.com,                 hd,                          example.org,                   true
+      accounts.google.com,                 email,                       *@example.org,                 true
+      accounts.google.com,                 email,                       ann@gmail.com,                 true
+      accounts.google.com,                 email,                       *@gmail.com,                   false
+      accounts.google.com,                 email,                       *example.org,                  false
+      accounts.google.com,                 email,                       ci@*.iam.gserviceaccount.com,  false
+      accounts.google.com,                 email_verified,              true,                          false
+      """)
+  void publicServiceNeedsBoundOwner(String host, String claim, String value, boolean valid) throws Failure {
+    Issuer issuer = withBoundClaims("https://" + host, "/ci/deploy", Map.of(claim, List.of(value)));
+
     if (valid) {
-      RULES.validate(issuer);
+      IssuerRules.requireOwnerBound(null, issuer);
     } else {
-      assertInvalid(issuer, "repository_owner=NAME");
+      assertThatThrownBy(() -> IssuerRules.requireOwnerBound(null, issuer))
+          .hasMessageContaining("anyone can get a JWT");
     }
+  }
+
+  private static Issuer withBoundClaims(String url, String template, Map<String, List<String>> claims) {
+    return new Issuer("ci", "", url, List.of("spike"), url, "", "", "", claims, "", "", List.of(),
+        List.of(new IssuerRole("r", template, Map.of(), "", 0, 0, 1)), 0);
+  }
+
+  @Test
+  void storedRoleOfPublicServiceIsReportedAndBlocksNoOtherChange() throws Failure {
+    Issuer stored = withBoundClaims("https://app.terraform.io", "/tfc/{terraform_workspace_name}", Map.of());
+
+    IssuerRules.requireOwnerBound(stored, stored);
+    assertThatThrownBy(
+        () -> IssuerRules.requireOwnerBound(stored, stored.with(List.of(stored.roles().getFirst().withId(3)), 0)))
+        .hasMessageContaining("terraform_organization_name=NAME");
+    assertThat(IssuerWarnings.ofRoles(stored, RULES.trustRoots())).singleElement().satisfies(warning -> {
+      assertThat(warning.rule()).isEqualTo(IssuerWarning.OPEN_TO_STRANGERS);
+      assertThat(warning.text()).startsWith("role 'r' is disabled");
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', textBlock = """
+      /p/{sub};           groups;         ops;   ''
+      /p/{sub};           groups;         *;     no-bound-claim
+      /p/{email|escape};  groups;         ops;   unverified-email
+      /p/{/email|escape}; groups;         ops;   unverified-email
+      /p/{sub};           email;          *@a.b; unverified-email
+      /p/{email|escape};  email_verified; true;  ''
+      /email/{sub}/email; groups;         ops;   ''
+      """)
+  void warningsOfRoles(String template, String claim, String value, String rules) {
+    assertThat(IssuerWarnings.ofRoles(withBoundClaims(URL, template, Map.of(claim, List.of(value))), RULES.trustRoots())
+        .stream().map(IssuerWarning::rule).collect(Collectors.joining(" "))).isEqualTo(rules);
   }
 
   @Test

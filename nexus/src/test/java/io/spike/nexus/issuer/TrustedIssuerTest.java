@@ -29,6 +29,7 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TrustedIssuerTest {
@@ -136,6 +137,59 @@ class TrustedIssuerTest {
     assertThatThrownBy(
         () -> path("/p/{email|escape}", claims("x").claim("email", "a@example.org").claim("email_verified", false)))
         .hasMessageContaining("not verified");
+  }
+
+  private static TrustedIssuer stored(String url, List<String> audiences, String clientId, String template) {
+    List<JWK> keys = PublicKeys.parseStatic(SIGNER.jwks());
+    return new TrustedIssuer(new Issuer("ci", "", url, audiences, "", "", SIGNER.jwks(), "", Map.of(), "", clientId,
+        List.of(), List.of(new IssuerRole("default", template, Map.of(), "", 0, 0, 1)), 1), () -> keys, ROLES);
+  }
+
+  @ParameterizedTest
+  @CsvSource(textBlock = """
+      spike, spike,         other,     x,     true
+      spike, spike account, azp,       spike, true
+      spike, spike account, azp,       wiki,  false
+      spike, spike,         azp,       wiki,  false
+      spike, spike,         client_id, wiki,  false
+      spike, spike account, other,     x,     false
+      spike, spike jobs,    azp,       ci,    true
+      '',    spike account, azp,       ci,    true
+      """)
+  void clientIdAcceptsOnlyJwtsIssuedToThatClient(String clientId, String audiences, String claim, String value,
+      boolean accepted) throws Exception {
+    TrustedIssuer issuer = stored(TestIssuer.ISSUER, List.of("spike", "jobs"), clientId, "/ci/{sub}");
+    String jwt = SIGNER.sign(claims("a").audience(List.of(audiences.split(" "))).claim(claim, value));
+
+    if (accepted) {
+      assertThat(path(issuer, jwt)).isEqualTo("/ci/a");
+    } else {
+      assertThatThrownBy(() -> path(issuer, jwt)).isInstanceOf(InvalidJwtException.class)
+          .hasMessageContaining("client ID");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', textBlock = """
+      /tfc/{terraform_workspace_name};                               false
+      /tfc/{terraform_organization_name|basename};                   false
+      /tenant/acme/workload/{terraform_organization_name};           false
+      /spike/pilot/role/superuser/{terraform_organization_name};     false
+      /tfc/{terraform_organization_name}/{terraform_workspace_name}; true
+      """)
+  void storedRoleOfPublicServiceWorksOnlyIfStrangersGetSeparateIds(String template, boolean works) throws Exception {
+    String url = "https://app.terraform.io";
+    TrustedIssuer issuer = stored(url, List.of("spike"), "", template);
+    JWTClaimsSet.Builder claims = claims("a").issuer(url).claim("terraform_organization_name", "stranger")
+        .claim("terraform_workspace_name", "prod");
+    String jwt = SIGNER.sign(claims);
+
+    if (works) {
+      assertThat(path(issuer, jwt)).isEqualTo("/tfc/stranger/prod");
+    } else {
+      assertThatThrownBy(() -> path(issuer, jwt)).hasMessageContaining("terraform_organization_name=NAME");
+    }
+    assertThat(issuer.role(1, IdentityTemplate.parse(template, "spike.ist").example()).isPresent()).isEqualTo(works);
   }
 
   @Test

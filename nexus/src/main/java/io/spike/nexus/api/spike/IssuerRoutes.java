@@ -5,6 +5,7 @@ import static io.spike.nexus.api.spike.SpikeRoute.route;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRequest;
 import io.spike.api.IssuersAnswer;
+import io.spike.api.PutIssuerRequest;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.issuer.IssuerNames;
@@ -20,17 +21,23 @@ public final class IssuerRoutes {
 
   public static List<SpikeRoute<?>> of(Issuers issuers) {
     return List.of(
-        route(AuthEndpoints.PUT_ISSUER, (call, request) -> one(issuers.put(call, request.issuer(), request.cas())))
-            .on(request -> IssuerNames.resource(request.issuer().tenant(), request.issuer().name()))
-            .checked(request -> fault(request.issuer().tenant())),
+        defined(route(AuthEndpoints.PUT_ISSUER,
+            (call, request) -> one(issuers, issuers.put(call, request.issuer(), request.cas())))),
+        defined(route(AuthEndpoints.CHECK_ISSUER,
+            (call, request) -> one(issuers, issuers.check(call, request.issuer(), request.cas())))),
         named(route(AuthEndpoints.GET_ISSUER,
-            (call, request) -> one(issuers.get(call, request.tenant(), request.name())))),
+            (call, request) -> one(issuers, issuers.get(call, request.tenant(), request.name())))),
         named(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> {
           Result<List<Issuer>> all = issuers.list(call, request.tenant());
-          return new Result<>(new IssuersAnswer(all.value(), null), all.position());
+          return new Result<>(withWarnings(issuers, all.value()), all.position());
         })).checked(request -> request.name().isEmpty() ? fault(request.tenant()) : "a list request has no name"),
         named(route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
             issuers.delete(call, request.tenant(), request.name())))));
+  }
+
+  private static SpikeRoute<PutIssuerRequest> defined(SpikeRoute<PutIssuerRequest> route) {
+    return route.on(request -> IssuerNames.resource(request.issuer().tenant(), request.issuer().name()))
+        .checked(request -> fault(request.issuer().tenant()));
   }
 
   private static SpikeRoute<IssuerRequest> named(SpikeRoute<IssuerRequest> route) {
@@ -49,7 +56,11 @@ public final class IssuerRoutes {
             + "lowercase letters, digits and hyphens, starting with a letter or digit";
   }
 
-  private static Result<IssuersAnswer> one(Result<Issuer> issuer) {
-    return new Result<>(new IssuersAnswer(List.of(issuer.value()), null), issuer.position());
+  private static Result<IssuersAnswer> one(Issuers issuers, Result<Issuer> issuer) {
+    return new Result<>(withWarnings(issuers, List.of(issuer.value())), issuer.position());
+  }
+
+  private static IssuersAnswer withWarnings(Issuers issuers, List<Issuer> found) {
+    return new IssuersAnswer(found, found.stream().flatMap(issuer -> issuers.warnings(issuer).stream()).toList(), null);
   }
 }

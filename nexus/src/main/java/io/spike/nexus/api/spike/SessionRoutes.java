@@ -5,6 +5,7 @@ import io.spike.api.AuthorizeResponse;
 import io.spike.api.CodeLoginRequest;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.Issuer;
+import io.spike.api.IssuerRequest;
 import io.spike.api.LoginAnswer;
 import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.LoginRequest;
@@ -50,7 +51,7 @@ public final class SessionRoutes {
         SpikeRoute.sourced(AuthEndpoints.LOGIN, routes::verify, (_, login) -> routes.login(login))
             .on(Logins.Verified::resource).authenticatedBy(login -> Optional.of(login.credential())),
         SpikeRoute.rawRoute(AuthEndpoints.LOGIN_OPTIONS,
-            (_, request) -> options(routes.issuer(request.tenant(), request.name()).definition()))
+            (_, request) -> routes.options(request))
             .authenticatedBy(_ -> Optional.empty()),
         SpikeRoute.rawRoute(AuthEndpoints.AUTHORIZE, (_, request) -> routes.authorize(request))
             .authenticatedBy(_ -> Optional.empty()),
@@ -81,7 +82,8 @@ public final class SessionRoutes {
     }
     Issuer issuer = issuer(request.tenant(), request.issuer()).definition();
     return json(AuthEndpoints.AUTHORIZE, new AuthorizeResponse(
-        codes.authorizationUrl(issuer, request.state(), request.codeChallenge()), issuer.issuer(), null));
+        codes.authorizationUrl(issuer, logins.needsMixUpDefense(issuer), request.state(), request.codeChallenge()),
+        issuer.issuer(), null));
   }
 
   private Logins.Verified redeem(HttpRequest request, Map<String, String> variables) throws Exception {
@@ -91,7 +93,7 @@ public final class SessionRoutes {
     }
     TrustedIssuer issuer = issuer(login.tenant(), login.issuer());
     return logins.verify(request, issuer, login.role(),
-        codes.idToken(issuer.definition(), login.code(), login.codeVerifier()));
+        codes.idToken(issuer.definition(), logins.needsMixUpDefense(issuer.definition()), login));
   }
 
   private HttpResponse login(Logins.Verified login) {
@@ -100,12 +102,15 @@ public final class SessionRoutes {
         new LoginAnswer(issued.text(), issued.token().id().toString(), expiry(issued.token()), null));
   }
 
-  private static HttpResponse options(Issuer issuer) throws Failure {
-    if (issuer.clientId().isEmpty()) {
-      throw Failure.badRequest("this issuer has no client ID for interactive login; log in with a JWT instead");
+  private HttpResponse options(IssuerRequest request) throws Exception {
+    Issuer issuer = issuer(request.tenant(), request.name()).definition();
+    boolean untrusted = logins.needsMixUpDefense(issuer);
+    if (untrusted && !request.mixUpDefense()) {
+      throw Failure.badRequest("this client cannot safely log in at a tenant's own provider; upgrade the CLI");
     }
     return json(AuthEndpoints.LOGIN_OPTIONS,
-        new LoginOptionsAnswer(issuer.issuer(), issuer.clientId(), issuer.scopes(), issuer.caBundle(), null));
+        new LoginOptionsAnswer(issuer.issuer(), issuer.clientId(), issuer.scopes(), issuer.caBundle(), untrusted,
+            null));
   }
 
   private HttpResponse logout(Call call, HttpRequest request) throws Exception {

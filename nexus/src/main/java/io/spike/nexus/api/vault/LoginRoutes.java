@@ -226,9 +226,13 @@ final class LoginRoutes {
   /** Creates another token for the same identity, with the same limits. */
   private HttpResponse create(Call call, VaultRequest asked) throws Exception {
     Tokens.Lifetime wanted = TokenParameters.ofCreate(asked, tokens);
-    long latest = own(asked).flatMap(tokens::read).map(Token::latest).orElse(Token.UNLIMITED);
-    Tokens.Issued issued = tokens.issue(call.principal().credential(), wanted, latest);
-    TokenParameters.warnIfShorter(asked, wanted, issued.token());
-    return auth(call, asked, issued);
+    Credential caller = call.principal().credential();
+    Optional<String> parent = own(asked).filter(_ -> caller.method() == Credential.Method.TOKEN);
+    Optional<Tokens.Issued> issued = tokens.create(caller, parent, wanted);
+    if (issued.isEmpty()) {
+      throw call.permissions().invalidToken(tokens.whyInvalid(parent.orElseThrow()));
+    }
+    TokenParameters.warnIfShorter(asked, wanted, issued.get().token());
+    return auth(call, asked, issued.get());
   }
 }

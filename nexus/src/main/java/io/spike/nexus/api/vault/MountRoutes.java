@@ -35,21 +35,11 @@ final class MountRoutes {
     MountRoutes routes = new MountRoutes(aliases);
     Route<?> mounts = VaultRequest.anybody(Operation.OFFER_READ,
         (call, request) -> Envelope.twice(call, request, routes.all(call, request)));
-    Route<?> methods = VaultRequest.anybody(Operation.OFFER_READ,
-        (Call call, VaultRequest asked) -> Envelope.twice(call, asked, out -> {
-          for (String method : new String[]{"cert", "jwt", "token"}) {
-            out.name(method + "/").beginObject().name("type").string(method).name("accessor")
-                .string("auth_" + method + "_spike").name("description").string("").name("local").bool(false)
-                .name("options").nullValue().name("config").beginObject().name("default_lease_ttl").number(0)
-                .name("max_lease_ttl").number(0).endObject().endObject();
-          }
-        }));
     return Map.of(
         "sys/internal/ui/mounts/{path...}",
         Map.of("GET", VaultRequest.anybody(Operation.OFFER_READ, routes::preflight)),
         "sys/internal/ui/mounts", Map.of("GET", VaultRequest.anybody(Operation.OFFER_READ, routes::listForUi)),
         "sys/mounts", Map.of("GET", mounts),
-        "sys/auth", Map.of("GET", methods),
         "sys/mounts/{path...}", Map.of(
             "GET", VaultRequest.anybody(Operation.OFFER_READ, routes::read),
             "POST", VaultRequest.anybody(Operation.OFFER_READ, routes::create),

@@ -17,6 +17,7 @@ import io.spike.nexus.http.Match;
 import io.spike.nexus.http.Origin;
 import io.spike.nexus.http.PathTable;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.issuer.Issuers;
 import io.spike.nexus.mount.MountResolver;
 import io.spike.nexus.mount.MountRules;
 import io.spike.nexus.secret.SecretService;
@@ -29,8 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 
 /**
  * Vault's KV version 2 API, for unmodified clients. A namespace is a tenant, and every mount but {@code secret/} is an alias.
@@ -57,13 +58,14 @@ public final class VaultKvApi implements Api {
   private final Set<String> others;
 
   public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
-      AuthenticatorChain authenticator, MountResolver aliases, Set<String> others) {
+      Issuers issuers, AuthenticatorChain authenticator, MountResolver aliases, Set<String> others) {
     Index index = new Index(node);
     Map<String, Map<String, Route<?>>> all = new HashMap<>();
     SecretRoutes.of(secrets, index).forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
     MetadataRoutes.of(secrets, index)
         .forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
     all.putAll(MountRoutes.of(aliases));
+    all.putAll(AuthMethodRoutes.of(issuers));
     all.putAll(StatusRoutes.of(node));
     all.putAll(TokenRoutes.of(node, aliases));
     all.putAll(LoginRoutes.of(tokens, svids));

@@ -1,0 +1,24 @@
+package io.spike.api;
+
+/**
+ * A risk in an issuer's definition, or a restriction that the server applies to it.
+ *
+ * @param issuer the issuer's name
+ * @param rule {@code open-to-strangers}, {@code no-bound-claim}, {@code unverified-email}, {@code restricted-login} or {@code
+ *     several-providers}
+ * @param text the cause and the remedy
+ */
+@Json
+public record IssuerWarning(String issuer, String rule, String text) {
+
+  /** A role of a public service binds no claim that names an owner. */
+  public static final String OPEN_TO_STRANGERS = "open-to-strangers";
+  /** A role accepts every JWT of the issuer. */
+  public static final String NO_BOUND_CLAIM = "no-bound-claim";
+  /** A role relies on {@code email} without requiring {@code email_verified}. */
+  public static final String UNVERIFIED_EMAIL = "unverified-email";
+  /** Interactive login through a tenant's issuer is limited or disabled. */
+  public static final String RESTRICTED_LOGIN = "restricted-login";
+  /** A system issuer's provider is trusted with logins at another one. */
+  public static final String SEVERAL_PROVIDERS = "several-providers";
+}

@@ -1,0 +1,30 @@
+package io.spike.nexus.api.vault;
+
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.http.Route;
+import io.spike.nexus.issuer.Issuers;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** {@code sys/auth}: the built-in auth methods, and the trusted issuers that the caller may see. */
+final class AuthMethodRoutes {
+
+  private static final List<String> BUILT_IN = List.of("cert", "jwt", "token");
+
+  private AuthMethodRoutes() {}
+
+  static Map<String, Map<String, Route<?>>> of(Issuers issuers) {
+    return Map.of("sys/auth", Map.of("GET", VaultRequest.anybody(Operation.OFFER_READ, (call, request) -> {
+      SortedMap<String, String> descriptions = new TreeMap<>();
+      BUILT_IN.forEach(name -> descriptions.put(name, ""));
+      issuers.visibleNames(call, request.namespace()).forEach(name -> descriptions.put(name, "SPIKE trusted issuer"));
+      return Envelope.twice(call, request, out -> descriptions.forEach((name, description) -> out.name(name + "/")
+          .beginObject().name("type").string(BUILT_IN.contains(name) ? name : "jwt").name("accessor")
+          .string("auth_" + name + "_spike").name("description").string(description).name("local").bool(false)
+          .name("options").nullValue().name("config").beginObject().name("default_lease_ttl").number(0)
+          .name("max_lease_ttl").number(0).endObject().endObject()));
+    })));
+  }
+}
