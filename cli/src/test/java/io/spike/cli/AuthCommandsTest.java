@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AuthCommandsTest {
 
@@ -107,6 +108,76 @@ class AuthCommandsTest {
     assertThat(nexus.requests.getLast())
         .contains("'roles':[{'name':'admin','spiffeId':'/a','boundClaims':{'g':['x','y']},'ttlSeconds':900}]");
     assertThat(shell.run("auth role delete sso other --yes").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+  }
+
+  private boolean wrote() {
+    return nexus.requests.stream().anyMatch(request -> request.startsWith(Routes.ISSUERS + " "));
+  }
+
+  @Test
+  void rolePutNamesRemovedConditionsWithoutAskingAScript() {
+    nexus.answer(GET, 200, "{'issuers':[" + SSO.replace("900", "900,'maxTtlSeconds':3600,'tokenType':'batch'") + "]}");
+
+    Result result = shell.run("auth role put sso admin --spiffe-id /a");
+
+    assertThat(result.err().lines()).containsExactly("spike: this change removes:",
+        "  role 'admin': bound claim id=42|true", "  role 'admin': token type batch", "  role 'admin': TTL 15m0s",
+        "  role 'admin': maximum TTL 1h0m0s");
+    assertThat(wrote()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', textBlock = """
+      put sso admin --spiffe-id /a --ttl 10m;       n; true;  false
+      put sso admin --spiffe-id /a --ttl 10m;       y; true;  true
+      put sso admin --spiffe-id /a --ttl 10m --yes; n; false; true
+      put sso other --spiffe-id /a;                 n; false; true
+      update sso admin --bound-claim id=*;          n; true;  false
+      update sso admin --bound-claim id=42;         n; false; true
+      """)
+  void removingAConditionAsksOnATerminal(String command, String reply, boolean asks, boolean writes) {
+    shell.terminal = true;
+    shell.input = (reply + "\n").getBytes(UTF_8);
+
+    assertThat(shell.run("auth role " + command).out().contains("(y/N)")).isEqualTo(asks);
+    assertThat(wrote()).isEqualTo(writes);
+  }
+
+  @Test
+  void issuerUpdateAndApplyNameWhatTheyRemove() {
+    String bound = SSO.replace("'roles'", "'boundClaims':{'org':['acme']},'clientId':'spike','roles'");
+    nexus.answer(GET, 200, "{'issuers':[" + bound + "]}");
+
+    assertThat(shell.run("auth issuer update sso --bound-claim team=a --client-id new").err())
+        .contains("issuer: bound claim org=acme\n", "issuer: client ID spike");
+    shell.input = bound.replace("'admin'", "'renamed'").replace("'acme'", "'*'").replace('\'', '"').getBytes(UTF_8);
+    assertThat(shell.run("auth issuer apply -f -").err()).contains("org=acme (becomes org=*)", "  role 'admin'\n");
+  }
+
+  @Test
+  void roleUpdateKeepsOtherSettings() {
+    assertThat(sent("auth role update sso admin --max-ttl 1h --bound-claim ref=main"))
+        .contains("'spiffeId':'/people/{sub}',"
+            + "'boundClaims':{'id':['42','true'],'ref':['main']},'ttlSeconds':900,'maxTtlSeconds':3600}");
+    assertThat(shell.run("auth role update sso other --ttl 1m").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+    assertThat(shell.run("auth role update sso admin").exitCode()).isEqualTo(ExitCode.USAGE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"role put sso admin --spiffe-id /a", "role update sso admin --ttl 1m",
+      "role delete sso admin",
+      "issuer update sso --audience a", "issuer create new --issuer https://sso.example.org --audience a"})
+  void dryRunShowsWarningsAndWritesNothing(String command) {
+    shell.terminal = true;
+    nexus.answer(Routes.ISSUERS + "?action=check", 200, "{'issuers':[" + SSO.replace("'id':7", "'id':9")
+        + "],'warnings':[{'issuer':'sso','rule':'no-bound-claim','text':'bind a claim'}]}");
+
+    Result result = shell.run("auth " + command + " --dry-run");
+
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    assertThat(result.out()).contains("(dry run)");
+    assertThat(result.err()).contains("warning: bind a claim");
+    assertThat(wrote()).isFalse();
   }
 
   @Test

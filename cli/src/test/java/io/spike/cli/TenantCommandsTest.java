@@ -3,6 +3,7 @@ package io.spike.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.Routes;
 import io.spike.cli.Shell.Result;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -184,7 +185,8 @@ class TenantCommandsTest {
   void theTenancyCheckLeavesErasedTenantsOut() {
     nexus.answer("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
         .answer("/v1/acl/explain", 200, DENIED).answer("/v1/secrets/names", 200, "{'names':[],'next':''}")
-        .answer("/v1/tenants?action=list", 200, ACME);
+        .answer("/v1/tenants?action=list", 200, ACME)
+        .answer(Routes.ISSUERS + "?action=list", 200, "{'issuers':[],'warnings':[]}");
     Result active = shell.run("tenancy check");
     assertThat(active.exitCode()).isEqualTo(ExitCode.CHANGES);
     assertThat(active.out()).containsPattern("tenant-without-storage-limit +fairness +1 +fail +acme");
@@ -195,6 +197,29 @@ class TenantCommandsTest {
     Result erased = shell.run("tenancy check --level 3");
     assertThat(erased.exitCode()).as(erased.out()).isEqualTo(ExitCode.OK);
     assertThat(erased.out()).doesNotContain("acme");
+  }
+
+  @Test
+  void tenancyCheckReportsIssuersAndFailsOnlyForStrangers() {
+    String list = Routes.ISSUERS + "?action=list";
+    String warning = "{'issuers':[],'warnings':[{'issuer':'sso','rule':'%s','text':'x'}]}";
+    nexus.answer("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
+        .answer("/v1/acl/explain", 200, DENIED).answer("/v1/secrets/names", 200, "{'names':[],'next':''}")
+        .answer("/v1/tenants?action=list", 200, ACME.replace("'active'", "'erased'"))
+        .answer(list, 200, warning.formatted("unverified-email"));
+    Result warned = shell.run("tenancy check");
+    assertThat(warned.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(warned.out()).containsPattern("issuer-unverified-email +login +1 +warn +sso");
+
+    nexus.answer(list, 200, warning.formatted("open-to-strangers"));
+    assertThat(shell.run("tenancy check").exitCode()).isEqualTo(ExitCode.CHANGES);
+
+    nexus.answer("/v1/tenants?action=list", 200, ACME);
+    assertThat(shell.run("tenancy check").out()).containsPattern("issuer-open-to-strangers .* fail +sso, sso of acme");
+
+    nexus.answer(list, 200, "{'issuers':[{'name':'sso','issuer':'i','audiences':[]}]}")
+        .answer(list + " {'tenant':'acme'}", 423, "{'err':'tenant_sealed'}");
+    assertThat(shell.run("tenancy check").out()).containsPattern("issuer-not-checked .* warn +system issuers, acme");
   }
 
   @Test

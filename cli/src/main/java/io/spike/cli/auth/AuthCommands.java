@@ -19,6 +19,7 @@ public final class AuthCommands {
             .add("delete", () -> new IssuerDelete()))
         .group("role", () -> new CommandTable()
             .add("put", () -> new RolePut())
+            .add("update", () -> new RoleUpdate())
             .add("delete", () -> new RoleDelete()));
   }
 }

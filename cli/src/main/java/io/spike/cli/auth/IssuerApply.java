@@ -27,13 +27,15 @@ final class IssuerApply extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Command.named("apply", "", "Create or replace an issuer, with all its roles, from a file.", """
-        The file is YAML or JSON, as 'spike auth issuer get' prints it. Roles that it omits are deleted.
+    return IssuerWriter
+        .addTo(Command.named("apply", "", "Create or replace an issuer, with all its roles, from a file.", """
+            The file is YAML or JSON, as 'spike auth issuer get' prints it. Roles that it omits are deleted.
+            The command names the roles and conditions that it removes, and asks on a terminal.
 
-        Example:
-          spike auth issuer get sso -f yaml > sso.yaml
-          spike auth issuer apply -f sso.yaml""")
-        .with(Flag.value("FILE", "the issuer's definition; - for standard input", "-f", FILE));
+            Example:
+              spike auth issuer get sso -f yaml > sso.yaml
+              spike auth issuer apply -f sso.yaml""")
+            .with(Flag.value("FILE", "the issuer's definition; - for standard input", "-f", FILE)));
   }
 
   @Override
@@ -44,10 +46,11 @@ final class IssuerApply extends ClusterVerb {
     Issuer wanted = read(parsed.value(FILE, ""), console);
     return client -> {
       Optional<Issuer> old = IssuerCalls.find(client, wanted.tenant(), wanted.name());
+      IssuerWriter writer = new IssuerWriter(client, parsed, console);
       if (old.isPresent()) {
-        IssuerCalls.replace(client, console, old.get(), wanted);
+        writer.replace(old.get(), wanted);
       } else {
-        console.out().println("Issuer '" + IssuerCalls.put(client, wanted, 0).name() + "' created.");
+        writer.create(wanted, "");
       }
       return ExitCode.OK;
     };

@@ -27,7 +27,8 @@ final class IssuerCreate extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return IssuerFlags.addTo(Command.named("create", "<name>", "Trust an issuer of JWTs, so that its users can log in.",
+    return IssuerWriter.addDryRunTo(IssuerFlags.addTo(Command.named("create", "<name>",
+        "Trust an issuer of JWTs, so that its users can log in.",
         """
             The name is also the Vault auth path: auth/<name>/login. The signing keys are found by discovery at the issuer's
             URL unless a flag gives another source. --preset or --spiffe-id creates the role 'default'; add other roles with
@@ -36,12 +37,12 @@ final class IssuerCreate extends ClusterVerb {
             Examples:
               spike auth issuer create github --preset github --audience spike --bound-claim repository_owner=acme
               spike auth issuer create kubernetes --preset kubernetes --audience spike --keys jwks.json
-              spike auth issuer create sso --issuer https://sso.example.org --client-id spike --spiffe-id '/people/{sub}'""")
+              spike auth issuer create sso --issuer https://sso.example.org --client-id spike --spiffe-id '/people/{sub|escape}'""")
         .with(Flag.value("PRESET", "use the issuer URL and SPIFFE ID template for kubernetes, github or gitlab", PRESET)
             .withChoices(Preset.names()))
         .with(Flag.value("TEMPLATE",
             "SPIFFE ID that the role 'default' assigns; a segment such as {sub} is replaced by that JWT claim",
-            IssuerFlags.SPIFFE_ID)));
+            IssuerFlags.SPIFFE_ID))));
   }
 
   @Override
@@ -62,10 +63,9 @@ final class IssuerCreate extends ClusterVerb {
           .apply(new Issuer(name, tenant, url, List.of(), url, "", "", "", Map.of(), "", "", List.of(), roles, 0));
       if (preset != null)
         preset.requireNamespace(tenant, wanted.boundClaims());
-      IssuerCalls.put(client, wanted, 0);
-      console.out().println("Issuer '" + name + "' created. " + (roles.isEmpty()
+      new IssuerWriter(client, parsed, console).create(wanted, roles.isEmpty()
           ? "Nobody can log in until you add a role with 'spike auth role put'."
-          : "Role 'default' logs callers in as " + spiffeId));
+          : "Role 'default' logs callers in as " + spiffeId);
       return ExitCode.OK;
     };
   }

@@ -3,6 +3,7 @@ package io.spike.cli.auth;
 import io.spike.api.GoDuration;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
+import io.spike.api.IssuersAnswer;
 import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.ClusterVerb;
@@ -37,8 +38,10 @@ final class IssuerGet extends ClusterVerb {
     String name = parsed.arguments(1, 1).getFirst();
     Format format = Format.of(parsed);
     return client -> {
-      Issuer issuer = IssuerCalls.get(client, IssuerFlags.tenant(parsed), name);
+      IssuersAnswer response = IssuerCalls.read(client, IssuerFlags.tenant(parsed), name);
+      Issuer issuer = response.issuers().getFirst();
       new Renderer(console.out(), format).print(document(issuer), () -> print(console.out(), issuer));
+      IssuerCalls.printWarnings(console, response);
       return ExitCode.OK;
     };
   }
@@ -74,12 +77,12 @@ final class IssuerGet extends ClusterVerb {
     roles.print(out);
   }
 
-  private static String claims(Map<String, List<String>> claims) {
+  static String claims(Map<String, List<String>> claims) {
     return claims.entrySet().stream().map(claim -> claim.getKey() + "=" + String.join("|", claim.getValue()))
         .collect(Collectors.joining(", "));
   }
 
-  private static String duration(long seconds) {
+  static String duration(long seconds) {
     return seconds == 0 ? "default" : GoDuration.format(Duration.ofSeconds(seconds));
   }
 }

@@ -18,13 +18,14 @@ final class IssuerUpdate extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return IssuerFlags.addTo(Command.named("update", "<name>", "Change the settings of an issuer.", """
-        Each flag replaces its whole setting, so repeat the bound claims that you want to keep. To clear a setting,
-        use 'spike auth issuer apply'.
-        New keys keep existing tokens valid. Changing --issuer or --bound-claim, or removing an audience, revokes them.
+    return IssuerWriter.addTo(IssuerFlags.addTo(Command.named("update", "<name>", "Change the settings of an issuer.",
+        """
+            Each flag replaces its whole setting, so repeat the bound claims that you want to keep. To clear a setting,
+            use 'spike auth issuer apply'. The command names the conditions that it removes, and asks on a terminal.
+            New keys keep existing tokens valid. Changing --issuer or --bound-claim, or removing an audience, revokes them.
 
-        Example:
-          kubectl get --raw /openid/v1/jwks | spike auth issuer update kubernetes --keys -"""));
+            Example:
+              kubectl get --raw /openid/v1/jwks | spike auth issuer update kubernetes --keys -""")));
   }
 
   @Override
@@ -33,7 +34,7 @@ final class IssuerUpdate extends ClusterVerb {
     UnaryOperator<Issuer> changes = IssuerFlags.changes(parsed, console);
     return client -> {
       Issuer old = IssuerCalls.get(client, IssuerFlags.tenant(parsed), name);
-      IssuerCalls.replace(client, console, old, changes.apply(old));
+      new IssuerWriter(client, parsed, console).replace(old, changes.apply(old));
       return ExitCode.OK;
     };
   }

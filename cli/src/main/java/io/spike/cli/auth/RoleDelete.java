@@ -20,7 +20,7 @@ final class RoleDelete extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Confirmation.addTo(IssuerFlags.addTenantTo(Command.named("delete", "<issuer> <role>",
+    return IssuerWriter.addTo(IssuerFlags.addTenantTo(Command.named("delete", "<issuer> <role>",
         "Delete a role and revoke its tokens. Prompts for confirmation.")));
   }
 
@@ -30,12 +30,10 @@ final class RoleDelete extends ClusterVerb {
     String name = names.get(1);
     return client -> {
       Issuer old = IssuerCalls.get(client, IssuerFlags.tenant(parsed), names.getFirst());
-      List<IssuerRole> others = old.roles().stream().filter(role -> !role.name().equals(name)).toList();
-      if (others.size() == old.roles().size())
-        throw new CommandException(ExitCode.NOT_FOUND,
-            "issuer '" + old.name() + "' has no role '" + name + "'; see 'spike auth issuer get'.");
-      if (Confirmation.given(parsed, console, "Delete role '" + name + "' and revoke its tokens?"))
-        IssuerCalls.replace(client, console, old, old.with(others, 0));
+      List<IssuerRole> others = IssuerCalls.rolesExcept(old, IssuerCalls.role(old, name).name());
+      IssuerWriter writer = new IssuerWriter(client, parsed, console);
+      if (writer.isDryRun() || Confirmation.given(parsed, console, "Delete role '" + name + "' and revoke its tokens?"))
+        writer.replaceConfirmed(old, old.with(others, 0));
       return ExitCode.OK;
     };
   }

@@ -13,8 +13,13 @@ import java.util.List;
  *
  * @param id is stable, so that scripts can use it
  * @param faults the names of the violations; empty if the check passes
+ * @param advisory whether violations are only warnings, which do not change the exit code
  */
-record CheckResult(String id, String category, int level, List<String> faults, String advice) {
+record CheckResult(String id, String category, int level, List<String> faults, String advice, boolean advisory) {
+
+  CheckResult(String id, String category, int level, List<String> faults, String advice) {
+    this(id, category, level, faults, advice, false);
+  }
 
   /** Prints the results and returns the exit code. */
   static int report(PrintStream out, Format format, List<CheckResult> results) {
@@ -26,11 +31,13 @@ record CheckResult(String id, String category, int level, List<String> faults, S
       results.stream().filter(result -> !result.faults.isEmpty())
           .forEach(result -> out.print("\n" + result.id + ": " + result.advice + "\n"));
     });
-    return results.stream().allMatch(result -> result.faults.isEmpty()) ? ExitCode.OK : ExitCode.CHANGES;
+    return results.stream().allMatch(result -> result.advisory || result.faults.isEmpty())
+        ? ExitCode.OK
+        : ExitCode.CHANGES;
   }
 
   private String word() {
-    return faults.isEmpty() ? "pass" : "fail";
+    return faults.isEmpty() ? "pass" : advisory ? "warn" : "fail";
   }
 
   private Fields fields() {

@@ -6,6 +6,7 @@ import io.spike.client.SpikeClient;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs the isolation checks of the secret store. */
 final class StoreChecks {
@@ -19,9 +20,9 @@ final class StoreChecks {
     List<TenantDetails> tenants = client.tenants().list().stream().filter(tenant -> !tenant.state().equals(ERASED))
         .toList();
     Check.Seen seen = new Check.Seen(client, trustDomain, tenants, findings(client, tenants));
-    return Arrays.stream(Check.values()).filter(check -> check.level() <= level)
-        .map(check -> new CheckResult(check.id(), check.category(), check.level(), check.faults(seen), check.advice()))
-        .toList();
+    Stream<CheckResult> results = Arrays.stream(Check.values()).filter(check -> check.level() <= level)
+        .map(check -> new CheckResult(check.id(), check.category(), check.level(), check.faults(seen), check.advice()));
+    return Stream.concat(results, IssuerChecks.run(client, tenants).stream()).toList();
   }
 
   /** Lint findings for the system's policies and, labelled by tenant, for each tenant's. */

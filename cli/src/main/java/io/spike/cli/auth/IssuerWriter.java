@@ -1,0 +1,88 @@
+package io.spike.cli.auth;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.api.IssuersAnswer;
+import io.spike.api.PutIssuerRequest;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.cli.CommandException;
+import io.spike.cli.Confirmation;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Writes an issuer for one command, or only checks it in a dry run, and reports the effects. */
+record IssuerWriter(SpikeClient client, Parsed parsed, Console console) {
+
+  private static final String DRY_RUN = "--dry-run";
+
+  static Command addDryRunTo(Command command) {
+    return command.with(Flag.toggle("validate the change and show its effects, without making it", DRY_RUN));
+  }
+
+  /** The flags of a command that calls {@link #replace}. */
+  static Command addTo(Command command) {
+    return Confirmation.addTo(addDryRunTo(command));
+  }
+
+  boolean isDryRun() {
+    return parsed.has(DRY_RUN);
+  }
+
+  /** @param next a sentence that follows the confirmation; may be empty */
+  void create(Issuer wanted, String next) throws CommandException {
+    IssuersAnswer response = send(wanted, 0);
+    console.out().println("Issuer '" + wanted.name()
+        + (isDryRun() ? "' would be created (dry run)." : ("' created. " + next).strip()));
+    IssuerCalls.printWarnings(console, response);
+  }
+
+  /** Names the conditions that the change removes, and asks on a terminal. Scripts are not interrupted. */
+  void replace(Issuer old, Issuer wanted) throws CommandException {
+    List<String> removed = RemovedConditions.between(old, wanted);
+    if (!removed.isEmpty()) {
+      console.notice("this change removes:");
+      removed.forEach(condition -> console.err().println("  " + condition));
+      if (!isDryRun() && console.isInteractive() && !Confirmation.given(parsed, console, "Continue?"))
+        return;
+    }
+    replaceConfirmed(old, wanted);
+  }
+
+  /** Replaces {@code old}, and says which tokens that revoked. */
+  void replaceConfirmed(Issuer old, Issuer wanted) throws CommandException {
+    IssuersAnswer response = send(wanted, old.version());
+    Issuer now = response.issuers().getFirst();
+    String outcome = isDryRun() ? "would be updated (dry run)" : "updated";
+    console.out().println("Issuer '" + now.name() + "' " + (now.equals(old) ? "is unchanged" : outcome) + ".");
+    List<String> revoked = old.roles().stream()
+        .filter(was -> now.roles().stream().noneMatch(role -> role.id() == was.id())).map(IssuerRole::name).toList();
+    if (!revoked.isEmpty())
+      console.out().println("Existing tokens of these roles " + (isDryRun() ? "would no longer be" : "are no longer")
+          + " valid: " + String.join(", ", revoked));
+    IssuerCalls.printWarnings(console, response);
+  }
+
+  /** @param expected the version to replace, 0 to create the issuer */
+  private IssuersAnswer send(Issuer wanted, long expected) throws CommandException {
+    try {
+      return client.call(isDryRun() ? AuthEndpoints.CHECK_ISSUER : AuthEndpoints.PUT_ISSUER,
+          new PutIssuerRequest(wanted, OptionalLong.of(expected)));
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.NOT_FOUND)
+        throw new CommandException(ExitCode.NOT_FOUND,
+            "the issuer's tenant does not exist; create it with 'spike tenant create'.");
+      if (e.currentVersion().isEmpty())
+        throw e;
+      throw new CommandException(ExitCode.CONFLICT, "issuer '" + wanted.name() + "' " + (expected == 0
+          ? "already exists; change it with 'spike auth issuer update'."
+          : "was changed by someone else just now; run the command again."));
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.spike.cli.auth;
+
+import io.spike.api.GoDuration;
+import io.spike.api.IssuerRole;
+import io.spike.cli.CommandException;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The flags that describe a role. */
+final class RoleFlags {
+
+  private static final String TOKEN_TYPE = "--token-type";
+  private static final String TTL = "--ttl";
+  private static final String MAX_TTL = "--max-ttl";
+
+  private RoleFlags() {}
+
+  static Command addTo(Command command) {
+    return IssuerFlags.addBoundClaimTo(IssuerFlags.addTenantTo(command))
+        .with(Flag.value("TEMPLATE",
+            "SPIFFE ID to assign, or only its path; a segment such as {sub} is replaced by that JWT claim",
+            IssuerFlags.SPIFFE_ID))
+        .with(Flag.value("TYPE", "batch, service or periodic (default: batch for Vault clients, otherwise service)",
+            TOKEN_TYPE).withChoices("batch", "service", "periodic"))
+        .with(Flag.value("DURATION", "how long a token is valid without renewal (default and maximum: "
+            + "the server's SPIKE_NEXUS_TOKEN_TTL, 1h unless set)", TTL))
+        .with(Flag.value("DURATION", "how long a token can be renewed (default: 24h; no limit if periodic)", MAX_TTL));
+  }
+
+  static boolean anyGiven(Parsed parsed) {
+    return Stream.of(IssuerFlags.SPIFFE_ID, IssuerFlags.BOUND_CLAIM, TOKEN_TYPE, TTL, MAX_TTL).anyMatch(parsed::has);
+  }
+
+  /** Reads the flags. The result replaces the fields and the bound claims of a role that a flag names. */
+  static UnaryOperator<IssuerRole> changes(Parsed parsed) throws CommandException {
+    Map<String, List<String>> given = IssuerFlags.boundClaims(parsed);
+    long ttl = seconds(parsed, TTL);
+    long maxTtl = seconds(parsed, MAX_TTL);
+    return old -> {
+      Map<String, List<String>> claims = new TreeMap<>(old.boundClaims());
+      claims.putAll(given);
+      return new IssuerRole(old.name(), parsed.value(IssuerFlags.SPIFFE_ID, old.spiffeId()), claims,
+          parsed.value(TOKEN_TYPE, old.tokenType()), ttl == 0 ? old.ttlSeconds() : ttl,
+          maxTtl == 0 ? old.maxTtlSeconds() : maxTtl, 0);
+    };
+  }
+
+  private static long seconds(Parsed parsed, String flag) throws CommandException {
+    if (!parsed.has(flag))
+      return 0;
+    try {
+      Duration duration = GoDuration.parse(parsed.value(flag, ""));
+      if (duration.toSeconds() < 1 || duration.toNanosPart() != 0)
+        throw new IllegalArgumentException("it must be a whole number of seconds, such as 90s or 15m");
+      return duration.toSeconds();
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage(flag + ": " + e.getMessage() + ".");
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.spike.cli.auth;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.cli.ClusterVerb;
+import io.spike.cli.CommandException;
+import io.spike.cli.Console;
+import io.spike.cli.ExitCode;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Parsed;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** {@code spike auth role update}. */
+final class RoleUpdate extends ClusterVerb {
+
+  RoleUpdate() {
+    super(true);
+  }
+
+  @Override
+  protected Command declare() {
+    return IssuerWriter.addTo(RoleFlags.addTo(
+        Command.named("update", "<issuer> <role>", "Change some settings of a role, and keep the others.",
+            """
+                --bound-claim replaces the values of the claim that it names. To remove a setting, use 'spike auth role put'.
+                Changing the SPIFFE ID or a bound claim revokes the role's tokens. A shorter lifetime limits their renewals.
+                Example:
+                  spike auth role update github deploy --ttl 10m""")));
+  }
+
+  @Override
+  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    List<String> names = parsed.arguments(2, 2);
+    if (!RoleFlags.anyGiven(parsed))
+      throw CommandException.usage("specify a setting to change, such as --ttl 10m.");
+    UnaryOperator<IssuerRole> changes = RoleFlags.changes(parsed);
+    return client -> {
+      Issuer old = IssuerCalls.get(client, IssuerFlags.tenant(parsed), names.getFirst());
+      new IssuerWriter(client, parsed, console).replace(old,
+          IssuerCalls.withRole(old, changes.apply(IssuerCalls.role(old, names.get(1)))));
+      return ExitCode.OK;
+    };
+  }
+}
