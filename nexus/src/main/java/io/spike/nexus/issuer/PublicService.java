@@ -53,7 +53,7 @@ record PublicService(List<String> issuers, Pattern ownerPrefix, List<String> own
   }
 
   /**
-   * Whether a role that an earlier version stored must not be used, because a stranger could get the identity of one of
+   * Whether a role that an earlier version stored must not be used, because an outsider could get the identity of one of
    * its users, or one that has permissions by default.
    */
   static boolean disables(Issuer issuer, Binding binding) {
