@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Validation {
 
-  private static final String SCHEME = "spiffe://";
-  private static final String AUTHORITY_CHARACTERS = "\\.-*()+?[]";
-
   private Validation() {}
 
   /**
@@ -67,27 +64,9 @@ public final class Validation {
     return text("pathPattern", pattern, Limits.MAX_PATH_PATTERN_BYTES);
   }
 
-  /**
-   * A policy's SPIFFE ID pattern: {@code spiffe://}, an authority and an optional path, between an optional {@code ^}
-   * and an optional {@code $}. Does not check that it compiles.
-   */
+  /** A policy's SPIFFE ID pattern: 1 to 1000 bytes of text. Does not check that it compiles. */
   public static @Nullable String spiffeIdPattern(String pattern) {
-    int begin = pattern.startsWith("^") ? 1 : 0;
-    int end = pattern.length() - (pattern.endsWith("$") ? 1 : 0);
-    if (!pattern.startsWith(SCHEME, begin) || end < begin + SCHEME.length()) {
-      return "spiffeidPattern must begin with 'spiffe://' or '^spiffe://'";
-    }
-    String rest = pattern.substring(begin + SCHEME.length(), end);
-    int slash = rest.indexOf('/');
-    String path = slash < 0 ? "" : rest.substring(slash + 1);
-    if (slash == rest.length() - 1) {
-      return "spiffeidPattern must have a trust domain and must not end with the '/' that follows it";
-    }
-    String fault = check("spiffeidPattern", slash < 0 ? rest : rest.substring(0, slash), Limits.MAX_ID_PATTERN_BYTES,
-        AUTHORITY_CHARACTERS);
-    return fault != null || path.isEmpty()
-        ? fault
-        : check("spiffeidPattern", path, Limits.MAX_ID_PATTERN_BYTES, AUTHORITY_CHARACTERS + "/_");
+    return text("spiffeidPattern", pattern, Limits.MAX_ID_PATTERN_BYTES);
   }
 
   /** A request id: 1 to 128 printable ASCII characters. */
@@ -124,18 +103,5 @@ public final class Validation {
   private static @Nullable String tooLong(String field, String value, int maxBytes) {
     int bytes = value.length() * 3 <= maxBytes ? 0 : value.getBytes(StandardCharsets.UTF_8).length;
     return bytes > maxBytes ? field + " must be at most " + maxBytes + " bytes long, not " + bytes : null;
-  }
-
-  private static @Nullable String check(String field, String value, int maxBytes, String others) {
-    if (value.isEmpty())
-      return field + " must not be empty";
-    for (int i = 0; i < value.length(); i++) {
-      char c = value.charAt(i);
-      boolean allowed = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || others.indexOf(c) >= 0;
-      if (!allowed) {
-        return field + " may contain only letters, digits and the characters '" + others + "'";
-      }
-    }
-    return tooLong(field, value, maxBytes);
   }
 }

@@ -68,14 +68,11 @@ class ValidationTest {
     assertThat(Validation.spiffeIdPattern(pattern)).isNull();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", "^", "$", "spiffe://", "^spiffe://$", "alice", "spiffe:/a", "spiffe://a/", "spiffe://a/$",
-      "spiffe:///a",
-      "spiffe://a_b", "spiffe://a|b", "spiffe://a/b|c", "spiffe://a/{2}", "spiffe://a^b", "spiffe://a$b",
-      "spiffe://a,b", ".*",
-      "^^spiffe://a", "spiffe://a$$", "spiffe://a b", "spiffe://a/b c"})
-  void idPatternsThatSpikeRefusesAreRefused(String pattern) {
-    assertThat(Validation.spiffeIdPattern(pattern)).startsWith("spiffeidPattern ");
+  @Test
+  void idPatternsAreAnyTextUpToTheLimit() {
+    assertThat(Validation.spiffeIdPattern("(?i)^spiffe://a_b/(c|d)/[^/]{1,9}$")).isNull();
+    assertThat(Validation.spiffeIdPattern("")).isEqualTo("spiffeidPattern must not be empty");
+    assertThat(Validation.spiffeIdPattern("a".repeat(1001))).contains("at most 1000 bytes");
   }
 
   @Test

@@ -372,6 +372,15 @@ class PolicyCommandsTest {
   }
 
   @Test
+  void createWarnsIfTheCallerMayNotLint() {
+    nexus.answer(PUT, 200, "{}").answer(LINT, 401, "{'err':'access_unauthorized'}");
+    Result result = shell
+        .run("policy create --name p --spiffeid-pattern spiffe://a --path-pattern db --permissions read");
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.err()).contains("the patterns were not checked");
+  }
+
+  @Test
   void whatLintWouldFindIsSaidWithEveryPolicyAndStrictlyRefused() throws IOException {
     file("p1.yaml", "name: p1\nspiffeidPattern: ^spiffe://a.b$\npathPattern: ^db/.*$\npermissions: [read]\n");
     nexus.answer(PUT, 200, "{}").answer(LIST, 200, "{'policies':[]}").answer(LINT, 200,

@@ -93,8 +93,9 @@ class PolicyRoutesIT {
       "'';^spiffe://a$;^x$;\"read\";name must not be empty",
       "a\\tb;^spiffe://a$;^x$;\"read\";name must not contain control characters such as newlines and tabs",
       "p;alice;^x$;\"read\";spiffeidPattern must begin with 'spiffe://' or '^spiffe://'",
-      "p;^spiffe://a/$;^x$;\"read\";spiffeidPattern must have a trust domain and must not end with the '/' that follows it",
-      "p;^spiffe://a_b$;^x$;\"read\";spiffeidPattern may contain only letters, digits and the characters '\\.-*()+?[]'",
+      "p;^spiffe://a/web|pay$;^x$;\"read\";spiffeidPattern must begin with 'spiffe://' or '^spiffe://' in every alternative",
+      "p;^spiffe://a/(?!b);^x$;\"read\";spiffeidPattern is not a valid RE2 pattern",
+      "p;^spiffe://a/b|spiffe://a/c$;^spike/system/acl$;\"write\";spiffeidPattern must start with ^ and end with $",
       "p;^spiffe://a$;'';\"read\";pathPattern must not be empty",
       "p;^spiffe://a$;a\\tb;\"read\";pathPattern must not contain control characters such as newlines and tabs",
       "p;^spiffe://a$;^x$;'';permissions must include at least one of read, write, list, execute, super, put",
@@ -109,6 +110,24 @@ class PolicyRoutesIT {
     Answer answer = pilot.post(PUT, policy(name, id.replace("\\", "\\\\"), path, permissions));
     assertAnswer(answer, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(answer.header("X-Spike-Message")).startsWith(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', value = {"^spiffe://spike[.]ist/re2/(web|pay)/shop$;true",
+      "^spiffe://spike[.]ist/re2/[^/]{3}/shop$;true", "(?i)^SPIFFE://spike[.]ist/re2/(?:WEB|PAY)/shop$;true",
+      "^spiffe://spike[.]ist/re2/web/shop$|^spiffe://spike[.]ist/re2/pay/shop$;true",
+      "^(spiffe://other[.]org/re2/pay/shop|spiffe://spike[.]ist/re2/web/shop)$;false"})
+  void spiffeIdPatternsAcceptRe2(String pattern, boolean admitsPay, TestCluster cluster) throws Exception {
+    assertThat(pilot.post(SECRETS, "{\"path\":\"re2/db\",\"values\":{}}").status()).isEqualTo(200);
+    put("re2", pattern, "^re2/db$", "\"read\"");
+    for (String name : List.of("web", "pay", "web/x")) {
+      String id = "spiffe://spike.ist/re2/" + name + "/shop";
+      boolean allowed = name.equals("web") || (name.equals("pay") && admitsPay);
+      assertThat(cluster.client(0, id).post(SECRETS + "?action=get", "{\"path\":\"re2/db\"}").status()).as(id)
+          .isEqualTo(allowed ? 200 : 401);
+      assertThat(pilot.post("/v1/acl/explain", "{\"spiffeid\":\"" + id + "\",\"path\":\"re2/db\",\"action\":\"read\"}")
+          .body()).contains("\"allowed\":" + allowed);
+    }
   }
 
   @Test

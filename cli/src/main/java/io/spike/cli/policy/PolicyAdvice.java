@@ -28,7 +28,11 @@ final class PolicyAdvice {
       // Lint is best effort: permission to write a policy does not imply permission to read all of them.
       if (strict)
         throw e;
-      console.hint("policy lint was skipped: " + e.getMessage());
+      if (e.kind() == SpikeException.Kind.DENIED)
+        console.notice("the patterns were not checked, because only pilots may run 'spike policy lint'; a pattern "
+            + "without ^ and $ also matches longer IDs and paths");
+      else
+        console.hint("policy lint was skipped: " + e.getMessage());
     }
     for (LintAnswer.Finding finding : findings) {
       console.notice(finding.policy() + ": " + finding.rule() + ": " + finding.text());

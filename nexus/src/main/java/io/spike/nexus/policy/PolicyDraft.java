@@ -7,6 +7,7 @@ import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyPattern;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.policy.ReservedPaths;
+import io.spike.store.policy.SpiffeIdPatterns;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,7 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
     return Stream.<Check>of(() -> Validation.policyName(name), () -> Validation.spiffeIdPattern(spiffeIdPattern),
         () -> Validation.pathPattern(pathPattern), this::permissionFault,
         () -> PolicyPattern.fault("spiffeidPattern", spiffeIdPattern, Limits.MAX_ID_PATTERN_BYTES),
+        () -> SpiffeIdPatterns.fault(spiffeIdPattern),
         () -> PolicyPattern.fault("pathPattern", pathPattern, Limits.MAX_PATH_PATTERN_BYTES),
         () -> ReservedPaths.fault(spiffeIdPattern, pathPattern))
         .flatMap(check -> Optional.ofNullable(check.fault()).stream()).findFirst().orElse(null);

@@ -19,6 +19,8 @@ public final class FeatureLevel {
   public static final int EXPECTATIONS = 3;
   /** From this level on, a policy can grant {@code put}. */
   public static final int PUT_PERMISSION = 4;
+  /** From this level on, a policy's SPIFFE ID pattern can use all of RE2. */
+  public static final int RE2_ID_PATTERNS = 5;
   /** Secrets can have a type, a workload binding and a validity period, which all nodes enforce. */
   public static final int SECRET_ATTRIBUTES = 4;
   /** From this level on, the state tracks tenant usage. */

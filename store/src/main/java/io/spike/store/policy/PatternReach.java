@@ -38,7 +38,7 @@ public sealed interface PatternReach {
     }
     try {
       return search(new PatternSteps(pattern, TENANTS + root), root, form);
-    } catch (PatternTree.UnfollowedException e) {
+    } catch (PatternSteps.UnsupportedPatternException e) {
       return new Unclear(String.valueOf(e.getMessage()));
     }
   }

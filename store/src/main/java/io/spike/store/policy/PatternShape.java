@@ -219,17 +219,7 @@ record PatternShape(int nesting, long repeats, long atoms, String prefix, String
     }
 
     private void characterClass() {
-      at++;
-      if (at < pattern.length() && pattern.charAt(at) == '^') {
-        at++;
-      }
-      boolean first = true;
-      while (at < pattern.length() && (first || pattern.charAt(at) != ']')) {
-        first = false;
-        int posix = pattern.startsWith("[:", at) ? pattern.indexOf(":]", at) : -1;
-        at = posix >= 0 ? posix + 2 : at + (pattern.charAt(at) == '\\' ? 2 : 1);
-      }
-      at = Math.min(pattern.length(), at + 1);
+      at = CharacterClass.end(pattern, at);
       other();
     }
 

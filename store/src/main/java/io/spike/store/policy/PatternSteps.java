@@ -40,6 +40,15 @@ final class PatternSteps {
   /** @param taken the characters that {@link Does#TAKE} consumes, as bits over {@link #characters} */
   private record Step(Does does, int next, int other, BitSet taken) {}
 
+  /** The message is a clause that names the unsupported construct. */
+  static final class UnsupportedPatternException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private UnsupportedPatternException(String message) {
+      super(message, null, false, false);
+    }
+  }
+
   private static final BitSet NOTHING = new BitSet();
 
   private final List<Step> steps = new ArrayList<>();
@@ -49,7 +58,7 @@ final class PatternSteps {
   private final int start;
 
   /** @param apart characters that the caller needs to distinguish */
-  PatternSteps(String pattern, String apart) throws PatternTree.UnfollowedException {
+  PatternSteps(String pattern, String apart) throws UnsupportedPatternException {
     PatternTree tree = PatternTree.of(pattern);
     characters = IntStream.concat(IntStream.concat(FIRST.codePoints(), IntStream.rangeClosed(' ', LAST_ASCII)),
         IntStream.concat(IntStream.concat(BEYOND.codePoints(), apart.codePoints()),
@@ -78,7 +87,7 @@ final class PatternSteps {
   }
 
   /** Adds the states for {@code tree} followed by {@code next}, and returns the start state. */
-  private int add(PatternTree tree, int next) {
+  private int add(PatternTree tree, int next) throws UnsupportedPatternException {
     return switch (tree) {
       case PatternTree.One(String atom) -> add(new Step(Does.TAKE, next, 0, atoms.computeIfAbsent(atom, this::taken)));
       case PatternTree.Edge(boolean end) -> add(new Step(end ? Does.END : Does.BEGIN, next, 0, NOTHING));
@@ -97,10 +106,11 @@ final class PatternSteps {
         yield first;
       }
       case PatternTree.Repeated repeated -> add(repeated, next);
+      case PatternTree.Unsupported(String why) -> throw new UnsupportedPatternException(why);
     };
   }
 
-  private int add(PatternTree.Repeated repeated, int next) {
+  private int add(PatternTree.Repeated repeated, int next) throws UnsupportedPatternException {
     int first = next;
     if (repeated.max() == PatternTree.ENDLESS) {
       first = split(next, next);

@@ -3,6 +3,7 @@ package io.spike.store.policy;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The syntax tree of an RE2 pattern. Single-character atoms are kept as RE2 source text. */
 sealed interface PatternTree {
@@ -22,21 +23,31 @@ sealed interface PatternTree {
   /** The start or end anchor. */
   record Edge(boolean end) implements PatternTree {}
 
+  /** A character or assertion that is not analyzed; {@code why} is a clause whose subject is the pattern. */
+  record Unsupported(String why) implements PatternTree {}
+
   /** No upper bound on repeats. */
   int ENDLESS = -1;
 
-  /** The pattern uses an unsupported construct. The message is a clause that names it. */
-  final class UnfollowedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    private UnfollowedException(String message) {
-      super(message, null, false, false);
-    }
+  /** Parses {@code pattern}, which must compile. */
+  static PatternTree of(String pattern) {
+    return new Scan(pattern).ways();
   }
 
-  /** Parses {@code pattern}, which must compile. */
-  static PatternTree of(String pattern) throws UnfollowedException {
-    return new Scan(pattern).ways();
+  /** Whether every alternative begins, or with {@code atEnd} ends, with an element that passes the test. */
+  default boolean isBoundedBy(boolean atEnd, Predicate<PatternTree> test) {
+    return test.test(this) || switch (this) {
+      case All(List<PatternTree> parts) ->
+        !parts.isEmpty() && (atEnd ? parts.getLast() : parts.getFirst()).isBoundedBy(atEnd, test);
+      case Any(List<PatternTree> ways) -> ways.stream().allMatch(way -> way.isBoundedBy(atEnd, test));
+      case Repeated(PatternTree part, int least, int _) -> least > 0 && part.isBoundedBy(atEnd, test);
+      case One _,Edge _,Unsupported _ -> false;
+    };
+  }
+
+  /** Whether every match begins at the start of the text, or with {@code atEnd} ends at its end. */
+  default boolean isAnchored(boolean atEnd) {
+    return isBoundedBy(atEnd, new Edge(atEnd)::equals);
   }
 
   /** A single-pass, left-to-right parser. */
@@ -54,7 +65,7 @@ sealed interface PatternTree {
     }
 
     /** Parses up to the end of the group or pattern. */
-    private PatternTree ways() throws UnfollowedException {
+    private PatternTree ways() {
       List<PatternTree> ways = new ArrayList<>();
       List<PatternTree> parts = new ArrayList<>();
       while (at < pattern.length() && pattern.charAt(at) != ')') {
@@ -70,7 +81,7 @@ sealed interface PatternTree {
       return ways.size() == 1 ? ways.getFirst() : new Any(ways);
     }
 
-    private void part(List<PatternTree> parts) throws UnfollowedException {
+    private void part(List<PatternTree> parts) {
       char c = pattern.charAt(at);
       switch (c) {
         case '^', '$' -> {
@@ -90,19 +101,19 @@ sealed interface PatternTree {
     }
 
     /** Parses the next {@code length} characters as one atom. */
-    private PatternTree one(int length) throws UnfollowedException {
+    private PatternTree one(int length) {
       at += length;
       return one(pattern.substring(at - length, at));
     }
 
-    private PatternTree one(String atom) throws UnfollowedException {
+    private PatternTree one(String atom) {
       if (ignoresCase && atom.chars().anyMatch(c -> c > 0x7e)) {
-        throw new UnfollowedException("uses case-insensitive matching of non-ASCII letters");
+        return new Unsupported("uses case-insensitive matching of non-ASCII letters");
       }
       return new One(ignoresCase ? IGNORING_CASE + atom : atom);
     }
 
-    private void group(List<PatternTree> parts) throws UnfollowedException {
+    private void group(List<PatternTree> parts) {
       boolean outside = ignoresCase;
       at++;
       if (pattern.startsWith("?", at) && flags()) {
@@ -139,25 +150,18 @@ sealed interface PatternTree {
       }
     }
 
-    private PatternTree characterClass() throws UnfollowedException {
-      int end = at + 1;
-      if (pattern.startsWith("^", end)) {
-        end++;
-      }
-      boolean first = true;
-      while (first || pattern.charAt(end) != ']') {
-        first = false;
-        int posix = pattern.startsWith("[:", end) ? pattern.indexOf(":]", end) : -1;
-        if (posix < 0 && pattern.charAt(end) == '\\') {
-          requirePlain(pattern.charAt(end + 1));
-          end++;
+    private PatternTree characterClass() {
+      int start = at;
+      at = CharacterClass.end(pattern, at);
+      for (int i = start; i < at; i++) {
+        if (pattern.charAt(i) == '\\' && !isPlain(pattern.charAt(++i))) {
+          return unsupported(pattern.charAt(i));
         }
-        end = posix < 0 ? end + 1 : posix + 2;
       }
-      return one(end + 1 - at);
+      return one(pattern.substring(start, at));
     }
 
-    private void escape(List<PatternTree> parts) throws UnfollowedException {
+    private void escape(List<PatternTree> parts) {
       char c = pattern.charAt(at + 1);
       switch (c) {
         case 'A', 'z' -> {
@@ -166,19 +170,22 @@ sealed interface PatternTree {
         }
         case 'Q' -> quoted(parts);
         default -> {
-          requirePlain(c);
-          parts.add(one(2));
+          // The rest of a longer escape, such as \x41, is parsed as literal text after the unsupported element.
+          PatternTree escape = one(2);
+          parts.add(isPlain(c) ? escape : unsupported(c));
         }
       }
     }
 
-    private static void requirePlain(char escaped) throws UnfollowedException {
-      if (Character.isLetterOrDigit(escaped) && PLAIN.indexOf(escaped) < 0) {
-        throw new UnfollowedException("contains the escape \\" + escaped);
-      }
+    private static boolean isPlain(char escaped) {
+      return !Character.isLetterOrDigit(escaped) || PLAIN.indexOf(escaped) >= 0;
     }
 
-    private void quoted(List<PatternTree> parts) throws UnfollowedException {
+    private static PatternTree unsupported(char escaped) {
+      return new Unsupported("contains the escape \\" + escaped);
+    }
+
+    private void quoted(List<PatternTree> parts) {
       int end = pattern.indexOf("\\E", at);
       for (int c : pattern.substring(at + 2, end < 0 ? pattern.length() : end).codePoints().toArray()) {
         parts.add(one(c <= 0x7e ? "\\x" + HexFormat.of().toHexDigits((byte) c) : Character.toString(c)));
@@ -186,7 +193,7 @@ sealed interface PatternTree {
       at = end < 0 ? pattern.length() : end + 2;
     }
 
-    private void counted(List<PatternTree> parts) throws UnfollowedException {
+    private void counted(List<PatternTree> parts) {
       int end = pattern.indexOf('}', at);
       String[] counts = end < 0 ? new String[0] : pattern.substring(at + 1, end).split(",", -1);
       boolean counted = counts.length >= 1 && counts.length <= 2 && isCount(counts[0])
@@ -203,7 +210,8 @@ sealed interface PatternTree {
     }
 
     private static boolean isCount(String text) {
-      return !text.isEmpty() && text.length() <= 4 && text.chars().allMatch(c -> c >= '0' && c <= '9');
+      // To RE2, braces around a number with a leading zero are literal text.
+      return text.matches("0|[1-9][0-9]{0,3}");
     }
 
     private void repeat(List<PatternTree> parts, int least, int max) {

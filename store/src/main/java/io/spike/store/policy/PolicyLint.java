@@ -63,7 +63,7 @@ public final class PolicyLint {
           .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
       unanchored("pathPattern", path)
           .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
-      if (PatternText.of(id).bareDots() > 0) {
+      if (hasBareDot(PatternTree.of(id))) {
         findings.add(new Finding(policy.name(), Rule.UNESCAPED_DOT,
             "an unescaped dot in spiffeidPattern matches any character; write \\."));
       }
@@ -85,12 +85,12 @@ public final class PolicyLint {
   }
 
   private static Optional<String> unanchored(String field, String pattern) {
-    PatternText text = PatternText.of(pattern);
-    if (text.bareBars() > 0) {
+    PatternTree tree = PatternTree.of(pattern);
+    boolean start = isDelimited(tree, false);
+    boolean end = isDelimited(tree, true);
+    if (!(start && end) && tree instanceof PatternTree.Any) {
       return Optional.of(field + " has alternatives outside parentheses, so ^ and $ each anchor only one alternative");
     }
-    boolean start = pattern.startsWith("^") || pattern.startsWith(".*");
-    boolean end = text.endsAnchored() || pattern.endsWith(".*");
     return start && end
         ? Optional.empty()
         : Optional.of(field + (start ? "" : " can match in the middle of a string: start it with ^")
@@ -101,6 +101,27 @@ public final class PolicyLint {
   private static boolean isForOldCipherPaths(ActivePolicy policy) {
     return policy.text().pathPattern().contains("cipher") && !policy.isAboutPath(ReservedPaths.CIPHER)
         && (policy.isAboutPath("spike/system/cipher/encrypt") || policy.isAboutPath("spike/system/cipher/decrypt"));
+  }
+
+  /** Whether each alternative has an anchor there, or says with {@code .*} that any text is intended. */
+  private static boolean isDelimited(PatternTree tree, boolean atEnd) {
+    return tree.isBoundedBy(atEnd, element -> element.equals(new PatternTree.Edge(atEnd))
+        || (element instanceof PatternTree.Repeated(PatternTree part, int least, int max) && isDot(part) && least == 0
+            && max == PatternTree.ENDLESS));
+  }
+
+  /** Whether a dot is neither escaped nor repeated. */
+  private static boolean hasBareDot(PatternTree tree) {
+    return switch (tree) {
+      case PatternTree.All(List<PatternTree> parts) -> parts.stream().anyMatch(PolicyLint::hasBareDot);
+      case PatternTree.Any(List<PatternTree> ways) -> ways.stream().anyMatch(PolicyLint::hasBareDot);
+      case PatternTree.Repeated repeated -> !isDot(repeated.part()) && hasBareDot(repeated.part());
+      default -> isDot(tree);
+    };
+  }
+
+  private static boolean isDot(PatternTree tree) {
+    return tree instanceof PatternTree.One(String atom) && (atom.equals(".") || atom.equals("(?i)."));
   }
 
   private static boolean crossesTenants(String prefix) {

@@ -95,7 +95,7 @@ public final class PolicyPattern {
     }
     try {
       return new PatternSteps(text, start).isFoundBehind(start);
-    } catch (PatternTree.UnfollowedException _) {
+    } catch (PatternSteps.UnsupportedPatternException _) {
       return true;
     }
   }

@@ -20,7 +20,8 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
 
   /** The feature level from which every node can read it. Deciders cannot check this, because the text is encrypted. */
   public int since() {
-    return permissions.contains(Permission.PUT) ? FeatureLevel.PUT_PERMISSION : FeatureLevel.FIRST;
+    return Math.max(SpiffeIdPatterns.since(spiffeIdPattern),
+        permissions.contains(Permission.PUT) ? FeatureLevel.PUT_PERMISSION : FeatureLevel.FIRST);
   }
 
   /** The content of the value payload: deterministic protobuf. */

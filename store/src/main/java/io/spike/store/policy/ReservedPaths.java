@@ -21,7 +21,7 @@ public final class ReservedPaths {
   public static final String CIPHER = "spike/system/cipher/exec";
 
   private static final List<String> ALL = List.of(ACL, SECRETS, CIPHER);
-  private static final String ANYBODY = "spike-arbitrary-probe-value";
+  private static final Set<String> ANYBODY = Set.of(".*", "^.*", ".*$");
 
   private ReservedPaths() {}
 
@@ -49,7 +49,7 @@ public final class ReservedPaths {
                 + "; anchor the pattern or use the full path"
             : !isPrecise(spiffeIdPattern)
                 ? "spiffeidPattern must start with ^ and end with $ when pathPattern matches the reserved path "
-                    + reserved
+                    + reserved + "; this applies to every alternative"
                 : null;
       }
     }
@@ -57,7 +57,8 @@ public final class ReservedPaths {
   }
 
   private static boolean isPrecise(String spiffeIdPattern) {
-    return spiffeIdPattern.startsWith("^") && spiffeIdPattern.endsWith("$") || isWhole(spiffeIdPattern, ANYBODY);
+    PatternTree tree = PatternTree.of(spiffeIdPattern);
+    return (tree.isAnchored(false) && tree.isAnchored(true)) || ANYBODY.contains(spiffeIdPattern);
   }
 
   private static boolean isWhole(String pattern, String text) {

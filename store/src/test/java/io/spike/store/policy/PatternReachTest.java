@@ -55,6 +55,12 @@ class PatternReachTest {
     assertThat(reach(pattern)).isInstanceOf(PatternReach.Unclear.class);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"(^tenants/pepsi/[+-[:x]|secret|:])", "^(y{00}tenants/pepsi/a)", "{01}"})
+  void literalBracketsAndBracesDoNotHideAnOutsidePath(String pattern) {
+    assertThat(reach(pattern)).isInstanceOf(PatternReach.Outside.class);
+  }
+
   @Test
   void anIntricatePatternIsUnclearAfterATimeAndNotWhereItBeginsInside() {
     String intricate = "(tenants/pepsi/.*[ab].{200}c)";

@@ -29,13 +29,19 @@ class PolicyLintTest {
   void aPolicyOfTheAnchoredShapeHasNoFindings() {
     assertThat(rules(policy("p", ALICE, "^db/creds$", Permission.READ))).isEmpty();
     assertThat(rules(policy("p", "^spiffe://spike\\.ist/(a|b)/.*$", "^tenants/acme/.*$", Permission.READ))).isEmpty();
+    for (String id : List.of("(?i)^spiffe://a/b.*", "^spiffe://a/b$|^spiffe://a/c$",
+        "\\A\\Qspiffe://a.b/\\E\\pL+\\z")) {
+      assertThat(rules(policy("p", id, "^db$", Permission.READ))).as(id).isEmpty();
+    }
   }
 
   @ParameterizedTest
   @CsvSource(delimiter = ';', value = {"db/.*$;pathPattern can match in the middle of a string: start it with ^",
       "^db/creds;pathPattern allows any suffix: end it with $ or .*",
       "shop;pathPattern can match in the middle of a string: start it with ^, and it allows any suffix: end it with $ or .*",
-      "^a$|^b$;pathPattern has alternatives outside parentheses, so ^ and $ each anchor only one alternative",
+      "^a|b$;pathPattern has alternatives outside parentheses, so ^ and $ each anchor only one alternative",
+      "^a\\.*;pathPattern allows any suffix: end it with $ or .*",
+      "^?a$;pathPattern can match in the middle of a string: start it with ^",
       "^a\\$;pathPattern allows any suffix: end it with $ or .*"})
   void aPatternThatIsFoundInAPartOfATextIsUnanchored(String path, String text) {
     ActivePolicy policy = policy("p", ALICE, path, Permission.READ);

@@ -1,0 +1,68 @@
+package io.spike.store.policy;
+
+import com.google.re2j.Pattern;
+import io.spike.store.cluster.FeatureLevel;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The rules that apply to a policy's SPIFFE ID pattern but not to its path pattern. */
+public final class SpiffeIdPatterns {
+
+  private static final String SCHEME = "spiffe://";
+  private static final int MISMATCH = -1;
+  /** The subset of RE2 that SPIKE (Go) and feature levels 1 to 4 accept. */
+  private static final Pattern RESTRICTED = Pattern
+      .compile("\\^?spiffe://[\\\\a-zA-Z0-9.*()+?\\[\\]-]+(/[\\\\/\\w.*()+?\\[\\]-]+)?\\$?");
+
+  private SpiffeIdPatterns() {}
+
+  /**
+   * Requires every alternative to begin with the scheme, so that a stray bar, as in {@code ^spiffe://a/web|pay$}, cannot admit
+   * identities of any trust domain. Returns null if it does.
+   *
+   * @param pattern without a {@linkplain PolicyPattern#fault fault}
+   */
+  public static @Nullable String fault(String pattern) {
+    return RESTRICTED.matches(pattern) || schemeLength(PatternTree.of(pattern), 0) == SCHEME.length()
+        ? null
+        : "spiffeidPattern must begin with 'spiffe://' or '^spiffe://' in every alternative; put alternatives in "
+            + "parentheses, as in ^spiffe://example\\.org/(web|pay)$";
+  }
+
+  /** The feature level from which all nodes agree on what a policy with this pattern may do on {@link ReservedPaths}. */
+  static int since(String pattern) {
+    // Older versions accept \z, but do not count it as an anchor.
+    return RESTRICTED.matches(pattern) && !pattern.contains("\\z") ? FeatureLevel.FIRST : FeatureLevel.RE2_ID_PATTERNS;
+  }
+
+  /** How much of the scheme every match has spelled out after {@code tree}, given {@code before} characters ahead of it. */
+  private static int schemeLength(PatternTree tree, int before) {
+    if (before == MISMATCH || before == SCHEME.length()) {
+      return before;
+    }
+    return switch (tree) {
+      case PatternTree.Edge _ -> before;
+      case PatternTree.One(String atom) -> Pattern.matches(atom, SCHEME.substring(before, before + 1))
+          && !Pattern.matches(atom, "x") ? before + 1 : MISMATCH;
+      case PatternTree.All(List<PatternTree> parts) -> {
+        int length = before;
+        for (PatternTree part : parts) {
+          length = schemeLength(part, length);
+        }
+        yield length;
+      }
+      case PatternTree.Any(List<PatternTree> ways) -> {
+        int length = schemeLength(ways.getFirst(), before);
+        yield ways.stream().skip(1).allMatch(way -> schemeLength(way, before) == length) ? length : MISMATCH;
+      }
+      case PatternTree.Repeated(PatternTree part, int least, int _) -> {
+        int length = before;
+        for (int i = 0; i < least; i++) {
+          length = schemeLength(part, length);
+        }
+        yield length;
+      }
+      case PatternTree.Unsupported _ -> MISMATCH;
+    };
+  }
+}
