@@ -10,13 +10,33 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** Reads user-written text files: UTF-8 or UTF-16, with any line endings. */
 public final class TextFile {
 
   private static final int MAX_BYTES = 2 * Limits.MAX_VALUE_BYTES;
 
+  /**
+   * The checksum that sops adds to a JSON, YAML, dotenv or INI file. A file that is only quoted in a JSON string does not match,
+   * because its quotes and line breaks are escaped.
+   */
+  private static final Pattern SOPS_MAC = Pattern
+      .compile("(?m)(?:\"mac\"\\s*+:\\s*+\"|^[ \\t]++mac: \"?|^sops_mac=|^mac *+= )ENC\\[AES256_GCM,");
+
   private TextFile() {}
+
+  /** Throws if sops has encrypted the text, which is still valid JSON, YAML or dotenv then. */
+  public static String requireDecrypted(String name, String text) throws CommandException {
+    if (SOPS_MAC.matcher(text).find())
+      throw stillEncrypted(name);
+    return text;
+  }
+
+  public static CommandException stillEncrypted(String name) {
+    return CommandException.usage(name + ": is still encrypted with sops; pipe the output of 'sops decrypt FILE' into "
+        + "this command, with - as the file name.");
+  }
 
   /**
    * Reads the whole file, without its byte order mark.

@@ -29,6 +29,7 @@ public final class YamlFile {
    * @param what a mapping describes, such as "a policy"
    */
   public static List<Mapping> mappings(String file, String text, String what) throws CommandException {
+    TextFile.requireDecrypted(file, text);
     LoadSettings settings = LoadSettings.builder().setAllowDuplicateKeys(false).build();
     List<Mapping> mappings = new ArrayList<>();
     try {

@@ -141,6 +141,23 @@ class EnvFileTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"db:\n  pw: canary\n", "db: # comment\r\n\r\n\t# more\r\n\tpw: canary\r\n",
+      "  db:\n    pw: canary\n", "hosts:\n- canary\n", "hosts:\n  - name: canary\n", "env:\n  PW=canary\n",
+      "cert: |\n  Y2FuYXJ5==\n", "db: &base\n  pw: canary\n", "db: {pw: canary}\n", "hosts: [canary, b]\n",
+      "url: canary\n  more=text\n"})
+  void nestedYamlIsRejected(String file) {
+    assertThatThrownBy(() -> read("# first\n" + file)).hasMessageContainingAll("line 2", "nested YAML", "--json")
+        .hasMessageNotContaining("canary");
+  }
+
+  @Test
+  void flatYamlAndIndentedAssignmentsAreAccepted() throws CommandException {
+    assertThat(read("  A:\n  B: 'x\n    y'\n\n      # comment\n  C: \"[c]\"\n"))
+        .isEqualTo(Map.of("A", "", "B", "x\n    y", "C", "[c]"));
+    assertThat(read("A=\n  B=[b]\n")).isEqualTo(Map.of("A", "", "B", "[b]"));
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"", "\n\n", "# nothing\n"})
   void aFileWithoutValuesIsRefused(String file) {
     assertThatThrownBy(() -> read(file)).hasMessage("-: contains no KEY=value lines.");

@@ -25,6 +25,7 @@ public final class EnvFile {
   private static final Pattern FALLBACK = Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)(:?)-(.*)");
   private static final Pattern COMMAND = Pattern.compile("\\$\\(|`[^`]*`");
   private static final Pattern COMMENT = Pattern.compile("(?:^|[ \\t])#.*");
+  private static final Pattern YAML_FLOW = Pattern.compile("(?:\\{.*}|\\[.*])(?:\\s++#.*+)?\\s*+");
   private static final String SINGLE_QUOTES = "; use single quotes for a literal value";
 
   private final String name;
@@ -53,9 +54,19 @@ public final class EnvFile {
    * @throws CommandException with the line number and the cause
    */
   public static Map<String, byte[]> read(String name, Console console) throws CommandException {
+    String text = TextFile.read(name, console);
+    Map<String, String> values;
+    try {
+      values = new EnvFile(name, console::notice, text).parse();
+    } catch (CommandException e) {
+      TextFile.requireDecrypted(name, text);
+      throw e;
+    }
+    // Checked on the keys, because a quoted value may hold an encrypted file.
+    if (values.getOrDefault("sops_mac", "").startsWith("ENC["))
+      throw TextFile.stillEncrypted(name);
     Map<String, byte[]> bytes = new LinkedHashMap<>();
-    new EnvFile(name, console::notice, TextFile.read(name, console)).parse()
-        .forEach((key, value) -> bytes.put(key, Utf8.encode(value)));
+    values.forEach((key, value) -> bytes.put(key, Utf8.encode(value)));
     return bytes;
   }
 
@@ -107,6 +118,9 @@ public final class EnvFile {
     while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
       at++;
     }
+    if (head.group().endsWith(":") && !isQuote(at) && !text.startsWith("`", at) && opensYamlStructure(begin))
+      throw fault(begin, "nested YAML is not supported in a .env file; convert the file to JSON and use --json, or "
+          + "quote the value");
     String value = text.startsWith("`", at) ? backticked() : isQuote(at) ? quoted() : unquoted(at > head.end());
     if (value.indexOf('\0') >= 0)
       throw fault(begin, "the value contains a NUL character");
@@ -116,8 +130,26 @@ public final class EnvFile {
     values.put(key, value);
   }
 
+  /** Whether the value of the {@code KEY:} at {@code begin} is a YAML collection, or continues on the following lines. */
+  private boolean opensYamlStructure(int begin) {
+    if (YAML_FLOW.matcher(text).region(at, lineEnd()).matches())
+      return true;
+    int indent = begin - (text.lastIndexOf('\n', begin) + 1);
+    for (int start = lineEnd() + 1, end; start < text.length(); start = end + 1) {
+      end = lineEnd(start);
+      String content = text.substring(start, end).stripLeading();
+      if (!content.isEmpty() && !content.startsWith("#"))
+        return end - start - content.length() > indent || content.startsWith("- ");
+    }
+    return false;
+  }
+
   private int lineEnd() {
-    int end = text.indexOf('\n', at);
+    return lineEnd(at);
+  }
+
+  private int lineEnd(int from) {
+    int end = text.indexOf('\n', from);
     return end < 0 ? text.length() : end;
   }
 

@@ -40,7 +40,7 @@ public final class JsonFile {
 
   /** Returns the object as UTF-8 text without whitespace, which the caller wipes. Otherwise like {@link #read}. */
   public static byte[] object(String name, Console console) throws CommandException {
-    byte[] text = Utf8.encode(TextFile.read(name, console));
+    byte[] text = Utf8.encode(TextFile.requireDecrypted(name, TextFile.read(name, console)));
     try (RawJson json = RawJson.parse(text)) {
       if (!json.isObject())
         throw CommandException.usage(name + ": expected a JSON object of keys and values.");

@@ -3,6 +3,7 @@ package io.spike.cli.tree;
 import io.spike.api.SecretLocation;
 import io.spike.api.Validation;
 import io.spike.cli.CommandException;
+import io.spike.cli.TextFile;
 import io.spike.cli.tree.JsonWalker.Field;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,7 +29,7 @@ final class TreeReader {
 
   /** Throws with all errors, calling the file {@code name}. */
   static SecretTree read(String name, String content) throws CommandException {
-    TreeReader reader = new TreeReader(new JsonWalker(name, content));
+    TreeReader reader = new TreeReader(new JsonWalker(name, TextFile.requireDecrypted(name, content)));
     reader.json.document(reader::root);
     return new SecretTree(reader.scopes, reader.namespaces, reader.secrets);
   }
