@@ -1,55 +1,63 @@
 package io.spike.spring;
 
-import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.HikariPoolMXBean;
-import com.zaxxer.hikari.util.Credentials;
-import java.util.Objects;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
-/** Gives new {@code spring.datasource} credentials to the pools that had the previous ones. */
+/** Gives new {@code spring.datasource} credentials to the pools that had the previous ones, and warns if there is none. */
 final class DataSourceRefresher {
 
-  private final Environment environment;
-  private final ObjectProvider<HikariDataSource> pools;
-  private Credentials current;
+  private static final Logger LOG = LoggerFactory.getLogger(DataSourceRefresher.class);
+  private static final boolean HAS_HIKARI = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
+      DataSourceRefresher.class.getClassLoader());
 
-  DataSourceRefresher(Environment environment, ObjectProvider<HikariDataSource> pools) {
+  record Account(@Nullable String username, @Nullable String password) {
+
+    /** Omits the password. */
+    @Override
+    public String toString() {
+      return "Account";
+    }
+  }
+
+  private final Environment environment;
+  private final ObjectProvider<DataSource> dataSources;
+  private Account current;
+
+  DataSourceRefresher(Environment environment, ObjectProvider<DataSource> dataSources) {
     this.environment = environment;
-    this.pools = pools;
+    this.dataSources = dataSources;
     this.current = configured();
   }
 
-  @EventListener(SecretRefreshedEvent.class)
+  @EventListener
   @Order(Ordered.HIGHEST_PRECEDENCE)
-  synchronized void refresh() {
-    Credentials previous = current;
+  synchronized void refresh(SecretRefreshedEvent event) {
+    Account previous = current;
     current = configured();
-    if (!same(previous, current)) {
-      pools.stream().filter(pool -> same(pool.getCredentials(), previous)).forEach(this::update);
+    if (!previous.equals(current) && !(HAS_HIKARI && HikariPools.update(dataSources.stream(), previous, current))) {
+      LOG.warn("Version {} of spike:{} changes the spring.datasource credentials, but no connection pool was updated: "
+          + "no Hikari pool had the previous ones. Restart the application, or update the pool in a listener for "
+          + "SecretRefreshedEvent.", event.version(), event.path());
     }
   }
 
-  private void update(HikariDataSource pool) {
-    pool.setCredentials(current);
-    HikariPoolMXBean started = pool.getHikariPoolMXBean();
-    if (started != null) {
-      // A connection that is in use is closed only when it returns to the pool.
-      started.softEvictConnections();
-    }
+  private Account configured() {
+    return new Account(property("username"), property("password"));
   }
 
-  private Credentials configured() {
+  /** Spring Boot applies the pool's own properties last. */
+  private @Nullable String property(String name) {
     Binder binder = Binder.get(environment);
-    return Credentials.of(binder.bind("spring.datasource.username", String.class).orElse(null),
-        binder.bind("spring.datasource.password", String.class).orElse(null));
-  }
-
-  private static boolean same(Credentials a, Credentials b) {
-    return Objects.equals(a.getUsername(), b.getUsername()) && Objects.equals(a.getPassword(), b.getPassword());
+    return binder.bind("spring.datasource.hikari." + name, String.class)
+        .orElse(binder.bind("spring.datasource." + name, String.class).orElse(null));
   }
 }

@@ -18,7 +18,8 @@ final class SecretLoader implements ConfigDataLoader<SecretResource> {
   @Override
   public ConfigData load(ConfigDataLoaderContext context, SecretResource resource) {
     try (SpikeConnection connection = SpikeConnection.open(resource.settings)) {
-      return new ConfigData(List.of(SecretPropertySource.read(connection.client(), resource)), DATA_ONLY);
+      SecretPropertySource secret = SecretPropertySource.read(connection.client(), resource);
+      return new ConfigData(List.of(secret.variables(), secret), DATA_ONLY);
     } catch (SpikeException e) {
       throw new SpikeStartupException("Cannot import " + resource + ": " + e.getMessage() + ".", action(resource, e),
           e);

@@ -12,14 +12,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 
 /** One version of an imported secret. Immutable, so that a refresh replaces all of its values at once. */
 final class SecretPropertySource extends EnumerablePropertySource<SecretResource> {
 
+  private static final Logger LOG = LoggerFactory.getLogger(SecretPropertySource.class);
+
   private final long version;
   private final Map<String, String> values = new LinkedHashMap<>();
+  private final SecretVariables variables;
 
   /** @param version 0 for an optional secret that does not exist */
   SecretPropertySource(SecretResource resource, long version, RawJson data) {
@@ -33,6 +38,7 @@ final class SecretPropertySource extends EnumerablePropertySource<SecretResource
       throw new SpikeStartupException(resource + " would set spike.* or spiffe.* properties.",
           "Rename those keys, or import the secret with ?prefix=.", null);
     }
+    variables = new SecretVariables(resource, values);
   }
 
   static SecretPropertySource read(SpikeClient client, SecretResource resource) {
@@ -66,6 +72,18 @@ final class SecretPropertySource extends EnumerablePropertySource<SecretResource
       }
     } else {
       values.put(name, value.isNull() ? "" : Placeholders.escape(value.text()));
+    }
+  }
+
+  /** Goes directly after this source in the environment. Empty for an import with a prefix. */
+  SecretVariables variables() {
+    return variables;
+  }
+
+  void warnOfIgnoredKeys() {
+    if (!variables.ignored().isEmpty()) {
+      LOG.warn("{} has keys that are not applied, because a secret cannot set imports, profiles or SPIKE's settings: "
+          + "{}. Set them in the environment instead.", getName(), variables.ignored());
     }
   }
 

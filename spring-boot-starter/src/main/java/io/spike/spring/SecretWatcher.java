@@ -110,6 +110,10 @@ final class SecretWatcher implements SmartLifecycle {
     SecretPropertySource previous = (SecretPropertySource) Objects
         .requireNonNull(environment.getPropertySources().get(next.getName()));
     environment.getPropertySources().replace(next.getName(), next);
+    environment.getPropertySources().replace(next.variables().getName(), next.variables());
+    if (!next.variables().ignored().equals(previous.variables().ignored())) {
+      next.warnOfIgnoredKeys();
+    }
     Set<String> changed = next.differences(previous);
     if (changed.isEmpty()) {
       return;

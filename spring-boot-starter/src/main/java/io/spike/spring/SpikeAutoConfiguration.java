@@ -1,8 +1,8 @@
 package io.spike.spring;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.spike.client.SpikeClient;
 import java.util.Map;
+import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -45,6 +45,8 @@ public final class SpikeAutoConfiguration {
             source.getName() + " was read with spike.* settings that a later file overrides.",
             "Put the import and its settings in the same file, or set them in the environment.", null);
       }
+      // Logging is not yet configured while imports are read.
+      source.warnOfIgnoredKeys();
     }
     return SpikeConnection.open(settings);
   }
@@ -77,14 +79,14 @@ public final class SpikeAutoConfiguration {
   }
 
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(HikariDataSource.class)
-  static final class HikariConfiguration {
+  @ConditionalOnClass(DataSource.class)
+  static final class DataSourceConfiguration {
 
     @Bean
     @Lazy(false)
     DataSourceRefresher spikeDataSourceRefresher(ConfigurableEnvironment environment,
-        ObjectProvider<HikariDataSource> pools) {
-      return new DataSourceRefresher(environment, pools);
+        ObjectProvider<DataSource> dataSources) {
+      return new DataSourceRefresher(environment, dataSources);
     }
   }
 

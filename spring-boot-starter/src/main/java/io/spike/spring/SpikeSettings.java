@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
  * The {@code spike.*} properties. They are named so that Spring also finds them in the CLI's environment variables.
@@ -53,7 +54,10 @@ record SpikeSettings(List<String> addresses, String trustRoot, String nexusTrust
 
   /** Whether Spring's relaxed binding could take this property for one of the settings. */
   static boolean isSetting(String property) {
-    return property.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.\\[]", "").matches("(spike|spiffe)[.\\[].*");
+    ConfigurationPropertyName name = ConfigurationPropertyName.adapt(property, '.');
+    // Spring keeps the case and the punctuation of an element in brackets, as in [spike].timeout.
+    return name.getNumberOfElements() > 1 && name.getElement(0, ConfigurationPropertyName.Form.UNIFORM)
+        .toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "").matches("spike|spiffe");
   }
 
   boolean usesToken() {

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.zaxxer.hikari.HikariDataSource;
 import io.spike.api.WriteJsonRequest;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
@@ -13,6 +17,7 @@ import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import io.spike.testkit.process.Spike;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,12 +29,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.Banner;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -77,6 +84,21 @@ class StarterIT {
     }
   }
 
+  record Shop(int poolSize, List<String> hosts) {}
+
+  /** Its pool is behind a proxy, as with lazy connections or tracing, and is never started. */
+  @EnableAutoConfiguration
+  static class PooledApplication {
+    final HikariDataSource pool = new HikariDataSource();
+
+    @Bean
+    DataSource dataSource(@Value("${spring.datasource.password:default}") String password) {
+      pool.setPassword(password);
+      return (DataSource) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{DataSource.class},
+          (_, method, arguments) -> method.invoke(pool, arguments));
+    }
+  }
+
   @BeforeAll
   static void connect(ProcessCluster cluster) throws IOException {
     variables = cluster.environment();
@@ -105,6 +127,60 @@ class StarterIT {
       await().atMost(TIMEOUT).untilAsserted(() -> assertThat(context.getBean(Application.class).events)
           .containsExactly(new SecretRefreshedEvent("shop/db", 2, Set.of("db.password", "db.old"))));
       assertThat(environment.getProperty("db.old")).isNull();
+    }
+  }
+
+  @Test
+  void environmentStyleKeysBindAndRefresh() {
+    put("shop/env", "{\"SPRING_DATASOURCE_PASSWORD\":\"one${x}\",\"MY_SHOP_POOL_SIZE\":3,\"MY_SHOP_HOSTS_0\":\"a\"}");
+    try (ConfigurableApplicationContext context = run(PooledApplication.class, "spike:shop/env")) {
+      Environment environment = context.getEnvironment();
+      assertThat(environment.getProperty("SPRING_DATASOURCE_PASSWORD")).isEqualTo("one${x}");
+      assertThat(Binder.get(environment).bind("my-shop", Shop.class).get()).isEqualTo(new Shop(3, List.of("a")));
+      assertThat(context.getBean(PooledApplication.class).pool.getPassword()).isEqualTo("one${x}");
+
+      put("shop/env", "{\"SPRING_DATASOURCE_PASSWORD\":\"two\",\"MY_SHOP_POOL_SIZE\":4}");
+
+      await().atMost(TIMEOUT).until(() -> context.getBean(PooledApplication.class).pool.getPassword().equals("two"));
+      assertThat(environment.getProperty("my-shop.pool-size")).isEqualTo("4");
+      assertThat(environment.getProperty("my-shop.hosts[0]")).isNull();
+    }
+  }
+
+  @Test
+  void wrappedPoolIsUpdatedAndAMissedOneIsReported() {
+    put("shop/pool", "{\"password\":\"one\"}");
+    Logger logger = (Logger) LoggerFactory.getLogger(DataSourceRefresher.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.list = new CopyOnWriteArrayList<>();
+    try (ConfigurableApplicationContext context = run(PooledApplication.class,
+        "spike:shop/pool?prefix=spring.datasource")) {
+      log.start();
+      logger.addAppender(log);
+      HikariDataSource pool = context.getBean(PooledApplication.class).pool;
+      put("shop/pool", "{\"password\":\"two\"}");
+      await().atMost(TIMEOUT).until(() -> pool.getPassword().equals("two"));
+
+      pool.setPassword("other");
+      put("shop/pool", "{\"password\":\"canary\"}");
+      await().atMost(TIMEOUT)
+          .until(() -> log.list.stream().anyMatch(e -> e.getFormattedMessage().contains("Version 3")));
+      assertThat(log.list.getLast().getFormattedMessage()).contains("no connection pool was updated")
+          .doesNotContain("canary");
+      assertThat(pool.getPassword()).isEqualTo("other");
+    } finally {
+      logger.detachAppender(log);
+    }
+  }
+
+  @Test
+  void secretOverridesImportedFilesAndEarlierSecrets(@TempDir Path directory) throws IOException {
+    put("shop/first", "{\"a.b\":\"first\",\"C_D\":\"first\",\"E_F\":\"first\"}");
+    put("shop/second", "{\"A_B\":\"second\",\"c.d\":\"second\"}");
+    Path file = Files.writeString(directory.resolve("later.properties"), "e.f=file");
+    try (ConfigurableApplicationContext context = run("spike:shop/first,spike:shop/second,file:" + file)) {
+      assertThat(List.of("a.b", "c.d", "e.f")).map(context.getEnvironment()::getProperty)
+          .containsExactly("second", "second", "first");
     }
   }
 
@@ -184,6 +260,14 @@ class StarterIT {
   void neitherASecretNorALaterFileCanChangeTheConnection(@TempDir Path directory) throws IOException {
     put("shop/redirect", "{\"SPIKE\":{\"addr\":\"https://127.0.0.1:1\"}}");
     assertThatThrownBy(() -> run("spike:shop/redirect")).hasMessageContaining("would set spike.*");
+    put("shop/redirect", "{\"[spike].timeout\":\"9s\"}");
+    assertThatThrownBy(() -> run("spike:shop/redirect")).hasMessageContaining("would set spike.*");
+    put("shop/redirect",
+        "{\"SPIKE_TIMEOUT\":\"9s\",\"SPRING_CONFIG_IMPORT\":\"spike:no\",\"SPRING_PROFILES_ACTIVE\":\"x\"}");
+    try (ConfigurableApplicationContext context = run("spike:shop/redirect")) {
+      assertThat(context.getEnvironment().getProperty("spike.timeout")).isNull();
+      assertThat(context.getEnvironment().getActiveProfiles()).isEmpty();
+    }
 
     Files.writeString(directory.resolve("application.properties"), "spring.config.import=optional:spike:shop/none");
     Files.writeString(directory.resolve("application-prod.properties"), "spike.timeout=9s");
@@ -202,10 +286,14 @@ class StarterIT {
   }
 
   private static ConfigurableApplicationContext run(String location, String... arguments) {
+    return run(Application.class, location, arguments);
+  }
+
+  private static ConfigurableApplicationContext run(Class<?> application, String location, String... arguments) {
     StandardEnvironment environment = new StandardEnvironment();
     String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
     environment.getPropertySources().replace(name, new SystemEnvironmentPropertySource(name, new HashMap<>(variables)));
-    return new SpringApplicationBuilder(Application.class).environment(environment).bannerMode(Banner.Mode.OFF)
+    return new SpringApplicationBuilder(application).environment(environment).bannerMode(Banner.Mode.OFF)
         .properties("spring.config.import=" + location, "logging.level.root=WARN").run(arguments);
   }
 }
