@@ -215,6 +215,51 @@ test("lists are paged, and a secret can be created", async () => {
   await inspect(page, "tenants");
 });
 
+test("an expired secret says so, and can be given a new version and date", async () => {
+  const { page } = admin;
+  const path = "tenants/globex/expired";
+  await put(path, '{"user":"app","password":"old"}');
+  spike("secret", "metadata", "put", path, "--label", "app=shop", "--expiration-date", "2020-01-02T03:04:05Z");
+  await page.goto(new URL(`#/secret?path=${path}`, page.url()).href);
+  await panel(page, "Versions")
+    .getByRole("row", { name: /^1 expired .* 2020-01-02 03:04:05/ })
+    .waitFor();
+  await button(page, "Reveal and edit").click();
+  await page.getByRole("group", { name: "Entry 2" }).getByLabel("Value").fill("new");
+  await button(page, "Save").click();
+  await page.getByText("would already be expired").waitFor();
+  await inspect(page, "secret-expired");
+  await page.getByLabel("Valid until (UTC)").fill("2099-01-02T03:04:05");
+  await button(page, "Save").click();
+  await panel(page, "Versions")
+    .getByRole("row", { name: /^2 current .* 2099-01-02 03:04:05/ })
+    .waitFor();
+  await panel(page, "Metadata").getByText("shop").waitFor();
+  assert.equal(spike("secret", "get", path), "password: new\nuser: app\n");
+});
+
+test("spaces in an existing path are visible, and a new path cannot have them", async () => {
+  const { page } = admin;
+  const time = "2026-01-01T00:00:00Z";
+  const body = JSON.stringify({ path: " tenants/x ", version: 1, createdTime: time, secretCreatedTime: time });
+  const headers = { Authorization: `Bearer ${variable("VAULT_TOKEN")}` };
+  const imported = await fetch(`${variable("VAULT_ADDR")}/v1/operator/import`, { method: "POST", headers, body });
+  assert.equal(imported.status, 200, await imported.text());
+  await link(page, "Secrets").click();
+  await link(page, "␣tenants/").click();
+  await link(page, "x␣").click();
+  await page.getByRole("heading", { name: "␣tenants/x␣" }).waitFor();
+
+  await link(page, "␣tenants").click();
+  await link(page, "New secret").click();
+  await page.getByLabel("Key").fill("k");
+  await button(page, "Save").click();
+  await page.getByText("end with a name").waitFor();
+  await page.getByLabel("Path", { exact: true }).fill(" tenants/y");
+  await button(page, "Save").click();
+  await page.getByText("must not have white space").waitFor();
+});
+
 test("an earlier state can be viewed", async () => {
   const { page } = admin;
   await page.goto(new URL(`#/audit?path=${DB}&operation=secret+put`, page.url()).href);

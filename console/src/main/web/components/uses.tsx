@@ -2,7 +2,7 @@ import type { Use } from "../lib/reports";
 import { count, number } from "../lib/text";
 import { Badge } from "./layout";
 import type { Columns } from "./tables";
-import { Identity, SecretLink, Time } from "./values";
+import { Identity, SecretLink, Time, wrappable } from "./values";
 
 export function newestFirst(uses: Use[]): Use[] {
   const timed = uses.map((use) => ({ use, time: Date.parse(use.last) }));
@@ -23,7 +23,7 @@ const STATES = {
 };
 
 export const secretColumn: Columns<Use> = {
-  Secret: (use) => (use.version === 0 ? <code>{use.path}*</code> : <SecretLink path={use.path} />),
+  Secret: (use) => (use.version === 0 ? <code>{wrappable(use.path)}*</code> : <SecretLink path={use.path} />),
 };
 
 export const identityColumn: Columns<Use> = { Identity: (use) => <Identity id={use.actor} /> };

@@ -1,5 +1,6 @@
 import { useCaller } from "../lib/caller";
 import { href } from "../lib/route";
+import { showSpaces } from "../lib/text";
 
 export function Time({ value }: { value: string }) {
   return <time dateTime={value}>{value.slice(0, 19).replace("T", " ")}</time>;
@@ -7,8 +8,9 @@ export function Time({ value }: { value: string }) {
 
 /** Lets a long path wrap after its slashes. */
 export function wrappable(path: string) {
+  const segments = showSpaces(path).split(/(?<=\/)/);
   // biome-ignore lint/suspicious/noArrayIndexKey: the breaks have no state
-  return path.split(/(?<=\/)/).flatMap((segment, index) => [segment, <wbr key={index} />]);
+  return segments.flatMap((segment, index) => [segment, <wbr key={index} />]);
 }
 
 export function Identity({ id }: { id: string }) {

@@ -28,6 +28,7 @@ export const api = {
   names: post<"ListNamesRequest", "ListNamesAnswer">("/v1/secrets/names"),
   search: post<"SearchSecretsRequest", "SearchSecretsResponse">("/v1/secrets/search"),
   details: post<"GetSecretRequest", "SecretDetails">("/v1/secrets/details"),
+  metadata: post<"ReadMetadataRequest", "ReadMetadataResponse">("/v1/secrets/metadata/read"),
   policies: post<"ListPoliciesRequest", "ListPoliciesAnswer">("/v1/acl/policy?action=list"),
   policy: post<"PolicyIdRequest", "PolicyDetails">("/v1/acl/policy?action=get"),
   putPolicy: post<"PutPolicyRequest", "EmptyRequest">("/v1/acl/policy"),
@@ -54,6 +55,18 @@ export const api = {
   async read(path: string, version: number, options?: Options): Promise<string> {
     const response = await send("/v1/secrets/json/read", JSON.stringify({ path, version }), options);
     return new Map(members(response)).get("data") ?? "null";
+  },
+
+  /** The current values as JSON text, even outside the validity period, which needs the write permission. */
+  async readIgnoringValidity(path: string): Promise<{ secret: Schema["SecretInfo"]; data: string }> {
+    const request: Schema["ReadTypedRequest"] = { path, ignoreValidity: true };
+    const response = await send("/v1/secrets/typed/read", JSON.stringify(request));
+    return { secret: JSON.parse(response).secret, data: new Map(members(response)).get("data") ?? "null" };
+  },
+
+  /** Writes a version and the attributes atomically. */
+  async writeTyped(request: Schema["WriteTypedRequest"], data: string): Promise<Schema["WriteTypedResponse"]> {
+    return JSON.parse(await send("/v1/secrets/typed/write", `${JSON.stringify(request).slice(0, -1)},"data":${data}}`));
   },
 
   async write(path: string, data: string, cas: number): Promise<Schema["WriteSecretAnswer"]> {

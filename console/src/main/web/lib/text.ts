@@ -2,11 +2,13 @@ import { options } from "preact";
 
 const INVISIBLE = /[^\P{Cc}\n\t]|[\p{Cf}\p{Zl}\p{Zp}]/gu;
 
+function escapeCharacter(character: string): string {
+  return `\\u{${character.codePointAt(0)?.toString(16)}}`;
+}
+
 function escapeChild(child: unknown): unknown {
   if (Array.isArray(child)) return child.map(escapeChild);
-  return typeof child === "string"
-    ? child.replace(INVISIBLE, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`)
-    : child;
+  return typeof child === "string" ? child.replace(INVISIBLE, escapeCharacter) : child;
 }
 
 /** Shows control and formatting characters as escapes in all text, so that one name cannot pose as another. */
@@ -16,6 +18,13 @@ export function escapeInvisibleCharacters(): void {
       Object.assign(props, { children: escapeChild(props.children) });
     }
   };
+}
+
+/** Shows the white space in a path that a browser would hide: at the ends of a segment, and repeated. */
+export function showSpaces(path: string): string {
+  return path.replace(/(?<=^|\/)\s+|\s+(?=\/|$)|\s{2,}/g, (spaces) =>
+    spaces.replaceAll(" ", "␣").replace(/\s/g, escapeCharacter),
+  );
 }
 
 export function number(value: number): string {

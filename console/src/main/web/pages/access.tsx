@@ -3,7 +3,7 @@ import { Filters, Input, Select } from "../components/forms";
 import { Facts, Heading, Panel } from "../components/layout";
 import { Gaps, Loaded, Notice } from "../components/states";
 import { Table } from "../components/tables";
-import { Identity, Time } from "../components/values";
+import { Identity, Time, wrappable } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
@@ -59,7 +59,7 @@ function Why({ reference }: { reference: string }) {
               Identity: <Identity id={why.actor} />,
               Login: why.login && <code>{why.login}</code>,
               Operation: why.operation,
-              Path: <code>{why.path}</code>,
+              Path: <code>{wrappable(why.path)}</code>,
               "Access lost": lost && (
                 <>
                   Policy <code>{lost.policy}</code> had allowed it, until <Identity id={lost.author} />{" "}

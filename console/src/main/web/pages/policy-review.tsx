@@ -2,7 +2,7 @@ import { useMemo } from "preact/hooks";
 import { Badge, Panel } from "../components/layout";
 import { Failure, Notice } from "../components/states";
 import { Report } from "../components/tables";
-import { Identity, Time } from "../components/values";
+import { Identity, Time, wrappable } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { ApiError } from "../lib/http";
@@ -52,7 +52,7 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
           Effect: ({ gains }) => <Badge tone={gains ? "warning" : "bad"}>{gains ? "gains" : "loses"} access</Badge>,
           Identity: (effect) => <Identity id={effect.actor} />,
           Operation: (effect) => effect.operation,
-          Path: (effect) => <code>{effect.path}</code>,
+          Path: (effect) => <code>{wrappable(effect.path)}</code>,
           Requests: (effect) => number(effect.count),
           "Last (UTC)": (effect) => <Time value={effect.last} />,
         }}

@@ -109,6 +109,9 @@ export function NewSecretPage({ route }: { route: Route }) {
   const { prefix = "" } = route.params;
   const [path, setPath] = useState(prefix);
   const create = async (data: string) => {
+    // The API accepts these for SPIKE's Go clients. Here the user has most likely left the folder as the path.
+    if (/^\/|\/$/.test(path))
+      throw new Error("the path must start with a folder or name, and end with a name, not '/'");
     await api.write(path, data, 0);
     navigate("secret", { path });
   };

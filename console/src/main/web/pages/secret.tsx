@@ -8,9 +8,11 @@ import { api, type Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useAction, useLoad } from "../lib/load";
 import { href, type Route } from "../lib/route";
-import { sentence } from "../lib/text";
+import { sentence, showSpaces } from "../lib/text";
 import { asOfHeader } from "../lib/time";
+import { expiry, invalidity } from "../lib/validity";
 import { Readers, WhoCan } from "./secret-access";
+import { SecretRenewal } from "./secret-renewal";
 import { SecretValues } from "./secret-values";
 import { Breadcrumbs } from "./secrets";
 
@@ -36,7 +38,7 @@ export function SecretPage({ route }: { route: Route }) {
           </>
         }
       >
-        {path}
+        {showSpaces(path)}
       </Heading>
       <AsOfBanner route={route} />
       {/* The key discards revealed values when the secret or the time changes. */}
@@ -60,6 +62,7 @@ function Secret({ path, asOf }: { path: string; asOf?: string }) {
     <Loaded load={load}>
       {(details) => {
         const version = selected || details.currentVersion;
+        const invalid = invalidity(details.attributes, asOf);
         return (
           <>
             {written && (
@@ -69,8 +72,13 @@ function Secret({ path, asOf }: { path: string; asOf?: string }) {
                   `It no longer has these keys: ${written.lostKeys.map((key) => `'${key}'`).join(", ")}`}
               </Notice>
             )}
+            {invalid && <Notice tone="warning" title={`This secret is ${invalid}`} />}
             <div class="columns">
-              <SecretValues key={version} details={details} version={version} asOf={asOf} onWritten={onWritten} />
+              {invalid ? (
+                <SecretRenewal details={details} asOf={asOf} onWritten={onWritten} />
+              ) : (
+                <SecretValues key={version} details={details} version={version} asOf={asOf} onWritten={onWritten} />
+              )}
               <Metadata details={details} asOf={asOf} />
             </div>
             <Versions details={details} asOf={asOf} shown={version} onSelect={setSelected} onWritten={onWritten} />
@@ -121,6 +129,7 @@ function Versions(props: {
   const { details, shown } = props;
   const { isAuditor } = useCaller();
   const [target, setTarget] = useState(0);
+  const invalid = invalidity(details.attributes, props.asOf);
   return (
     <Panel title="Versions">
       <Table
@@ -128,30 +137,35 @@ function Versions(props: {
         empty="This secret has no versions."
         columns={{
           Version: ({ version }) => version,
-          State: ({ version, state }) =>
-            version === details.currentVersion ? (
-              <Badge tone="good">current</Badge>
-            ) : (
-              <Badge tone={state === "live" ? undefined : "warning"}>{state}</Badge>
-            ),
+          State: ({ version, state, expiryTime, endedTime }) => {
+            // The API reports a version whose lifetime has ended as deleted at that time.
+            if (expiryTime && expiryTime === endedTime) return <Badge tone="warning">expired</Badge>;
+            if (state !== "live") return <Badge tone="warning">{state}</Badge>;
+            if (invalid) return <Badge tone="warning">{invalid}</Badge>;
+            return version === details.currentVersion ? <Badge tone="good">current</Badge> : <Badge>live</Badge>;
+          },
           "Written (UTC)": (row) => <Time value={row.createdTime} />,
           By: (row) => <Identity id={row.writtenBy} />,
-          "Expires (UTC)": ({ expiryTime }) => (expiryTime ? <Time value={expiryTime} /> : "Never"),
-          ...(!isAuditor && {
-            Actions: ({ version, state }: Schema["SecretDetailsVersion"]) =>
-              state === "live" && (
-                <div class="row">
-                  <button type="button" aria-disabled={version === shown} onClick={() => props.onSelect(version)}>
-                    Select<span class="hidden-label"> version {version}</span>
-                  </button>
-                  {version !== details.currentVersion && !props.asOf && (
-                    <button type="button" onClick={() => setTarget(version)}>
-                      Roll back<span class="hidden-label"> to version {version}</span>
+          "Expires (UTC)": (row) => {
+            const time = expiry(details, row);
+            return time ? <Time value={time} /> : row.state === "live" && "Never";
+          },
+          ...(!isAuditor &&
+            !invalid && {
+              Actions: ({ version, state }: Schema["SecretDetailsVersion"]) =>
+                state === "live" && (
+                  <div class="row">
+                    <button type="button" aria-disabled={version === shown} onClick={() => props.onSelect(version)}>
+                      Select<span class="hidden-label"> version {version}</span>
                     </button>
-                  )}
-                </div>
-              ),
-          }),
+                    {version !== details.currentVersion && !props.asOf && (
+                      <button type="button" onClick={() => setTarget(version)}>
+                        Roll back<span class="hidden-label"> to version {version}</span>
+                      </button>
+                    )}
+                  </div>
+                ),
+            }),
         }}
       />
       {target > 0 && <Rollback {...props} version={target} onClose={() => setTarget(0)} />}

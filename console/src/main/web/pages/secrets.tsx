@@ -7,7 +7,9 @@ import { Labels, SecretLink, Time } from "../components/values";
 import { api, type Gap } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { href, type Params, type Route } from "../lib/route";
+import { showSpaces } from "../lib/text";
 import { asOfHeader, iso, period } from "../lib/time";
+import { invalidity } from "../lib/validity";
 
 export function SecretsPage({ route }: { route: Route }) {
   const { isAuditor, folder } = useCaller();
@@ -58,7 +60,7 @@ export function Breadcrumbs({ path, asOf }: { path: string; asOf?: string }) {
           /
         </span>,
         <a key={index} href={href("secrets", { prefix: path.slice(0, index + name.length), asOf })}>
-          {name.slice(0, -1) || "(empty)"}
+          {showSpaces(name.slice(0, -1)) || "(empty)"}
         </a>,
       ])}
     </nav>
@@ -91,7 +93,7 @@ function Names({ params }: { params: Params }) {
       columns={{
         Name: ({ path, folder }) => (
           <a class="mono" href={folder ? href("secrets", { ...params, prefix: path }) : href("secret", { path, asOf })}>
-            {path.slice(prefix.length) || path}
+            {showSpaces(path.slice(prefix.length) || path)}
           </a>
         ),
         Kind: (name) => (name.folder ? "Folder" : name.deleted ? <Badge tone="warning">deleted</Badge> : "Secret"),
@@ -123,6 +125,10 @@ function Matches({ params }: { params: Params }) {
         columns={{
           Secret: ({ path }) => <SecretLink path={path} asOf={asOf} />,
           Version: (secret) => secret.version,
+          State: ({ attributes }) => {
+            const invalid = invalidity(attributes, asOf);
+            return invalid && <Badge tone="warning">{invalid}</Badge>;
+          },
           Labels: (secret) => <Labels labels={secret.attributes.labels} />,
           "Updated (UTC)": (secret) => <Time value={secret.lastUpdated} />,
           "Expires (UTC)": ({ expiryTime }) => (expiryTime ? <Time value={expiryTime} /> : "Never"),
