@@ -19,6 +19,26 @@ public final class Validation {
     return text("path", path, Limits.MAX_PATH_BYTES);
   }
 
+  /**
+   * The further rules for the path of a secret that does not exist yet. A single slash at either end stays valid, because
+   * SPIKE's clients may use one.
+   */
+  public static @Nullable String newSecretPath(String path) {
+    if (path.contains("//"))
+      return "the path of a new secret must not contain '//', which Vault clients cannot address; remove the extra slash";
+    for (int i = 0; i < path.length(); i++) {
+      if (isBlank(path.charAt(i))
+          && (i == 0 || i == path.length() - 1 || path.charAt(i - 1) == '/' || path.charAt(i + 1) == '/'))
+        return "the path of a new secret must not have white space at either end or next to a slash; remove it";
+    }
+    return null;
+  }
+
+  /** Includes the zero-width characters that come with text copied from a web page, a chat or the start of a file. */
+  private static boolean isBlank(char c) {
+    return Character.isSpaceChar(c) || "\u200b\u200e\u200f\u2060\ufeff".indexOf(c) >= 0;
+  }
+
   /** A key name within a secret: 1 to 250 bytes of text, so that file, variable and property names are valid. */
   public static @Nullable String keyName(String name) {
     return text("key name", name, Limits.MAX_NAME_BYTES);

@@ -96,8 +96,8 @@ class ApplyIT {
   @Test
   void aRandomTreeWithAwkwardTextRoundTrips() throws Exception {
     Random random = new Random(37);
-    String clusters = object(2, c -> quote(c + text(random)) + ":{\"namespaces\":"
-        + object(2, n -> quote(n + text(random)) + ":{\"secrets\":" + secrets(random) + "}") + ",\"global_secrets\":"
+    String clusters = object(2, c -> quote(c + text(random) + c) + ":{\"namespaces\":"
+        + object(2, n -> quote(n + text(random) + n) + ":{\"secrets\":" + secrets(random) + "}") + ",\"global_secrets\":"
         + secrets(random) + "}");
     String tree = "{\"tenants\":{\"tree-first\":{\"clusters\":" + clusters + "}}}";
 
@@ -124,7 +124,7 @@ class ApplyIT {
           : object(random.nextInt(3), k -> quote(k + text(random)) + ":" + List
               .of(quote(text(random)), "1.10", "null", "[true,{" + quote(text(random)) + ":1e400}]")
               .get(random.nextInt(4)));
-      return quote(i + text(random)) + ":{\"type\":\"" + (bound ? "workload" : "raw") + "\",\"value\":" + value
+      return quote(i + text(random) + i) + ":{\"type\":\"" + (bound ? "workload" : "raw") + "\",\"value\":" + value
           + ",\"metadata\":{\"labels\":" + object(random.nextInt(3), k -> "\"example.org/l" + k + "\":\"v\"")
           + ",\"annotations\":" + object(random.nextInt(3), k -> "\"a" + k + "\":" + quote(text(random) + "\n"))
           + ",\"creationTimestamp\":" + time(random, 0) + ",\"lastUpdated\":" + time(random, 0) + "}"

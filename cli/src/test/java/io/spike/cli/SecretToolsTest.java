@@ -68,6 +68,42 @@ class SecretToolsTest {
   }
 
   @Test
+  void moveToAnInvalidNewPathChangesNothing() {
+    nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/x'},{'path':'a/y '}],'next':''}");
+    secret("a/y ", 1, "{'k':'v'}", "{}");
+
+    Shell.Result result = shell.run("secret move -r a b");
+
+    assertThat(result.err()).contains("'b/y '", "white space");
+    assertThat(writes()).isEmpty();
+    assertThat(shell.run("secret", "move", "a/y ", "b/y").out()).isEqualTo("moved a/y  -> b/y\n");
+  }
+
+  @Test
+  void applyDryRunRejectsAnInvalidNewPath() {
+    nexus.answer(Routes.SECRETS_TYPED_READ, 404, NOT_FOUND);
+    shell.input = "{'tenants':{'t':{'clusters':{'c':{'global_secrets':{'db ':{'type':'raw','value':'v'}}}}}}}"
+        .replace('\'', '"').getBytes(UTF_8);
+
+    Shell.Result result = shell.run("apply -f - --dry-run");
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(result.err()).contains("db '", "white space", "Nothing was changed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"expirationDate,2020-01-01T00:00:00Z,'',State:   expired",
+      "notBefore,2999-01-01T00:00:00Z,'',State:   not yet valid",
+      "expirationDate,2999-01-01T00:00:00Z,'',Expires: 2999-01-01 00:00:00 UTC",
+      "expirationDate,2020-01-01T00:00:00Z,' --as-of 2019-06-01',State:   live"})
+  void metadataShowsTheValidityPeriod(String field, String time, String flags, String expected) {
+    nexus.answer(Routes.SECRETS_DETAILS, 200, "{'path':'a/x','currentVersion':1,'attributes':{'type':'raw','" + field
+        + "':'" + time + "'},'versions':[{'version':1,'state':'live','createdTime':'2019-01-01T00:00:00Z'}]}");
+
+    assertThat(shell.run("secret metadata get a/x" + flags).out()).contains(expected);
+  }
+
+  @Test
   void aMoveWritesMetadataThenValuesThenDeletesTheSourceWithCheckAndSet() {
     secret("a/x", 3, "{'n':1.10}", "{'maxVersions':5,'deleteVersionAfter':'1h0m0s','customMetadata':{'o':'me'}}");
 

@@ -50,7 +50,8 @@ class KvRacesIT {
   }
 
   private void change(String path, MetadataUpdate change) throws Exception {
-    other.secrets().updateMetadata(other.call(Operation.SECRET_TERMS, path), TenantPath.parse(path), change);
+    other.secrets().updateMetadata(other.call(Operation.SECRET_TERMS, path), TenantPath.parse(path),
+        VersionSelection.NEWEST, change);
   }
 
   private void remove(String path) throws Exception {

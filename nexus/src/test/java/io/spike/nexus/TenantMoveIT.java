@@ -22,6 +22,7 @@ import io.spike.keeper.Shamir;
 import io.spike.nexus.RawHttps.Answer;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.policy.PolicyDraft;
+import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.EventStore;
 import io.spike.store.TenantParts;
 import io.spike.store.codec.EntryCodec;
@@ -204,7 +205,8 @@ class TenantMoveIT {
     MetadataFields newer = MetadataFields.decode(unknown);
     NexusNode node = here.node(here.leader());
     KvCaller caller = new KvCaller(here, node, node.raft()::submit, () -> {});
-    caller.secrets().updateMetadata(caller.call(Operation.SECRET_TERMS, path), TenantPath.parse(path), _ -> newer);
+    caller.secrets().updateMetadata(caller.call(Operation.SECRET_TERMS, path), TenantPath.parse(path),
+        VersionSelection.NEWEST, _ -> newer);
     VaultCalls.call(from, 204, "POST", "secret/metadata/db", "{\"max_versions\":3}", "X-Vault-Namespace: newer");
 
     take(to, export(from, "newer", line(to, "/v1/tenants/import-key")), "", false);
@@ -214,6 +216,20 @@ class TenantMoveIT {
     byte[] moved = store.notes().find(tenant, MetadataFields.name("db")).orElseThrow().text();
     assertThat(moved).endsWith(unknown);
     assertThat(MetadataFields.decode(moved).maxVersions()).isEqualTo(3);
+  }
+
+  @Test
+  void pathThatIsInvalidForNewSecretsSurvivesAMove(TestCluster here) throws Exception {
+    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
+    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+    String path = "{\"path\":\"tenants/spaced/a//b \"";
+    post(from, "/v1/operator/import", path + ",\"version\":1,\"createdTime\":\"2026-01-01T00:00:00Z\","
+        + "\"secretCreatedTime\":\"2026-01-01T00:00:00Z\",\"values\":{\"v\":\"kept\"}}");
+    post(from, "/v1/secrets/metadata/write", path + ",\"maxVersions\":3}");
+
+    assertThat(losses(take(to, export(from, "spaced", line(to, "/v1/tenants/import-key")), "", false))).isEmpty();
+    assertThat(get(to, "tenants/spaced/a//b ", 1)).contains("kept");
+    assertThat(post(to, "/v1/secrets/metadata/read", path + "}").body()).contains("\"maxVersions\":3");
   }
 
   @Test

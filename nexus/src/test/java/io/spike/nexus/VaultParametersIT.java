@@ -145,8 +145,9 @@ class VaultParametersIT {
   @Test
   void a_listing_omits_and_reports_paths_that_would_send_a_recursive_client_in_circles() throws Exception {
     for (String path : List.of("/app/db", "./dot", "a//b", "a/../c", "a/ok", "only//hidden", "trailing/")) {
-      assertThat(admin.post("/v1/store/secrets",
-          "{\"path\":\"tenants/odd-paths/" + path + "\",\"values\":{\"a\":\"1\"}}").status()).isEqualTo(200);
+      assertThat(admin.post("/v1/operator/import", "{\"path\":\"tenants/odd-paths/" + path + "\",\"version\":1,"
+          + "\"createdTime\":\"2026-01-01T00:00:00Z\",\"secretCreatedTime\":\"2026-01-01T00:00:00Z\",\"values\":{\"a\":\"1\"}}")
+          .status()).isEqualTo(200);
     }
     for (String[] each : new String[][]{{"LIST", "", "a/"}, {"LIST", "a/", "ok"}, {"SCAN", "", "a/ok"}}) {
       Answer listed = call(admin, 200, each[0], "odd-paths/secret/metadata/" + each[1], "");

@@ -4,6 +4,7 @@ import io.spike.api.ImportSecretRequest;
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.PutPolicyRequest;
+import io.spike.api.Validation;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.Console;
@@ -270,7 +271,12 @@ final class VaultImporter {
     Objects.requireNonNull(metadata.get("versions")).members()
         .forEach((number, version) -> versions.put(Long.parseLong(number), version));
     Map<String, RawJson> ours = known(METADATA + VaultApi.encoded(place));
-    importMetadata(place, VaultMetadata.of(mount, metadata, ours));
+    VaultMetadata difference = VaultMetadata.of(mount, metadata, ours);
+    // Only an imported version can create a secret whose path is not valid for new ones.
+    boolean versionsFirst = Validation.newSecretPath(place) != null;
+    if (!versionsFirst) {
+      importMetadata(place, difference);
+    }
     RawJson known = ours.get("versions");
     Map<String, RawJson> versionsHere = known == null ? Map.of() : known.members();
     boolean isAnother = !versionsHere.isEmpty()
@@ -297,6 +303,9 @@ final class VaultImporter {
       } else {
         end(secret, number, time(version.get("created_time")), gone);
       }
+    }
+    if (versionsFirst) {
+      importMetadata(place, difference);
     }
   }
 

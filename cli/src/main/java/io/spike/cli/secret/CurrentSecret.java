@@ -6,6 +6,7 @@ import io.spike.api.ReadTypedResponse;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
 import io.spike.api.SecretSettings;
+import io.spike.api.Validation;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.CommandException;
@@ -51,6 +52,13 @@ public record CurrentSecret(SecretInfo info, RawJson data) implements AutoClosea
         return ABSENT;
       throw Secrets.failure(e, path);
     }
+  }
+
+  /** Applies the server's rule for new paths while planning, so that a dry run and a batch fail before any write. */
+  public static void requireWritable(String path, SecretInfo existing) throws CommandException {
+    String fault = existing.revision().equals(SecretInfo.ABSENT) ? Validation.newSecretPath(path) : null;
+    if (fault != null)
+      throw CommandException.usage("cannot create '" + path + "': " + fault + ".");
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.spike.cli.secret;
 
+import io.spike.api.AsOf;
 import io.spike.api.Limits;
 import io.spike.api.Printable;
 import io.spike.api.SecretAttributes;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class SecretMetadataGet extends ClusterVerb {
 
   private static final String RULE = "-".repeat(50) + "\n";
+  private static final String EXPIRED = "expired";
 
   public SecretMetadataGet() {
     super(false);
@@ -77,17 +79,23 @@ public final class SecretMetadataGet extends ClusterVerb {
         throw new CommandException(ExitCode.NOT_FOUND, "Resource not found.");
       if (newestAlone)
         console.notice("showing only the newest " + Limits.MAX_VERSIONS_DESCRIBED + " versions");
-      print(console.out(), format, details, oldest);
+      print(console.out(), format, details, oldest, time(client.options().asOf()));
       return ExitCode.OK;
     };
   }
 
-  private static void print(PrintStream out, Format format, SecretDetails details, long oldest) {
+  /** The time at which to evaluate the validity period; null for a log position, whose time the response does not include. */
+  private static @Nullable Instant time(@Nullable AsOf asOf) {
+    return asOf == null ? Instant.now() : asOf instanceof AsOf.When(Instant time) ? time : null;
+  }
+
+  private static void print(PrintStream out, Format format, SecretDetails details, long oldest,
+      @Nullable Instant now) {
     List<Version> versions = details.versions().reversed();
     // Go's YAML package lowercases field names.
     Fields yaml = document(details, oldest, name -> name.toLowerCase(Locale.ROOT));
     new Renderer(out, format, Renderer.Style.GO).print(document(details, oldest, name -> name), yaml,
-        () -> printText(out, details, versions, oldest));
+        () -> printText(out, details, versions, oldest, now));
   }
 
   private static Fields document(SecretDetails details, long oldest, UnaryOperator<String> naming) {
@@ -123,7 +131,8 @@ public final class SecretMetadataGet extends ClusterVerb {
         .add("notBefore", attributes.notBefore()).add("expirationDate", attributes.expirationDate());
   }
 
-  private static void printText(PrintStream out, SecretDetails details, List<Version> versions, long oldest) {
+  private static void printText(PrintStream out, SecretDetails details, List<Version> versions, long oldest,
+      @Nullable Instant now) {
     out.print("\nMetadata:\n" + RULE);
     out.print("Current Version : " + details.currentVersion() + "\n");
     out.print("Oldest Version  : " + oldest + "\n");
@@ -154,11 +163,15 @@ public final class SecretMetadataGet extends ClusterVerb {
       out.print("  Created: " + seconds(version.createdTime()) + "\n");
       Instant ended = version.endedTime();
       Instant expiry = version.expiryTime();
+      Instant date = attributes.expirationDate();
+      if (ended == null && date != null && (expiry == null || date.isBefore(expiry)))
+        expiry = date;
+      String state = state(version, attributes, now);
       if (ended != null)
         out.print((ended.equals(expiry) ? "  Expired: " : "  Deleted: ") + seconds(ended) + "\n");
       else if (expiry != null)
-        out.print("  Expires: " + seconds(expiry) + "\n");
-      out.print("  State:   " + version.state().wire()
+        out.print((state.equals(EXPIRED) ? "  Expired: " : "  Expires: ") + seconds(expiry) + "\n");
+      out.print("  State:   " + state
           + (version.restorable() ? ", undelete -v " + version.number() + " restores it" : "") + "\n");
       if (!version.writtenBy().isEmpty())
         out.print("  Writer:  " + version.writtenBy() + "\n");
@@ -166,6 +179,13 @@ public final class SecretMetadataGet extends ClusterVerb {
         out.print("  Keys:    " + String.join(", ", version.keys()) + "\n");
       out.print(RULE);
     }
+  }
+
+  /** The API reports a version as live whatever the secret's validity period is. */
+  private static String state(Version version, SecretAttributes attributes, @Nullable Instant now) {
+    if (version.state() != State.LIVE || now == null || attributes.isValid(now))
+      return version.state().wire();
+    return attributes.isExpired(now) ? EXPIRED : "not yet valid";
   }
 
   private static void printTime(PrintStream out, String label, @Nullable Instant time) {

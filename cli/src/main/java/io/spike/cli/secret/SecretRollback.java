@@ -43,6 +43,8 @@ public final class SecretRollback extends ClusterVerb {
         console.out().println("OK");
         console.notice("version " + written.version() + " has the values of version " + version
             + (written.lostKeys().isEmpty() ? "" : ", without these keys: " + String.join(", ", written.lostKeys())));
+        if (!written.warning().isEmpty())
+          console.notice(written.warning());
       }
       return ExitCode.OK;
     };

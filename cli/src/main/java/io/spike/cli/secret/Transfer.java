@@ -39,6 +39,7 @@ record Transfer(String source, String destination, ReadMetadataResponse from, Re
       throw new CommandException(ExitCode.NOT_FOUND,
           "Resource not found: " + source + " has no current version. For a folder, use " + Folders.RECURSIVE + ".");
     ReadMetadataResponse to = CurrentSecret.metadata(client, destination);
+    CurrentSecret.requireWritable(destination, to.secret());
     Transfer transfer = new Transfer(source, destination, from, to, withMetadata, false);
     transfer.checkAttributes();
     if (to.currentVersion() == 0 || transfer.changesMetadata())

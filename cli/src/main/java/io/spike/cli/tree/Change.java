@@ -42,6 +42,7 @@ record Change(String path, Action action, SecretInfo current, SecretTree.@Nullab
       SecretInfo info = CurrentSecret.metadata(client, path).secret();
       if (info.version() != 0)
         throw changed(path);
+      CurrentSecret.requireWritable(path, info);
       return new Change(path, Action.CREATED, info, desired, List.of());
     }
     try (CurrentSecret current = live.get()) {

@@ -141,6 +141,17 @@ class VaultImporterTest {
   }
 
   @Test
+  void pathWithWhiteSpaceGetsItsVersionsBeforeItsMetadata() {
+    there.put("secret/metadata/?list=true", "{'keys':['db ']}");
+    there.put("secret/metadata/db%20", "{'cas_required':true,'created_time':'2026-01-01T00:00:00Z','versions':{'1':"
+        + VERSION + "}}");
+    there.put("secret/data/db%20?version=1", "{'data':{'k':'v'}}");
+    // This server refuses every metadata write with 429.
+    assertThatThrownBy(() -> run("secret")).hasMessage("responded with status 429");
+    assertThat(written).anyMatch(each -> each.contains("'path':'tenants/acme/db '"));
+  }
+
+  @Test
   void a_place_that_two_mounts_claim_gets_the_secret_of_neither() throws Exception {
     there.put("secret/metadata/?list=true", "{'keys':['db','team/']}");
     there.put("secret/metadata/team/?list=true", "{'keys':['x']}");

@@ -5,18 +5,30 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.spike.nexus.call.Failure;
 import io.spike.store.metadata.MetadataFields;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Validates metadata before it is written, through any API. The limits and the messages are Vault's. */
-final class MetadataRules {
+public final class MetadataRules {
 
   private static final int MAX_KEYS = 64;
   private static final int MAX_KEY_BYTES = 128;
   private static final int MAX_VALUE_BYTES = 512;
   private static final String PREFIX = "custom_metadata validation failed: ";
+  private static final Pattern CREDENTIAL = Pattern
+      .compile("(?i).*(passw(or)?d|passphrase|secret|token|(api|private|secret|access)[-_.]?key)");
 
   private MetadataRules() {}
+
+  /** A warning if any of these custom metadata keys is named like a credential. */
+  public static Optional<String> credentialWarning(Collection<String> keys) {
+    return keys.stream().filter(key -> key.length() <= MAX_KEY_BYTES && CREDENTIAL.matcher(key).matches()).sorted()
+        .findFirst().map(key -> "the custom metadata '" + key + "' is named like a credential, but auditors can read "
+            + "metadata, and it stays in the history; if it is one, rotate it and store it as a value");
+  }
 
   /** Checks only what changes, so that a value written under other rules does not block unrelated updates. */
   static void validate(MetadataFields old, MetadataFields next) throws Failure {

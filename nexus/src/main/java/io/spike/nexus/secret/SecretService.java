@@ -4,6 +4,7 @@ import static io.spike.nexus.secret.VersionSelection.CURRENT;
 import static io.spike.nexus.secret.VersionSelection.NEWEST;
 
 import io.spike.api.ErrorCode;
+import io.spike.api.Validation;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -228,7 +229,7 @@ public final class SecretService {
 
   /** {@link #write} without check-and-set, for callers that need only the version number. Does not wait for this node to apply it. */
   public Result<Long> put(Call call, TenantPath path, byte[] json) throws Exception {
-    Result<Secret.Version> written = valueWrite(creating(call, path), CURRENT, OptionalLong.empty()).put(json);
+    Result<Secret.Version> written = valueWrite(creating(call, path, CURRENT), CURRENT, OptionalLong.empty()).put(json);
     return new Result<>(written.value().number(), written.position());
   }
 
@@ -240,7 +241,7 @@ public final class SecretService {
    */
   public Result<Found> write(Call call, TenantPath path, VersionSelection selection, byte[] json, OptionalLong cas)
       throws Exception {
-    SecretLog log = creating(call, path);
+    SecretLog log = creating(call, path, selection);
     return written(log, valueWrite(log, selection, cas).put(json));
   }
 
@@ -270,7 +271,7 @@ public final class SecretService {
 
   /** Replaces the attributes, and writes a version if the request has one. Returns the secret as the request left it. */
   public Result<SecretState> writeTyped(Call call, TenantPath path, TypedWrite write) throws Exception {
-    return write.apply(creating(call, path), keys, maxVersions);
+    return write.apply(creating(call, path, CURRENT), keys, maxVersions);
   }
 
   /** Reports the version as it was written, whatever has happened to it since: after an error, the client would write it again. */
@@ -315,8 +316,9 @@ public final class SecretService {
   }
 
   /** Updates a secret's metadata. The secret need not have a version yet. */
-  public LogPosition updateMetadata(Call call, TenantPath path, MetadataUpdate update) throws Exception {
-    return update(creating(call, path), MetadataFields.name(path.path()), update);
+  public LogPosition updateMetadata(Call call, TenantPath path, VersionSelection selection, MetadataUpdate update)
+      throws Exception {
+    return update(creating(call, path, selection), MetadataFields.name(path.path()), update);
   }
 
   /** The secret as this node has it, for the response to a write that the caller has just made. */
@@ -357,9 +359,14 @@ public final class SecretService {
     return new ValueWrite(log, selection, cas, retries, keys, maxVersions);
   }
 
-  /** For a write that may create the tenant. */
-  private SecretLog creating(Call call, TenantPath path) throws Exception {
+  /** For a write that may create the secret and its tenant. */
+  private SecretLog creating(Call call, TenantPath path, VersionSelection selection) throws Exception {
     call.permissions().requireAuthorized(path);
+    // In a Vault URL, the path follows a slash.
+    String fault = Validation.newSecretPath(selection == NEWEST ? "/" + path.full() : path.full());
+    if (fault != null && confirmedIfTenantExists(call, path).filter(log -> log.state().exists(NEWEST)).isEmpty()) {
+      throw Failure.badRequest(fault);
+    }
     return log(call, tenants.existingOrNew(call, path.tenant()), path.path());
   }
 

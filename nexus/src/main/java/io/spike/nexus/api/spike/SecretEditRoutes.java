@@ -115,9 +115,17 @@ public final class SecretEditRoutes {
       List<String> missing = replaced == null ? List.of() : without(removedKeys, before);
       List<String> neighbours = version.number() == 1 ? secrets.names().neighbours(call, place) : List.of();
       String warning = AttributeRules.validityWarning(written.value().metadata().attributes(), Instant.now());
-      return new Result<>(new WriteSecretAnswer(version.number(), lost, missing, neighbours, warning, null),
+      return new Result<>(new WriteSecretAnswer(version.number(), lost, missing, neighbours,
+          warning.isEmpty() ? slashWarning(place, version) : warning, null),
           written.position());
     }
+  }
+
+  private static String slashWarning(TenantPath place, SecretState.Version version) {
+    return version.number() == 1 && (place.path().startsWith("/") || place.path().endsWith("/"))
+        ? "the path starts or ends with a slash, so Vault clients cannot read this secret; use 'spike secret move' to "
+            + "rename it"
+        : "";
   }
 
   /** Wipes {@code json}. */

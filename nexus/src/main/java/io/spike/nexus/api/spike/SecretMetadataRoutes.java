@@ -10,6 +10,7 @@ import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.secret.MetadataRules;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretState;
@@ -76,7 +77,7 @@ public final class SecretMetadataRoutes {
     String duration = request.deleteVersionAfter();
     Long lifetime = duration == null ? null : lifetime(duration);
     long now = System.currentTimeMillis() * 1_000_000;
-    LogPosition position = secrets.updateMetadata(call, path, old -> {
+    LogPosition position = secrets.updateMetadata(call, path, VersionSelection.CURRENT, old -> {
       MetadataFields next = maxVersions == null ? old : old.withMaxVersions(maxVersions.intValue());
       next = casRequired == null ? next : next.withCasRequired(casRequired);
       next = lifetime == null ? next : next.withLifetime(now, lifetime);
@@ -107,6 +108,7 @@ public final class SecretMetadataRoutes {
     if (secret.current() == 0) {
       warnings.add("the secret has no current version; the metadata applies once it is written");
     }
+    MetadataRules.credentialWarning(request.customMetadata().keySet()).ifPresent(warnings::add);
     if (request.casRequired() != null && secret.casRequired() != own.casRequired()) {
       warnings.add("the tenant's configuration still requires check-and-set");
     }

@@ -8,6 +8,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.secret.MetadataRules;
 import io.spike.nexus.secret.MetadataUpdate;
 import io.spike.nexus.secret.SecretDescription;
 import io.spike.nexus.secret.SecretNames;
@@ -111,7 +112,8 @@ final class MetadataRoutes {
     if (mandated) {
       asked.warn(MANDATED);
     }
-    return Envelope.done(call, asked, secrets.updateMetadata(call, asked.place(), change));
+    MetadataRules.credentialWarning(change.of(MetadataFields.NONE).customMetadata().keySet()).ifPresent(asked::warn);
+    return Envelope.done(call, asked, secrets.updateMetadata(call, asked.place(), VersionSelection.NEWEST, change));
   }
 
   /** Converts the request's fields to a metadata change. In a patch, null resets a field to its default. */
