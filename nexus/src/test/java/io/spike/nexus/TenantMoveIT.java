@@ -521,6 +521,8 @@ class TenantMoveIT {
     new AuditCaller(here, TestCluster.SUPERUSER).ok("/v1/secrets/typed/write", "{'path':'tenants/domains/db',"
         + "'data':{'v':'1'},'attributes':{'type':'workload','spiffeId':'spiffe://old.example/app'}}");
     pilot.allowRead("old", "spiffe://old\\\\.example/app", "tenants/domains/db");
+    pilot.allowRead("re2", "spiffe://spike[.]ist/app$|^spiffe://(spike[.]ist|other[.]example)/app",
+        "tenants/domains/db");
     pilot.allowRead("same", "spiffe://spike\\\\.ist/app", "tenants/domains/db");
     pilot.allowRead("any", "spiffe://.*/app", "tenants/domains/db");
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
@@ -529,7 +531,8 @@ class TenantMoveIT {
     for (boolean dryRun : List.of(true, false)) {
       assertThat(take(to, parts, "", dryRun)).flatMap(TenantImportAnswer::warnings).satisfiesExactly(
           secret -> assertThat(secret).startsWith("secret tenants/domains/db names the trust domain old.example,"),
-          policy -> assertThat(policy).startsWith("policy old names the trust domain old.example,"));
+          policy -> assertThat(policy).startsWith("policy old names the trust domain old.example,"),
+          policy -> assertThat(policy).startsWith("policy re2 names the trust domain other.example,"));
     }
   }
 }

@@ -59,7 +59,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
@@ -70,8 +69,9 @@ import java.util.stream.LongStream;
 public final class TenantImport {
 
   private static final int SYSTEM = 0;
-  /** The start of an ID, or of an ID pattern that spells out its trust domain. */
-  private static final Pattern TRUST_DOMAIN = Pattern.compile("\\^?spiffe://([a-z0-9_.-]+)[/$]");
+  /** The start of an ID, or of an alternative of an ID pattern, that spells out one trust domain or a group of them. */
+  private static final Pattern TRUST_DOMAINS = Pattern
+      .compile("(?i)spiffe://(?:\\((?:\\?:)?)?([a-z0-9_.|-]+)\\)?[/$]");
   private static final byte[] NO_VALUES = "null".getBytes(UTF_8);
 
   private final EventStore store;
@@ -346,11 +346,11 @@ public final class TenantImport {
     }
 
     private void checkTrustDomain(String what, String idOrPattern) {
-      Matcher id = TRUST_DOMAIN.matcher(idOrPattern.replace("\\.", ".").replace("\\-", "-").replace("[.]", "."));
-      if (id.lookingAt() && !isTrusted.test(id.group(1))) {
-        warnings.add(what + " names the trust domain " + id.group(1) + ", whose SVIDs this cluster does not accept; "
-            + "change its SPIFFE ID, or federate with that trust domain");
-      }
+      TRUST_DOMAINS.matcher(idOrPattern.replaceAll("\\\\([./-])", "$1").replace("[.]", ".")).results()
+          .flatMap(id -> Arrays.stream(id.group(1).toLowerCase(Locale.ROOT).split("\\|"))).distinct()
+          .filter(domain -> !domain.isEmpty() && !isTrusted.test(domain))
+          .forEach(domain -> warnings.add(what + " names the trust domain " + domain
+              + ", whose SVIDs this cluster does not accept; change its SPIFFE ID, or federate with that trust domain"));
     }
 
     /** Adds the class and the labels that a tenant which existed before the import lacks. */
