@@ -97,7 +97,8 @@ class ApplyIT {
   void aRandomTreeWithAwkwardTextRoundTrips() throws Exception {
     Random random = new Random(37);
     String clusters = object(2, c -> quote(c + text(random) + c) + ":{\"namespaces\":"
-        + object(2, n -> quote(n + text(random) + n) + ":{\"secrets\":" + secrets(random) + "}") + ",\"global_secrets\":"
+        + object(2, n -> quote(n + text(random) + n) + ":{\"secrets\":" + secrets(random) + "}")
+        + ",\"global_secrets\":"
         + secrets(random) + "}");
     String tree = "{\"tenants\":{\"tree-first\":{\"clusters\":" + clusters + "}}}";
 
