@@ -5,10 +5,13 @@ import io.spike.identity.SvidSource;
 import io.spike.raft.clock.ClockGuard;
 import io.spike.raft.clock.ClockRounds;
 import io.spike.raft.clock.ClockSkewTransfer;
+import io.spike.raft.history.HistoryFile;
+import io.spike.raft.history.LocalHistory;
 import io.spike.raft.marker.Inheritance;
 import io.spike.raft.marker.Marker;
 import io.spike.raft.membership.Changes;
 import io.spike.raft.membership.EmptyStartCheck;
+import io.spike.raft.membership.HistoryExchange;
 import io.spike.raft.membership.Joining;
 import io.spike.raft.membership.LeaderWatch;
 import io.spike.raft.membership.LeadershipTransfer;
@@ -18,6 +21,7 @@ import io.spike.raft.membership.MembershipRequests;
 import io.spike.raft.membership.Newcomers;
 import io.spike.raft.membership.Replacements;
 import io.spike.raft.model.Halt;
+import io.spike.raft.model.HistoryStatus;
 import io.spike.raft.model.Member;
 import io.spike.raft.model.MembershipRequest;
 import io.spike.raft.model.Newcomer;
@@ -56,6 +60,7 @@ import io.spike.raft.recovery.KnownMembers;
 import io.spike.raft.recovery.LogCheck;
 import io.spike.raft.recovery.NodeDirectory;
 import io.spike.raft.recovery.StoreDamage;
+import io.spike.raft.recovery.StoredHistory;
 import io.spike.raft.snapshot.SnapshotDirectory;
 import io.spike.raft.snapshot.SnapshotFetcher;
 import io.spike.raft.snapshot.SnapshotService;
@@ -94,6 +99,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptors;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -117,6 +123,7 @@ public final class RaftNode implements AutoCloseable {
   private final Supplier<byte[]> facts;
   private final NodeDirectory directory;
   private final PeerName self;
+  private final LocalHistory history;
   private final Executor executor = task -> Thread.ofVirtual().start(task);
   private final ScheduledThreadPoolExecutor timer;
   private final AddressBook addresses;
@@ -135,6 +142,7 @@ public final class RaftNode implements AutoCloseable {
   private final RaftFiles files;
   private final RaftServer server;
   private final RatisGroup group;
+  private final HistoryExchange histories;
   private final MemberReports reports;
   private final MembershipRequests orders;
   private final LeadershipTransfer transfer;
@@ -193,6 +201,8 @@ public final class RaftNode implements AutoCloseable {
     this.facts = facts;
     this.directory = directory;
     this.self = directory.self();
+    history = new LocalHistory(settings.self(), new HistoryFile(directory.group()),
+        StoredHistory.of(directory, replica));
     Inheritance inheritance = new Inheritance(settings);
     timer = new ScheduledThreadPoolExecutor(1,
         Thread.ofPlatform().daemon().name("raft-timer-" + settings.self()).factory());
@@ -219,7 +229,7 @@ public final class RaftNode implements AutoCloseable {
     submitter = new Submitter(executor, timer);
     proposals = new Proposals(settings.self(), members.clients(), batcher, submitter, () -> group().leader(),
         () -> closing);
-    machine = new ReplicaStateMachine(replica, taken, settings,
+    machine = new ReplicaStateMachine(replica, history, taken, settings,
         new MachineEvents(settings.directory(), this::group, members, waiters, batcher, install, lone, this::watch,
             () -> closing, executor));
     GroupParticipation part = new GroupParticipation(this::group, machine, members, clockRounds, batcher, install,
@@ -235,9 +245,10 @@ public final class RaftNode implements AutoCloseable {
       server = RaftServer.newBuilder().setServerId(self.id())
           .setGroup(RaftGroup.valueOf(groupId, firstVoters()))
           .setStateMachine(machine).setProperties(RatisSettings.of(settings))
-          .setParameters(Transport.parameters(settings, self, identity, peers, addresses, lone::lasts,
-              List.of(new PeerService((kind, question) -> answers().answer(kind, question)).definition(),
-                  snapshotService.definition())))
+          .setParameters(Transport.parameters(settings, self, identity, peers, addresses, lone::lasts, history,
+              () -> group().term(),
+              List.of(new PeerService(history, (kind, question) -> answers().answer(kind, question)).definition(),
+                  ServerInterceptors.intercept(snapshotService.definition(), Grpc.onlyFrom(history)))))
           .setOption(RaftStorage.StartupOption.RECOVER).build();
     } catch (IOException | RuntimeException e) {
       stopOwnThreads();
@@ -253,8 +264,11 @@ public final class RaftNode implements AutoCloseable {
     }
     Newcomers newcomers = new Newcomers();
     Changes changes = new Changes(members.all(), self, group, this::peers, batcher::nudge, executor);
-    Replacements replacements = new Replacements(changes, replica::isBlank);
-    reports = new MemberReports(members, clockRounds, this::self, replacements::waiting, executor);
+    Replacements replacements = new Replacements(changes, () -> !history.current().hasData());
+    histories = new HistoryExchange(settings, history, members, known, group,
+        name -> replacements.waiting(name).isPresent(), executor);
+    reports = new MemberReports(members, clockRounds, this::self,
+        name -> replacements.waiting(name).or(() -> histories.describe(name)), executor);
     transfer = new LeadershipTransfer(settings.self(), members, group, batcher, this::peers, candidates, executor);
     orders = new MembershipRequests(settings.self(), changes, members, newcomers, connection,
         candidate -> transferLeadership(candidate, TRANSFER_ON_CLOSE), executor);
@@ -267,7 +281,7 @@ public final class RaftNode implements AutoCloseable {
         joining, () -> closing);
     answers = new PeerRpcHandler(settings, this::self, directory.log(), batcher, reads, upper, group, members,
         newcomers,
-        orders, joining, lone, replacements, leaderWatch, () -> closing, executor);
+        orders, joining, lone, histories, replacements, leaderWatch, () -> closing, executor);
   }
 
   /** The initial voters, until the log has a configuration. A replaced node has none and waits until it is added. */
@@ -280,7 +294,7 @@ public final class RaftNode implements AutoCloseable {
 
   private PeerChannel connect(Member member, SslContext tls) {
     return new PeerChannel(addresses.target(member.id(), member.raftAddress()), tls,
-        Grpc.addressedTo(settings.groupId(), member.id()));
+        Grpc.addressedTo(settings.groupId(), member.id()), history::current);
   }
 
   private @Nullable String address(String name) {
@@ -319,6 +333,7 @@ public final class RaftNode implements AutoCloseable {
     timer.scheduleWithFixedDelay(waiters::expire, 20, 20, TimeUnit.MILLISECONDS);
     timer.scheduleWithFixedDelay(submitter::expire, 20, 20, TimeUnit.MILLISECONDS);
     timer.scheduleWithFixedDelay(() -> executor.execute(watch::look), 1, 1, TimeUnit.SECONDS);
+    timer.scheduleWithFixedDelay(() -> executor.execute(histories::run), 0, 1, TimeUnit.SECONDS);
     LOG.info("node {} of Raft group {} is listening on {}:{}", self, settings.groupId(), settings.bindHost(),
         settings.me().port());
   }
@@ -369,6 +384,19 @@ public final class RaftNode implements AutoCloseable {
     return new RaftStatus(settings.self(), role, role == Role.CLOSED ? null : group.leader(), group.leads(),
         group.term(), replica.applied().index(), group.committed(), install.underWay(),
         machine.snapshotsInstalled());
+  }
+
+  /** How this node's data relates to its peers'; makes no network call. */
+  public HistoryStatus history() {
+    return histories.status();
+  }
+
+  /**
+   * Completes, with the reason, if this node has no data and meets a node of another history that has. It then refuses all peers, and
+   * its owner must close it and start it again through {@link Recovery}. Callbacks may block.
+   */
+  public CompletableFuture<String> gaveWay() {
+    return histories.gaveWay();
   }
 
   /** How far each voter's clock is ahead of the median, by name, from recent measurements. Known only on the leader. */

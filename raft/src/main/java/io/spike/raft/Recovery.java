@@ -2,6 +2,8 @@ package io.spike.raft;
 
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
+import io.spike.raft.history.History;
+import io.spike.raft.history.HistoryFile;
 import io.spike.raft.marker.Inheritance;
 import io.spike.raft.marker.Marker;
 import io.spike.raft.model.RaftSettings;
@@ -10,22 +12,24 @@ import io.spike.raft.peer.AdmissionRequest;
 import io.spike.raft.peer.PeerBroadcast;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
+import io.spike.raft.recovery.Admission;
+import io.spike.raft.recovery.Admission.Approval;
 import io.spike.raft.recovery.KnownMembers;
 import io.spike.raft.recovery.LogCheck;
 import io.spike.raft.recovery.MetaFiles;
 import io.spike.raft.recovery.NodeDirectory;
 import io.spike.raft.recovery.Quarantine;
 import io.spike.raft.recovery.StoreRebuild;
+import io.spike.raft.recovery.StoredHistory;
 import io.spike.raft.snapshot.SnapshotDirectory;
 import io.spike.store.files.DamagedException;
+import io.spike.store.log.Replica;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,8 +46,6 @@ public final class Recovery {
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
   /** A store that is corrupt again right after each rebuild will not recover without help. */
   private static final int ATTEMPTS = 3;
-  /** How often listening peers are asked whether a group exists, before this node starts without their response. */
-  private static final int BEGINNINGS = 15;
 
   private final RaftSettings settings;
   private final SvidSource identity;
@@ -83,7 +85,7 @@ public final class Recovery {
           damage = LogCheck.damage(directory.log());
         }
         if (damage.isPresent()) {
-          replace(directory, files, damage.get());
+          replace(directory, files, damage.get(), StoredHistory.ofDamaged(directory));
         }
         Optional<String> marked = Marker.rebuildStore(settings).reason();
         if (marked.isPresent()) {
@@ -99,12 +101,26 @@ public final class Recovery {
           rebuild(directory, files, String.valueOf(e.getMessage()));
           continue;
         }
-        Optional<String> mismatch = mismatch(directory, files, opened);
-        if (mismatch.isEmpty()) {
+        boolean discard;
+        Optional<String> mismatch;
+        try {
+          discard = mustDiscard(directory, files.replica(opened));
+          mismatch = discard ? Optional.empty() : mismatch(directory, files.replica(opened));
+        } catch (IOException | RuntimeException e) {
+          close(opened);
+          throw e;
+        }
+        if (!discard && mismatch.isEmpty()) {
           return opened;
         }
+        Optional<String> origin = files.replica(opened).origin();
         close(opened);
-        replace(directory, files, mismatch.get());
+        if (discard) {
+          discard(directory, files);
+        } else {
+          History history = StoredHistory.ofDamaged(directory);
+          replace(directory, files, mismatch.orElseThrow(), origin.map(history::withOrigin).orElse(history));
+        }
       }
     }
   }
@@ -117,66 +133,69 @@ public final class Recovery {
         && (!Files.exists(vote) || MetaFiles.vote(vote).filter(given -> given.term() == 0).isPresent());
   }
 
-  /**
-   * Asks an existing group who this node is: a late starter, a member that lost its directory, or not a member yet. If
-   * no peer knows of a group, this is a new one.
-   */
+  /** Joins the peers' group if they have one; otherwise this node takes part in founding it. */
   private void begin(NodeDirectory directory) throws IOException {
     PeerName now = directory.self();
-    try (PeerBroadcast questions = questions()) {
+    // If it outlived the vote and the log, it would let this node vote as if it still had them.
+    new HistoryFile(directory.group()).delete();
+    try (PeerBroadcast questions = questions(null)) {
       if (questions.names().isEmpty()) {
         Marker.alone(settings).set("the data directory was empty and no peers were configured");
         return;
       }
-      if (!exists(questions)) {
+      Optional<Approval> approval = new Admission(questions, new AdmissionRequest(now, "its data directory is empty"))
+          .forEmptyNode();
+      if (approval.isEmpty()) {
         return;
       }
-      // An older cluster does not support the request, and identifies a node only by its settings.
-      boolean old = questions.ask(PeerRpc.Kind.BEGIN, new byte[0]).stream()
-          .allMatch(answer -> answer.refusal().equals(PeerRpc.UNKNOWN_KIND));
-      int generation = old
-          ? 0
-          : consent(questions, PeerRpc.Kind.BEGIN, new AdmissionRequest(now, "its data directory is empty"));
-      if (generation > 0) {
+      if (approval.get().generation() > 0) {
         LOG.warn("node {} is joining an existing cluster and will copy its data from the other nodes", now.name());
         new Inheritance(settings).begin("the node joined with data copied from other nodes");
-        directory.become(new PeerName(now.name(), generation));
+        directory.become(new PeerName(now.name(), approval.get().generation()));
       }
+      adopt(directory, approval.get());
     }
   }
 
-  /**
-   * Whether the peers already have a group. Waits for every listening peer, since a busy machine may respond slowly.
-   */
-  private boolean exists(PeerBroadcast questions) throws IOException {
-    for (int attempt = 1;; attempt++) {
-      List<PeerBroadcast.Answer> answers = questions.ask(PeerRpc.Kind.VOTERS, new byte[0]);
-      if (answers.stream().anyMatch(answer -> answer.granted() && answer.content().length > 0)) {
-        return true;
-      }
-      List<String> silent = answers.stream().filter(answer -> !answer.granted()).map(PeerBroadcast.Answer::peer)
-          .filter(questions::listens).toList();
-      if (silent.isEmpty() || attempt == BEGINNINGS) {
-        return false;
-      }
-      LOG.info("node {} is waiting for a response from {} to determine whether a cluster already exists",
-          settings.self(), silent);
-      StoreRebuild.pause();
+  /** Call after the new generation is saved: the previous one must never get the group's history. */
+  private static void adopt(NodeDirectory directory, Approval approval) throws IOException {
+    new HistoryFile(directory.group()).write(new HistoryFile.Content(approval.history(), false));
+  }
+
+  /** Whether this node gave way in its last run, and its files confirm that it has no data. */
+  private boolean mustDiscard(NodeDirectory directory, Replica replica) throws IOException {
+    Marker discard = Marker.discard(settings);
+    if (discard.reason().isEmpty()) {
+      return false;
     }
+    if (StoredHistory.of(directory, replica).history().hasData()) {
+      discard.clear();
+      return false;
+    }
+    return true;
+  }
+
+  /** Turns the directory of a node without data into an empty one. If the process dies midway, the next one continues. */
+  private void discard(NodeDirectory directory, ReplicaFiles<?> files) throws IOException {
+    LOG.warn("node {} is deleting its Raft files, which hold no data, because {}", settings.self(),
+        Marker.discard(settings).reason().orElseThrow());
+    directory.become(new PeerName(settings.self(), 0));
+    Quarantine quarantine = new Quarantine(settings);
+    quarantine.discard(directory.group());
+    quarantine.discard(files.directory());
+    Marker.alone(settings).clear();
+    Marker.admitted(settings).clear();
+    Marker.discard(settings).clear();
   }
 
   /** Corruption that shows only in comparison with the store: entries that it holds but the Raft log lost. */
-  private <R extends AutoCloseable> Optional<String> mismatch(NodeDirectory directory, ReplicaFiles<R> files, R opened)
-      throws IOException {
+  private static Optional<String> mismatch(NodeDirectory directory, Replica replica) throws IOException {
     try {
-      LogCheck.beforeStart(directory.log(), files.replica(opened).applied(),
+      LogCheck.beforeStart(directory.log(), replica.applied(),
           new SnapshotDirectory(directory.snapshots(), directory.temporary()).newest());
       return Optional.empty();
     } catch (DamagedException e) {
       return Optional.of(String.valueOf(e.getMessage()));
-    } catch (IOException | RuntimeException e) {
-      close(opened);
-      throw e;
     }
   }
 
@@ -194,7 +213,7 @@ public final class Recovery {
     // If this process dies midway, the next one continues the rebuild.
     Marker.rebuildStore(settings).set(damage);
     boolean inherited = isInherited();
-    try (PeerBroadcast questions = questions()) {
+    try (PeerBroadcast questions = questions(StoredHistory.ofDamaged(directory))) {
       new StoreRebuild(settings, directory, files, questions).run(damage);
     }
     if (inherited) {
@@ -203,15 +222,17 @@ public final class Recovery {
     Marker.rebuildStore(settings).clear();
   }
 
-  private void replace(NodeDirectory directory, ReplicaFiles<?> files, String damage) throws IOException {
+  private void replace(NodeDirectory directory, ReplicaFiles<?> files, String damage, History history)
+      throws IOException {
     PeerName now = directory.self();
     LOG.error("node {} must be replaced: {}; its data stays untouched until the leader approves", now, damage);
     // A node that started alone does not know which generation the others expect.
     PeerRpc.Kind kind = Marker.alone(settings).reason().isPresent() ? PeerRpc.Kind.BEGIN : PeerRpc.Kind.GIVE_UP;
-    PeerName next;
-    try (PeerBroadcast questions = questions()) {
-      next = new PeerName(now.name(), Math.max(1, consent(questions, kind, new AdmissionRequest(now, damage))));
+    Approval approval;
+    try (PeerBroadcast questions = questions(history)) {
+      approval = new Admission(questions, new AdmissionRequest(now, damage)).await(kind);
     }
+    PeerName next = new PeerName(now.name(), Math.max(1, approval.generation()));
     // If this process dies from here on, the fence makes the next one ask again, under whichever identity it finds.
     Marker.fence(settings).set(damage);
     boolean inherited = isInherited();
@@ -224,6 +245,7 @@ public final class Recovery {
     // All its data will come from other nodes.
     new Inheritance(settings).begin("the node was replaced and copied its data from other nodes");
     directory.become(next);
+    adopt(directory, approval);
     Marker.rebuildStore(settings).clear();
     Marker.alone(settings).clear();
     Marker.fence(settings).clear();
@@ -241,27 +263,9 @@ public final class Recovery {
     return Marker.inherited(settings).reason().isPresent();
   }
 
-  private PeerBroadcast questions() throws IOException {
-    return new PeerBroadcast(settings, new KnownMembers(settings).all(), identity, peers);
-  }
-
-  private int consent(PeerBroadcast questions, PeerRpc.Kind kind, AdmissionRequest request) throws IOException {
-    List<String> said = List.of();
-    while (true) {
-      List<PeerBroadcast.Answer> answers = questions.ask(kind, request.encode());
-      for (PeerBroadcast.Answer answer : answers) {
-        if (answer.granted() && answer.content().length == Integer.BYTES) {
-          return ByteBuffer.wrap(answer.content()).getInt();
-        }
-      }
-      List<String> refusals = new ArrayList<>();
-      answers.forEach(answer -> refusals.add("node " + answer.peer() + ": " + answer.refusal()));
-      if (!refusals.equals(said)) {
-        LOG.warn("node {} is waiting for the leader's approval to rejoin ({}); {}", request.who(), request.reason(),
-            String.join("; ", refusals));
-        said = refusals;
-      }
-      StoreRebuild.pause();
-    }
+  /** Only peers of the same history respond to a node with data, so no other cluster can approve replacing that data. */
+  private PeerBroadcast questions(@Nullable History history) throws IOException {
+    return new PeerBroadcast(settings, new KnownMembers(settings).all(), identity, peers,
+        history != null && history.hasData() ? history : null);
   }
 }

@@ -45,9 +45,7 @@ class LeaderLostDuringInstallIT {
   @EnumSource(Step.class)
   void theOtherTwoGoOnWhereverTheInstallWas(Step step, @TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), LeaderLostDuringInstallIT::tune)) {
-      for (String name : cluster.names()) {
-        cluster.start(name);
-      }
+      cluster.startAll();
       lead(cluster, "node-1");
       // Ratis does not count the vote of a node without any entry.
       cluster.write("node-1", "first");

@@ -3,11 +3,7 @@ package io.spike.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.spike.identity.dev.DevSvidSource;
-import io.spike.raft.membership.EmptyStartCheck;
 import io.spike.raft.membership.Newcomers;
 import io.spike.raft.model.MembershipRequest;
 import io.spike.raft.model.RaftSettings;
@@ -28,7 +24,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Nodes join, move, lose their disk and leave while others write. */
 @Tag("faults")
@@ -147,7 +142,8 @@ class MembershipIT {
               && cluster.node(other).addressOf(name).equals(here)));
       byte[] old = new Newcomers.Announcement(new PeerName(name, 0), "127.0.0.1:1", false).encode();
       try (DevSvidSource identity = cluster.identify(name);
-          PeerBroadcast questions = new PeerBroadcast(settings, settings.members(), identity, TestCluster::isNode)) {
+          PeerBroadcast questions = new PeerBroadcast(settings, settings.members(), identity, TestCluster::isNode,
+              null)) {
         assertThat(questions.ask(PeerRpc.Kind.ANNOUNCE, old)).hasSize(2).allMatch(PeerBroadcast.Answer::granted);
       }
       assertThat(others).allSatisfy(other -> assertThat(cluster.node(other).addressOf(name)).isEqualTo(here));
@@ -199,9 +195,7 @@ class MembershipIT {
       cluster.kill("node-1");
       FileTrees.delete(directory.resolve("node-1"));
       cluster.write("node-2", "meanwhile");
-      cluster.startHealing("node-1");
-      Awaitility.await().atMost(TIMEOUT)
-          .until(() -> cluster.halts().stream().anyMatch(halt -> halt.contains("it started as a single-node cluster")));
+      assertThat(cluster.startHealing("node-1").gaveWay()).succeedsWithin(TIMEOUT);
       cluster.kill("node-1");
       cluster.startHealing("node-1");
       awaitVoter(cluster, "node-1.2");
@@ -209,12 +203,9 @@ class MembershipIT {
     }
   }
 
-  /** As after a restore into one node, beside a machine of the old group that boots again. */
+  /** As after a restore into one node, beside machines of the old group that boot again. */
   @Test
-  void aNodeThatBeganAloneGoesOnUntilThoseWhoCallItHaveAMajority(@TempDir Path directory) throws IOException {
-    Logger logger = (Logger) LoggerFactory.getLogger(EmptyStartCheck.class);
-    ListAppender<ILoggingEvent> said = new ListAppender<>();
-    said.start();
+  void singleNodeWithDataStopsServingOnlyForAnotherHistoryWithALeader(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
       cluster.found("node-1");
       cluster.startHealing("node-1");
@@ -225,49 +216,40 @@ class MembershipIT {
       await(cluster, "node-1", "node-2", "node-3");
       cluster.names().forEach(cluster::kill);
       FileTrees.delete(directory.resolve("node-1"));
-      logger.addAppender(said);
-
-      cluster.startHealing("node-1");
+      RaftNode restored = cluster.startHealing("node-1");
       assertThat(cluster.write("node-1", "restored")).isEqualTo(1);
+
       cluster.startHealing("node-2");
-      Awaitility.await().atMost(TIMEOUT).until(() -> !said.list.isEmpty());
-      assertThat(said.list).singleElement().asString().contains("node-2", "a non-leader");
-      assertThat(cluster.write("node-1", "goes on")).isEqualTo(2);
-      assertThat(cluster.halts()).isEmpty();
+      Awaitility.await().atMost(TIMEOUT).until(() -> restored.history().problem().contains("node-2"));
+      assertThat(restored.history().mustNotServe()).isFalse();
+      assertThat(cluster.write("node-1", "continues")).isEqualTo(2);
 
       cluster.startHealing("node-3");
-      Awaitility.await().atMost(TIMEOUT)
-          .until(() -> cluster.halts().stream().anyMatch(halt -> halt.contains("it started as a single-node cluster")));
-      assertThat(said.list).as("told once").hasSize(1);
-    } finally {
-      logger.detachAppender(said);
+      Awaitility.await().atMost(TIMEOUT).until(() -> restored.history().mustNotServe());
+      assertThat(cluster.replica("node-1").requests()).containsExactly("restored", "continues");
+      assertThat(cluster.halts()).isEmpty();
     }
   }
 
-  /** They found nobody, though their settings name it: it has the older group, and what is in it. */
+  /** The others' settings name the single node, but it was down when they started. */
   @Test
-  void aNodeThatBeganAloneKeepsWhatItHoldsWhenOthersFoundedAGroupWhileItWasAway(@TempDir Path directory)
-      throws IOException {
+  void singleNodeKeepsItsDataWhenOthersFoundedAGroupWhileItWasDown(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings).withoutCables()) {
       cluster.found("node-1");
       cluster.startHealing("node-1");
       cluster.write("node-1", "kept");
       cluster.kill("node-1");
-
       cluster.found();
       cluster.startHealing("node-2");
       cluster.startHealing("node-3");
       assertThat(cluster.write("node-2", "beside")).isEqualTo(1);
-      cluster.kill("node-3");
-      cluster.move("node-3");
-      cluster.startHealing("node-1");
-      cluster.startHealing("node-3");
-      // It calls node-1, since it has moved.
-      Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node("node-1").addressOf("node-3")
-          .equals(Optional.of(cluster.settings("node-3").me().raftAddress())));
+
+      cluster.found("node-1");
+      RaftNode older = cluster.startHealing("node-1");
+      Awaitility.await().atMost(TIMEOUT).until(() -> older.history().problem().contains("node-2, node-3"));
       assertThat(cluster.write("node-2", "beside, too")).isEqualTo(2);
-      assertThat(cluster.write("node-1", "goes on")).isEqualTo(2);
-      assertThat(cluster.read("node-1")).isEqualTo(2);
+      assertThat(cluster.read("node-1")).isEqualTo(1);
+      assertThat(cluster.replica("node-1").requests()).containsExactly("kept");
       assertThat(cluster.halts()).isEmpty();
     }
   }

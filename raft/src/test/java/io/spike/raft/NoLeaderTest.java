@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.spike.raft.history.History;
+import io.spike.raft.history.HistoryFile;
+import io.spike.raft.history.LocalHistory;
 import io.spike.raft.marker.InheritanceTest;
 import io.spike.raft.model.Member;
 import io.spike.raft.peer.PeerName;
@@ -67,6 +70,7 @@ class NoLeaderTest {
     logger.addAppender(said);
     try {
       ReplicaStateMachine machine = new ReplicaStateMachine(new FileReplica(directory.resolve("live")),
+          new LocalHistory("node-1", new HistoryFile(directory), new HistoryFile.Content(History.empty(), false)),
           new SnapshotDirectory(directory.resolve("sm"), directory.resolve("tmp")),
           InheritanceTest.settings(directory.resolve("raft")), new Idle());
       for (int attempt = 0; attempt < 100; attempt++) {

@@ -54,7 +54,7 @@ class RotationIT {
       RaftSettings settings = cluster.settings(name);
       try (DevSvidSource peer = cluster.authority().svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus/other"));
           PeerChannel channel = new PeerChannel(settings.me().raftAddress(), Transport.client(peer, _ -> true),
-              Grpc.addressedTo(settings.groupId(), name))) {
+              Grpc.addressedTo(settings.groupId(), name), () -> null)) {
         assertThatThrownBy(() -> askNewest(channel)).hasMessageContaining("this node's latest snapshot at index");
         cluster.identityOf(name).replaceBundles(
             Map.of("spike.ist", DevAuthority.create("spike.ist", Duration.ofHours(1)).x509Bundle()));
@@ -95,7 +95,7 @@ class RotationIT {
       RaftSettings settings = cluster.settings(name);
       try (DevSvidSource stranger = cluster.authority().svidSource(SpiffeId.parse("spiffe://spike.ist/workload/web"));
           PeerChannel channel = new PeerChannel(settings.me().raftAddress(),
-              Transport.client(stranger, _ -> true), Grpc.addressedTo(settings.groupId(), name))) {
+              Transport.client(stranger, _ -> true), Grpc.addressedTo(settings.groupId(), name), () -> null)) {
         assertThatThrownBy(() -> askNewest(channel)).hasMessageContaining("UNAVAILABLE");
       }
     }

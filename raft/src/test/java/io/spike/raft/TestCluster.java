@@ -70,12 +70,24 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
   }
 
   public static TestCluster started(Path root, UnaryOperator<RaftSettings> tune) throws IOException {
-    TestCluster cluster = new TestCluster(root, Duration.ofHours(1), tune);
-    for (String name : cluster.names()) {
-      cluster.start(name);
+    return new TestCluster(root, Duration.ofHours(1), tune).startAll();
+  }
+
+  /** Starts all nodes and waits until they follow a leader: one that is first contacted after a write would give way. */
+  public TestCluster startAll() throws IOException {
+    for (String name : names()) {
+      start(name);
     }
-    cluster.leader();
-    return cluster;
+    awaitFollowers();
+    return this;
+  }
+
+  /** Waits until every running node follows the leader. */
+  private void awaitFollowers() {
+    await("all nodes follow the leader", () -> {
+      String leader = leader();
+      return runningNodes().stream().allMatch(node -> leader.equals(node.status().leader()));
+    });
   }
 
   /** Election timeouts for tests that fail if the leader changes, long enough for a pause on a busy machine. */
@@ -137,7 +149,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
   }
 
   /** Starts a node as a server does: what is damaged is healed first, which may take other nodes. */
-  RaftNode startHealing(String name) throws IOException {
+  public RaftNode startHealing(String name) throws IOException {
     DevSvidSource identity = identify(name);
     try {
       FileReplica replica = new Recovery(settings(name), identity, TestCluster::isNode)

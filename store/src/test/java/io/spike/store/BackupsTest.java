@@ -24,6 +24,7 @@ import io.spike.store.testing.StoreFixture;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -137,6 +138,26 @@ class BackupsTest {
       }
       assertThat(empty.store.state().position().clusterEpoch()).isEqualTo(2);
       empty.refuse(empty.initializeProposal(), new Refusal.AlreadyInitialized());
+    }
+  }
+
+  @Test
+  void originIsStableAndDiffersAfterEachRestore() throws Exception {
+    try (StoreFixture live = ready(directory.resolve("live"));
+        StoreFixture first = StoreFixture.uninitialized(directory.resolve("first"));
+        StoreFixture second = StoreFixture.uninitialized(directory.resolve("second"))) {
+      String original = live.store.replica().origin().orElseThrow();
+      live.put(0, "a", "{}");
+      List<byte[]> parts = parts(backup(live));
+      assertThat(first.store.replica().origin()).isEmpty();
+
+      parts.forEach(first::accept);
+      second.clock += Duration.ofMillis(1).toNanos();
+      parts.forEach(second::accept);
+
+      assertThat(live.store.replica().origin()).contains(original);
+      assertThat(List.of(original, first.store.replica().origin().orElseThrow(),
+          second.store.replica().origin().orElseThrow())).doesNotHaveDuplicates();
     }
   }
 

@@ -60,6 +60,11 @@ public final class Marker {
     return new Marker(settings.directory(), "alone");
   }
 
+  /** File {@code discard}: the node has no data and met one that has; its next start deletes its Raft files and rejoins. */
+  public static Marker discard(RaftSettings settings) {
+    return new Marker(settings.directory(), "discard");
+  }
+
   /** The reason, one sentence; empty if the marker is not set. */
   public Optional<String> reason() throws IOException {
     return Files.exists(file) ? Optional.of(Files.readString(file, StandardCharsets.UTF_8).strip()) : Optional.empty();

@@ -30,6 +30,8 @@ public final class Replacements {
   /** Requesters retry every second; one is considered to have given up this long after its last request. */
   private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  private static final String NO_LEADER = "no leader has responded yet";
+
   private record Noted(String text, long at) {}
 
   /**
@@ -71,10 +73,13 @@ public final class Replacements {
     } catch (UnavailableException e) {
       return CompletableFuture.failedFuture(e);
     }
+    Optional<PeerName> known = voter(group.voters().current(), request.who().name());
     if (!group.leads()) {
+      if (known.isPresent()) {
+        note(request, NO_LEADER);
+      }
       return Changes.refused("this node is not the leader");
     }
-    Optional<PeerName> known = voter(group.voters().current(), request.who().name());
     if (known.isEmpty()) {
       return generation((int) Math.clamp(group.committed(), 1, Integer.MAX_VALUE));
     }
@@ -155,7 +160,7 @@ public final class Replacements {
       return CompletableFuture.failedFuture(e);
     }
     AdmissionRequest heard = request;
-    note(heard, "no leader has responded yet");
+    note(heard, NO_LEADER);
     if (!group.leads()) {
       return Changes.refused("this node is not the leader");
     }

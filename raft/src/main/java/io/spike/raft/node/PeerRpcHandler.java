@@ -1,6 +1,7 @@
 package io.spike.raft.node;
 
 import io.spike.raft.membership.EmptyStartCheck;
+import io.spike.raft.membership.HistoryExchange;
 import io.spike.raft.membership.Joining;
 import io.spike.raft.membership.LeaderWatch;
 import io.spike.raft.membership.Members;
@@ -38,7 +39,7 @@ import java.util.function.Supplier;
 public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, Path log, Batcher batcher, Reads reads,
     ApplicationRpc upper, RatisGroup group, Members members, Newcomers newcomers, MembershipRequests orders,
     Joining joining,
-    EmptyStartCheck lone,
+    EmptyStartCheck lone, HistoryExchange histories,
     Replacements replacements, LeaderWatch leaderWatch, BooleanSupplier closing, Executor executor) {
 
   /** Handles one request; does not block, and fails with {@link UnavailableException}. */
@@ -62,6 +63,7 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
       case ADMIT -> CompletableFuture.supplyAsync(this::admitted, executor);
       case ORDER -> orders.order(content);
       case VOTERS -> CompletableFuture.supplyAsync(this::agreedVoters, executor);
+      case HISTORY -> CompletableFuture.supplyAsync(() -> histories.respond(content), executor);
       case HOLD -> leaderWatch.hold();
       case GONE -> CompletableFuture.supplyAsync(() -> leaderWatch.find(content), executor);
       case ABOVE -> upper.answer(content);

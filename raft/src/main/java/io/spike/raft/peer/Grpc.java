@@ -1,10 +1,14 @@
 package io.spike.raft.peer;
 
+import io.spike.raft.history.History;
+import io.spike.raft.history.LocalHistory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
@@ -12,6 +16,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.jspecify.annotations.Nullable;
 
 /** Definitions for our own services on Ratis' gRPC port: names, raw byte messages and addressing headers. Stateless. */
 public final class Grpc {
@@ -30,6 +35,9 @@ public final class Grpc {
   private static final Metadata.Key<String> GROUP = Metadata.Key.of("spike-group", Metadata.ASCII_STRING_MARSHALLER);
   private static final Metadata.Key<String> TO = Metadata.Key.of("spike-to", Metadata.ASCII_STRING_MARSHALLER);
 
+  private static final Metadata.Key<String> HISTORY = Metadata.Key.of("spike-history",
+      Metadata.ASCII_STRING_MARSHALLER);
+
   private Grpc() {}
 
   /** Headers that say which node of which group a call is for. */
@@ -40,19 +48,44 @@ public final class Grpc {
     return headers;
   }
 
+  /** The header that states the caller's history. */
+  static Metadata from(History history) {
+    Metadata headers = new Metadata();
+    headers.put(HISTORY, history.encode());
+    return headers;
+  }
+
+  /** The caller's history; null for an older version, or for a node that is waiting to join. */
+  static @Nullable History history(Metadata headers) {
+    String sent = headers.get(HISTORY);
+    return sent == null ? null : History.decode(sent);
+  }
+
+  /** Rejects calls from another history. For short calls only, since a history can change. */
+  public static ServerInterceptor onlyFrom(LocalHistory history) {
+    return rejecting(headers -> history.refusal(history(headers)));
+  }
+
   /**
    * Rejects calls meant for another node: with a wrong address, one node could otherwise count twice toward a quorum.
    */
   public static ServerInterceptor onlyFor(UUID group, String node) {
+    return rejecting(headers -> group.toString().equals(headers.get(GROUP)) && node.equals(headers.get(TO))
+        ? Optional.empty()
+        : Optional.of("this is node " + node + " of group " + group + ", not node " + headers.get(TO) + " of group "
+            + headers.get(GROUP)));
+  }
+
+  private static ServerInterceptor rejecting(Function<Metadata, Optional<String>> check) {
     return new ServerInterceptor() {
       @Override
       public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
           ServerCallHandler<Q, A> next) {
-        if (group.toString().equals(headers.get(GROUP)) && node.equals(headers.get(TO))) {
+        Optional<String> refusal = check.apply(headers);
+        if (refusal.isEmpty()) {
           return next.startCall(call, headers);
         }
-        call.close(Status.FAILED_PRECONDITION.withDescription("this is node " + node + " of group " + group
-            + ", not node " + headers.get(TO) + " of group " + headers.get(GROUP)), new Metadata());
+        call.close(Status.FAILED_PRECONDITION.withDescription(refusal.get()), new Metadata());
         return new ServerCall.Listener<>() {};
       }
     };

@@ -2,6 +2,7 @@ package io.spike.raft.peer;
 
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
+import io.spike.raft.history.History;
 import io.spike.raft.model.Member;
 import io.spike.raft.model.RaftSettings;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.jspecify.annotations.Nullable;
 
 /** Broadcasts requests to all peers from a node that is not participating in the group. One thread at a time. */
 public final class PeerBroadcast implements AutoCloseable {
@@ -31,14 +33,20 @@ public final class PeerBroadcast implements AutoCloseable {
   private final List<PeerClient> clients = new ArrayList<>();
   private final Function<String, PeerChannel> connect;
 
-  /** Connects on first use; skips this node among {@code members}. */
-  public PeerBroadcast(RaftSettings settings, List<Member> members, SvidSource identity, Predicate<SpiffeId> peers) {
+  /**
+   * Connects on first use; skips this node among {@code members}.
+   *
+   * @param history that of this node's data, which only peers of the same history may replace; null if it has no data
+   */
+  public PeerBroadcast(RaftSettings settings, List<Member> members, SvidSource identity, Predicate<SpiffeId> peers,
+      @Nullable History history) {
     this.members = List.copyOf(members);
     timer = new ScheduledThreadPoolExecutor(1,
         Thread.ofPlatform().daemon().name("raft-recovery-" + settings.self()).factory());
     SslContext tls = Transport.client(identity, peers);
     connect = name -> members.stream().filter(member -> member.id().equals(name)).findFirst()
-        .map(member -> new PeerChannel(member.raftAddress(), tls, Grpc.addressedTo(settings.groupId(), member.id())))
+        .map(member -> new PeerChannel(member.raftAddress(), tls, Grpc.addressedTo(settings.groupId(), member.id()),
+            () -> history))
         .orElseThrow();
     for (Member member : members) {
       if (!member.id().equals(settings.self())) {
@@ -69,11 +77,20 @@ public final class PeerBroadcast implements AutoCloseable {
 
   /** Sends the request to every peer; blocks for a few seconds at most. */
   public List<Answer> ask(PeerRpc.Kind kind, byte[] content) {
-    return clients.stream().map(client -> client.ask(kind, content, LIMIT)
-        .handle((answer, error) -> error == null
-            ? new Answer(client.peer(), true, answer, "")
-            : new Answer(client.peer(), false, new byte[0], message(error))))
-        .toList().stream().map(CompletableFuture::join).toList();
+    return clients.stream().map(client -> send(client, kind, content)).toList().stream().map(CompletableFuture::join)
+        .toList();
+  }
+
+  /** Sends the request to the named peer only. */
+  public Answer ask(String peer, PeerRpc.Kind kind, byte[] content) {
+    return send(clients.stream().filter(client -> client.peer().equals(peer)).findFirst().orElseThrow(), kind, content)
+        .join();
+  }
+
+  private static CompletableFuture<Answer> send(PeerClient client, PeerRpc.Kind kind, byte[] content) {
+    return client.ask(kind, content, LIMIT).handle((answer, error) -> error == null
+        ? new Answer(client.peer(), true, answer, "")
+        : new Answer(client.peer(), false, new byte[0], message(error)));
   }
 
   private static String message(Throwable error) {

@@ -1,7 +1,9 @@
 package io.spike.raft.peer;
 
+import io.spike.raft.history.History;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.Channel;
 import org.apache.ratis.thirdparty.io.grpc.ClientInterceptors;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -21,14 +23,17 @@ public final class PeerChannel implements AutoCloseable {
 
   private final ManagedChannel channel;
   private final Channel addressed;
+  private final Supplier<@Nullable History> history;
   private final AtomicLong lastRetry = new AtomicLong(System.nanoTime() - RETRY_NANOS);
 
   /**
    * @param address {@code host:port}
    * @param tls null for plain text
    * @param headers as {@link Grpc#addressedTo} makes them
+   * @param history this node's, which each call states; null while it has none
    */
-  public PeerChannel(String address, @Nullable SslContext tls, Metadata headers) {
+  public PeerChannel(String address, @Nullable SslContext tls, Metadata headers, Supplier<@Nullable History> history) {
+    this.history = history;
     NettyChannelBuilder builder = NettyChannelBuilder.forTarget(address).directExecutor()
         .maxInboundMessageSize(Grpc.MAX_MESSAGE_BYTES).keepAliveTime(10, TimeUnit.SECONDS)
         .keepAliveTimeout(3, TimeUnit.SECONDS).withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS);
@@ -45,7 +50,15 @@ public final class PeerChannel implements AutoCloseable {
     if (now - last >= RETRY_NANOS && lastRetry.compareAndSet(last, now)) {
       channel.resetConnectBackoff();
     }
-    return addressed;
+    History own = history();
+    return own == null
+        ? addressed
+        : ClientInterceptors.intercept(addressed, MetadataUtils.newAttachHeadersInterceptor(Grpc.from(own)));
+  }
+
+  @Nullable
+  History history() {
+    return history.get();
   }
 
   @Override

@@ -1,11 +1,13 @@
 package io.spike.raft.peer;
 
+import io.spike.raft.history.History;
 import io.spike.raft.model.UnavailableException;
 import io.spike.raft.model.UnavailableException.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -110,6 +112,12 @@ public final class PeerClient implements AutoCloseable {
     if (stream == null || stream.ended) {
       stream = open();
       current = stream;
+    } else if (!Objects.equals(stream.history, channel.history())) {
+      // The peer checks each request against the history in the stream's headers.
+      Stream outdated = stream;
+      stream = open();
+      current = stream;
+      outdated.retire();
     } else if (System.nanoTime() - stream.opened > renewNanos && (next == null || next.ended)) {
       // Requests use the old stream until this one is connected, since a handshake may take a while.
       next = open();
@@ -205,6 +213,7 @@ public final class PeerClient implements AutoCloseable {
 
   private final class Stream implements ClientResponseObserver<byte[], byte[]> {
     private final long opened = System.nanoTime();
+    private final @Nullable History history = channel.history();
     private @Nullable ClientCallStreamObserver<byte[]> out;
     private volatile boolean ended;
     /** Whether it was ever connected; until then, no request can have arrived. */

@@ -66,6 +66,11 @@ public final class PeerRpc {
      * UTF-8, or empty on success.
      */
     ORDER(13),
+    /**
+     * Compares histories; the only kind that is handled for a node of another history. Content: a {@link HistoryReport}, or nothing
+     * from a node that is waiting to join. Response: a {@link HistoryReport}.
+     */
+    HISTORY(14),
     /** An application request; request and response are opaque here. */
     ABOVE(32),
     /** An application task for one node, which may take seconds; request and result are opaque here. */

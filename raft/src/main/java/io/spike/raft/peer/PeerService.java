@@ -1,13 +1,17 @@
 package io.spike.raft.peer;
 
+import io.spike.raft.history.History;
+import io.spike.raft.history.LocalHistory;
 import io.spike.raft.model.UnavailableException;
 import io.spike.raft.model.UnavailableException.Reason;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,25 +22,33 @@ public final class PeerService {
 
   private final BiFunction<PeerRpc.Kind, byte[], CompletableFuture<byte[]>> answers;
 
+  private final LocalHistory history;
+
   /** @param answers must not block; fails with {@link UnavailableException} */
-  public PeerService(BiFunction<PeerRpc.Kind, byte[], CompletableFuture<byte[]>> answers) {
+  public PeerService(LocalHistory history, BiFunction<PeerRpc.Kind, byte[], CompletableFuture<byte[]>> answers) {
+    this.history = history;
     this.answers = answers;
   }
 
   /** The service to register on the Raft port. */
   public ServerServiceDefinition definition() {
-    return ServerServiceDefinition.builder(Grpc.PEERS)
-        .addMethod(Grpc.STREAM, ServerCalls.asyncBidiStreamingCall(Conversation::new)).build();
+    return ServerServiceDefinition.builder(Grpc.PEERS).addMethod(Grpc.STREAM,
+        (call, headers) -> ServerCalls
+            .<byte[], byte[]>asyncBidiStreamingCall(out -> new Conversation(out, Grpc.history(headers)))
+            .startCall(call, headers))
+        .build();
   }
 
   private final class Conversation implements StreamObserver<byte[]> {
     /** Not thread-safe, so every use holds the lock; responses come from many threads. */
     private final StreamObserver<byte[]> out;
+    private final @Nullable History caller;
     private final Object lock = new Object();
     private boolean ended;
 
-    Conversation(StreamObserver<byte[]> out) {
+    Conversation(StreamObserver<byte[]> out, @Nullable History caller) {
       this.out = out;
+      this.caller = caller;
     }
 
     @Override
@@ -56,6 +68,10 @@ public final class PeerService {
     }
 
     private CompletableFuture<byte[]> answer(PeerRpc.Kind kind, byte[] question) {
+      Optional<String> foreign = kind == PeerRpc.Kind.HISTORY ? Optional.empty() : history.refusal(caller);
+      if (foreign.isPresent()) {
+        return CompletableFuture.failedFuture(new UnavailableException(Reason.NOT_LEADER, foreign.get()));
+      }
       try {
         return answers.apply(kind, PeerRpc.content(question));
       } catch (RuntimeException e) {

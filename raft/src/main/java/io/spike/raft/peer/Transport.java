@@ -5,6 +5,7 @@ import io.spike.identity.PeerVerifier;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Tls;
+import io.spike.raft.history.LocalHistory;
 import io.spike.raft.model.RaftSettings;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -32,6 +34,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 public final class Transport {
 
   private static final String ADDRESSES = "spike.addresses";
+  private static final String HISTORY = "spike.history";
 
   private Transport() {}
 
@@ -52,22 +55,26 @@ public final class Transport {
    * The Ratis parameters that are not plain settings.
    *
    * @param alone whether this node started alone and no node has joined it
+   * @param term this node's current Raft term
    */
   public static Parameters parameters(RaftSettings settings, PeerName self, SvidSource identity,
-      Predicate<SpiffeId> peers, AddressBook addresses, BooleanSupplier alone, List<ServerServiceDefinition> services) {
+      Predicate<SpiffeId> peers, AddressBook addresses, BooleanSupplier alone, LocalHistory history, LongSupplier term,
+      List<ServerServiceDefinition> services) {
     GrpcTlsConfig tls = tls(identity, peers);
     SslContext server = GrpcUtil.buildSslContextForServer(tls);
     limitSessions(server, identity.current());
     identity.onChange(new SessionLimit(server));
     Parameters parameters = new Parameters();
     parameters.put(ADDRESSES, addresses, AddressBook.class);
+    parameters.put(HISTORY, history, LocalHistory.class);
     GrpcConfigKeys.TLS.setConf(parameters, tls);
     long age = settings.connectionMaxAge().toNanos();
     GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, _) -> {
       services.forEach(service -> builder.addService(
           ServerInterceptors.intercept(service, Grpc.onlyFor(settings.groupId(), settings.self()))));
       InboundConnections connections = new InboundConnections(server);
-      return builder.intercept(new AddresseeGuard(self, alone))
+      // The last interceptor runs first.
+      return builder.intercept(new HistoryGuard(history, term)).intercept(new AddresseeGuard(self, alone))
           .intercept(new PeerGuard(new PeerVerifier(identity), peers, connections))
           .protocolNegotiator(connections)
           .maxConnectionAge(age, TimeUnit.NANOSECONDS)
@@ -80,6 +87,11 @@ public final class Transport {
   /** The address book passed to {@link #parameters}; empty for parameters created elsewhere. */
   public static Optional<AddressBook> addresses(Parameters parameters) {
     return Optional.ofNullable(parameters.get(ADDRESSES, AddressBook.class));
+  }
+
+  /** The history passed to {@link #parameters}, which must have created these. */
+  public static LocalHistory history(Parameters parameters) {
+    return parameters.getNonNull(HISTORY, LocalHistory.class);
   }
 
   /** Resumed sessions skip certificate verification, so they must not outlive the certificate by much. */

@@ -1,5 +1,7 @@
 package io.spike.raft.ratis;
 
+import io.spike.raft.history.HistoryStamp;
+import io.spike.raft.history.LocalHistory;
 import io.spike.raft.peer.AddressBook;
 import io.spike.raft.peer.PeerName;
 import java.io.IOException;
@@ -27,7 +29,8 @@ import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 
-/** Wraps Ratis' gRPC services so that connections resolve nodes by name through our {@link AddressBook}. */
+/** Wraps Ratis' gRPC services so that connections resolve nodes by name through our {@link AddressBook}, and election
+ * requests state this node's history. */
 final class AddressedServices implements GrpcServices {
 
   /**
@@ -42,10 +45,12 @@ final class AddressedServices implements GrpcServices {
   private final Map<RaftPeerId, Duration> unansweredVotes = new ConcurrentHashMap<>();
   private final GrpcServicesImpl services;
   private final AddressBook addresses;
+  private final LocalHistory history;
 
-  AddressedServices(GrpcServicesImpl services, AddressBook addresses) {
+  AddressedServices(GrpcServicesImpl services, AddressBook addresses, LocalHistory history) {
     this.services = services;
     this.addresses = addresses;
+    this.history = history;
   }
 
   GrpcServicesImpl unwrapped() {
@@ -71,7 +76,8 @@ final class AddressedServices implements GrpcServices {
     RaftPeerId peer = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
     long start = System.nanoTime();
     try {
-      RequestVoteReplyProto reply = services.requestVote(request);
+      RequestVoteReplyProto reply = services.requestVote(request.toBuilder()
+          .setServerRequest(HistoryStamp.add(request.getServerRequest(), history.current())).build());
       unansweredVotes.remove(peer);
       return reply;
     } catch (StatusRuntimeException e) {
@@ -96,7 +102,8 @@ final class AddressedServices implements GrpcServices {
 
   @Override
   public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) throws IOException {
-    return services.startLeaderElection(request);
+    return services.startLeaderElection(request.toBuilder()
+        .setServerRequest(HistoryStamp.add(request.getServerRequest(), history.current())).build());
   }
 
   @Override

@@ -1,21 +1,27 @@
 package io.spike.raft.ratis;
 
+import io.spike.raft.history.HistoryStamp;
+import io.spike.raft.history.LocalHistory;
+import io.spike.raft.history.LogEntries;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates the leader's log to one follower, with two workarounds for Ratis 3.3.0.
+ * Replicates the leader's log to one follower, with the leader's history in every request and two workarounds for Ratis 3.3.0.
  *
  * <p>Ratis sends the commit index only with the next entry or heartbeat, so a follower applies the last write of a burst up to a
  * heartbeat interval late, and its reads, forwarded writes and watches wait that long. This appender sends it immediately.
@@ -26,13 +32,19 @@ import org.jspecify.annotations.Nullable;
 final class FollowerAppender extends GrpcLogAppender {
 
   private final ReplicaStateMachine machine;
+  private final LocalHistory history;
+  /** Ratis creates new appenders for each leadership. */
+  private final long term;
   private final Wakeup wakeup = new Wakeup();
   /** Used by the appender's thread only. */
   private long sentCommit = RaftLog.INVALID_LOG_INDEX;
 
-  FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower, ReplicaStateMachine machine) {
+  FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower, ReplicaStateMachine machine,
+      LocalHistory history) {
     super(server, state, follower);
     this.machine = machine;
+    this.history = history;
+    this.term = server.getInfo().getCurrentTerm();
   }
 
   @Override
@@ -49,6 +61,42 @@ final class FollowerAppender extends GrpcLogAppender {
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
+    AppendEntriesRequestProto request = nextRequest(callId, heartbeat);
+    if (request == null) {
+      return null;
+    }
+    try {
+      return request.toBuilder()
+          .setServerRequest(HistoryStamp.add(request.getServerRequest(), history.lead(term, this::logHasData))).build();
+    } catch (IOException e) {
+      throw new RaftLogIOException("cannot save this node's history", e);
+    }
+  }
+
+  @Override
+  public InstallSnapshotRequestProto newInstallSnapshotNotificationRequest(TermIndex firstAvailable) {
+    InstallSnapshotRequestProto request = super.newInstallSnapshotNotificationRequest(firstAvailable);
+    return request.toBuilder().setServerRequest(HistoryStamp.add(request.getServerRequest(), history.current()))
+        .build();
+  }
+
+  private boolean logHasData() {
+    RaftLog log = getRaftLog();
+    try {
+      for (long index = Math.max(0, log.getStartIndex()); index < log.getNextIndex(); index++) {
+        LogEntryProto entry = log.get(index);
+        if (entry != null && LogEntries.hasData(entry)) {
+          return true;
+        }
+      }
+      return false;
+    } catch (RaftLogIOException _) {
+      // Presuming data can cause a reported conflict, but never the loss of a log.
+      return true;
+    }
+  }
+
+  private @Nullable AppendEntriesRequestProto nextRequest(long callId, boolean heartbeat) throws RaftLogIOException {
     // A follower commits only entries that it has, and ignores the commit index of a heartbeat that may overtake entries.
     long commit = Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
     boolean due = commit > Math.max(sentCommit, getFollower().getCommitIndex()) && !hasPendingDataRequests();

@@ -27,7 +27,8 @@ final class PatchedGrpc implements RpcType {
       public GrpcServices newRaftServerRpc(RaftServer server) {
         GrpcServices services = super.newRaftServerRpc(server);
         return Transport.addresses(parameters)
-            .<GrpcServices>map(addresses -> new AddressedServices((GrpcServicesImpl) services, addresses))
+            .<GrpcServices>map(addresses -> new AddressedServices((GrpcServicesImpl) services, addresses,
+                Transport.history(parameters)))
             .orElse(services);
       }
 
@@ -35,7 +36,7 @@ final class PatchedGrpc implements RpcType {
       public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
         // The benchmark's baseline runs plain Ratis with the same settings and a state machine of its own.
         return server.getStateMachine() instanceof ReplicaStateMachine machine
-            ? new FollowerAppender(server, state, follower, machine)
+            ? new FollowerAppender(server, state, follower, machine, Transport.history(parameters))
             : super.newLogAppender(server, state, follower);
       }
     };

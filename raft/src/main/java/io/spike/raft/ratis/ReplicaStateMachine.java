@@ -1,5 +1,6 @@
 package io.spike.raft.ratis;
 
+import io.spike.raft.history.LocalHistory;
 import io.spike.raft.model.Member;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.peer.PeerName;
@@ -74,6 +75,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   private final Replica replica;
+  private final LocalHistory history;
   private final SnapshotDirectory snapshots;
   private final RaftSettings settings;
   private final Path directory;
@@ -91,8 +93,10 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   /** Whether the lack of a leader has been reported. */
   private volatile boolean leaderless;
 
-  public ReplicaStateMachine(Replica replica, SnapshotDirectory snapshots, RaftSettings settings, Events events) {
+  public ReplicaStateMachine(Replica replica, LocalHistory history, SnapshotDirectory snapshots, RaftSettings settings,
+      Events events) {
     this.replica = replica;
+    this.history = history;
     this.snapshots = snapshots;
     this.settings = settings;
     this.directory = settings.directory();
@@ -168,9 +172,11 @@ public final class ReplicaStateMachine extends BaseStateMachine {
       // Between pause and reinitialize the snapshot covers the entry; after a restart the replica has it already.
       if (active() && entry.getIndex() > replica.applied().index()) {
         lastStarted = entry.getIndex();
+        history.beforeApply(entry);
         byte[] batch = entry.getStateMachineLogEntry().getLogData().toByteArray();
         outcomes = replica.apply(new RaftPosition(entry.getTerm(), entry.getIndex()), batch,
             decided -> answer(transaction, decided));
+        history.afterApply(replica);
         bytesSinceSnapshot.addAndGet(batch.length);
         setLastAppliedTermIndex(TermIndex.valueOf(entry));
       }
@@ -265,7 +271,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     applied();
   }
 
-  private void adoptApplied() {
+  private void adoptApplied() throws IOException {
+    history.afterApply(replica);
     RaftPosition applied = replica.applied();
     setLastAppliedTermIndex(applied.index() < 0
         ? TermIndex.INITIAL_VALUE

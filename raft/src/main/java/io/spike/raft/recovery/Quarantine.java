@@ -35,6 +35,11 @@ public final class Quarantine {
     return move(directory, name + ".replaced");
   }
 
+  /** Deletes a directory in one step, as a crash sees it, and leaves quarantined files alone. */
+  public void discard(Path directory) throws IOException {
+    FileTrees.delete(move(directory, "discarded"));
+  }
+
   /**
    * Moves the directory durably; an earlier one at the destination is deleted, which is logged. Does nothing if the
    * directory is absent.

@@ -22,7 +22,7 @@ class MembersTest {
 
   private static PeerClient client(Member member, ScheduledExecutorService timer) {
     return new PeerClient(member.id(),
-        new PeerChannel(member.raftAddress(), null, Grpc.addressedTo(UUID.randomUUID(), member.id())),
+        new PeerChannel(member.raftAddress(), null, Grpc.addressedTo(UUID.randomUUID(), member.id()), () -> null),
         Duration.ofMinutes(1), timer);
   }
 

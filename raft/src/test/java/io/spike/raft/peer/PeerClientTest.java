@@ -22,7 +22,7 @@ class PeerClientTest {
     try (var ports = new HeldPorts();
         var timer = new ScheduledThreadPoolExecutor(1);
         var channel = new PeerChannel("127.0.0.1:" + ports.next(), null,
-            Grpc.addressedTo(UUID.randomUUID(), "node-2"));
+            Grpc.addressedTo(UUID.randomUUID(), "node-2"), () -> null);
         var client = new PeerClient("node-2", channel, Duration.ofHours(1), timer)) {
       for (int i = 0; i < 50; i++) {
         var answer = client.ask(PeerRpc.Kind.PROPOSE, new byte[1], Duration.ofMinutes(5));
@@ -40,7 +40,7 @@ class PeerClientTest {
     try (var silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         var timer = new ScheduledThreadPoolExecutor(1);
         var channel = new PeerChannel("127.0.0.1:" + silent.getLocalPort(), null,
-            Grpc.addressedTo(UUID.randomUUID(), "node-2"));
+            Grpc.addressedTo(UUID.randomUUID(), "node-2"), () -> null);
         var client = new PeerClient("node-2", channel, Duration.ofHours(1), timer)) {
       var proposal = client.ask(PeerRpc.Kind.PROPOSE, new byte[1], Duration.ofMinutes(5));
       var task = client.ask(PeerRpc.Kind.TASK, new byte[1], Duration.ofMinutes(5));

@@ -148,6 +148,7 @@ class StoreRebuildIT {
       Path own = directory.resolve("node-3");
       long before;
       try (Running third = start(cluster, directory, "node-3")) {
+        caughtUp(third, first.node());
         fill(first.node(), 300);
         caughtUp(third, first.node());
         third.node().files().triggerSnapshot().join();
@@ -217,9 +218,10 @@ class StoreRebuildIT {
     try (TestCluster cluster = cluster(directory);
         Running first = start(cluster, directory, "node-1");
         Running second = start(cluster, directory, "node-2")) {
-      fill(first.node(), 30);
       RaftSettings settings = cluster.settings("node-3");
       try (Running third = start(cluster, directory, "node-3")) {
+        caughtUp(third, second.node());
+        fill(first.node(), 30);
         caughtUp(third, second.node());
         RaftNode.storeDamaged(settings, new DamagedException("store x cannot be read: block checksum mismatch", null));
         assertThat(cluster.halts()).singleElement().asString().contains("block checksum mismatch");

@@ -71,7 +71,7 @@ class SnapshotFetcherTest {
     server = NettyServerBuilder.forPort(0).addService(ServerInterceptors.intercept(
         new SnapshotService(source, _ -> {}).definition(), watch, Grpc.onlyFor(GROUP, "a"))).build().start();
     fetcher = new SnapshotFetcher(own, directory.resolve("b/tmp"), 100 << 20, inheritance,
-        peer -> new PeerChannel("127.0.0.1:" + server.getPort(), null, Grpc.addressedTo(GROUP, peer)));
+        peer -> new PeerChannel("127.0.0.1:" + server.getPort(), null, Grpc.addressedTo(GROUP, peer), () -> null));
   }
 
   @AfterEach

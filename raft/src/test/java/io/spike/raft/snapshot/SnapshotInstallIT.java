@@ -39,7 +39,7 @@ class SnapshotInstallIT {
       cluster.start("node-1");
       cluster.start("node-2");
       fill(cluster, cluster.leader(), "a", 1000);
-      cluster.start("node-3");
+      cluster.startHealing("node-3");
       cluster.awaitEqual(1000);
       assertThat(cluster.replica("node-3").replacements()).as("came by snapshot").isPositive();
       // The replica shows the snapshot's content before the installation is counted.
@@ -47,6 +47,9 @@ class SnapshotInstallIT {
           .until(() -> cluster.node("node-3").status().snapshotsInstalled() > 0);
       assertThat(cluster.replica("node-3").requests()).isEqualTo(cluster.replica("node-1").requests());
       assertThat(cluster.read("node-3")).isEqualTo(1000);
+      Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> cluster.running().stream()
+          .map(name -> cluster.node(name).voters())
+          .allMatch(voters -> voters.current().contains("node-3.1") && voters.previous().isEmpty()));
 
       String lagging = cluster.follower();
       cluster.kill(lagging);

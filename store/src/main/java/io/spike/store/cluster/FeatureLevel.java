@@ -23,6 +23,8 @@ public final class FeatureLevel {
   public static final int RE2_ID_PATTERNS = 5;
   /** Secrets can have a type, a workload binding and a validity period, which all nodes enforce. */
   public static final int SECRET_ATTRIBUTES = 4;
+  /** From this level on, every member identifies its history in Raft messages, and messages without one are refused. */
+  public static final int HISTORY_CHECKS = 5;
   /** From this level on, the state tracks tenant usage. */
   public static final int USE = 3;
   /** From this level on, a log can continue in a new cluster epoch. */

@@ -1,6 +1,7 @@
 package io.spike.store.log;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.spike.store.proto.Batch;
 import java.nio.ByteBuffer;
@@ -31,6 +32,15 @@ public final class BatchFrame {
    */
   public static byte[] filler(long stamp, int bytes) {
     return Batch.newBuilder().setStamp(stamp).setFiller(ByteString.copyFrom(new byte[bytes])).build().toByteArray();
+  }
+
+  /** Whether a Raft entry holds any proposal. Malformed bytes hold none, as at apply. */
+  public static boolean hasProposals(byte[] entry) {
+    try {
+      return Batch.parseFrom(entry).getProposalsCount() > 0;
+    } catch (InvalidProtocolBufferException _) {
+      return false;
+    }
   }
 
   /** Encodes the outcomes of one entry: each as u32 length and bytes, in order. */

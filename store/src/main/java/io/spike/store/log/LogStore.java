@@ -7,6 +7,7 @@ import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.cluster.NewerLogException;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.codec.ProposalReader;
+import io.spike.store.merkle.TreeHash;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.proto.Batch;
 import io.spike.store.entry.Blinded;
@@ -28,6 +29,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -235,6 +237,31 @@ public final class LogStore extends LogReads implements Replica {
   @Override
   public boolean isBlank() {
     return state.sequence() == 0;
+  }
+
+  /** The Merkle leaf hash of the first entry of the current cluster epoch, which covers the time of that entry. */
+  @Override
+  public Optional<String> origin() {
+    LogState now = state;
+    if (now.cluster() == null) {
+      return Optional.empty();
+    }
+    long first = 1;
+    for (long last = now.sequence(); first < last;) {
+      long middle = (first + last) >>> 1;
+      if (EntryCodec.header(requireStored(middle)).clusterEpoch() < now.position().clusterEpoch()) {
+        first = middle + 1;
+      } else {
+        last = middle;
+      }
+    }
+    return Optional.of(HexFormat.of().formatHex(TreeHash.leaf(requireStored(first))));
+  }
+
+  @Override
+  public boolean allMembersSendHistory() {
+    Cluster cluster = state.cluster();
+    return cluster != null && cluster.featureLevel() >= FeatureLevel.HISTORY_CHECKS;
   }
 
   @Override
@@ -470,8 +497,12 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   private long logTime(long sequence) {
-    return EntryCodec.logTime(stored(sequence)
-        .orElseThrow(() -> new IllegalStateException("entry " + sequence + " is missing from the log")));
+    return EntryCodec.logTime(requireStored(sequence));
+  }
+
+  private byte[] requireStored(long sequence) {
+    return stored(sequence)
+        .orElseThrow(() -> new IllegalStateException("entry " + sequence + " is missing from the log"));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.spike.store.log;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -24,6 +25,19 @@ public interface Replica extends AutoCloseable {
 
   /** Whether no proposal was ever accepted here, so that a node that joins late has missed nothing. */
   default boolean isBlank() {
+    return false;
+  }
+
+  /**
+   * Identifies, in hexadecimal, the initialization or restore that this log began with. Equal on all nodes of a cluster, and different
+   * for any other cluster, even one restored from the same backup. Empty until that entry is applied.
+   */
+  default Optional<String> origin() {
+    return Optional.empty();
+  }
+
+  /** Whether every member runs a version that identifies its history in Raft messages. */
+  default boolean allMembersSendHistory() {
     return false;
   }
 

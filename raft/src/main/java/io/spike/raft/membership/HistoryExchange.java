@@ -1,0 +1,162 @@
+package io.spike.raft.membership;
+
+import io.spike.raft.history.History;
+import io.spike.raft.history.LocalHistory;
+import io.spike.raft.marker.Marker;
+import io.spike.raft.model.HistoryStatus;
+import io.spike.raft.model.RaftSettings;
+import io.spike.raft.peer.HistoryReport;
+import io.spike.raft.peer.PeerClient;
+import io.spike.raft.peer.PeerRpc;
+import io.spike.raft.ratis.RatisGroup;
+import io.spike.raft.recovery.KnownMembers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares this node's history with its peers' every second. A node without data gives way to one that has some; two nodes with
+ * different data both keep it and report the conflict. Thread-safe.
+ */
+public final class HistoryExchange {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HistoryExchange.class);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  /** How long a report counts: long enough to outlast one lost exchange. */
+  private static final long MAX_AGE_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private record Received(HistoryReport report, long at) {}
+
+  private final RaftSettings settings;
+  private final LocalHistory history;
+  private final Members members;
+  private final KnownMembers known;
+  private final RatisGroup group;
+  private final Predicate<String> awaitsReplacement;
+  private final Executor executor;
+  private final Map<String, Received> received = new ConcurrentSkipListMap<>();
+  private final CompletableFuture<String> gaveWay = new CompletableFuture<>();
+  private volatile String logged = "";
+
+  /**
+   * @param known stores the peers that the next start contacts
+   * @param awaitsReplacement whether the named member has reported that it lost its data
+   * @param executor runs blocking work
+   */
+  public HistoryExchange(RaftSettings settings, LocalHistory history, Members members, KnownMembers known,
+      RatisGroup group, Predicate<String> awaitsReplacement, Executor executor) {
+    this.settings = settings;
+    this.history = history;
+    this.members = members;
+    this.known = known;
+    this.group = group;
+    this.awaitsReplacement = awaitsReplacement;
+    this.executor = executor;
+  }
+
+  /** Completes with the reason once this node has given way, and must restart to join the other group. */
+  public CompletableFuture<String> gaveWay() {
+    return gaveWay.copy();
+  }
+
+  /** Starts one exchange with every peer; does not block. */
+  public void run() {
+    byte[] own = own().encode();
+    for (PeerClient client : members.clients().values()) {
+      client.ask(PeerRpc.Kind.HISTORY, own, TIMEOUT).thenAcceptAsync(this::receive, executor).exceptionally(error -> {
+        LOG.debug("no history report from node {}: {}", client.peer(), error.getMessage());
+        return null;
+      });
+    }
+    String problem = status().problem();
+    if (!problem.isEmpty() && !problem.equals(logged)) {
+      LOG.error("{}", problem);
+    }
+    logged = problem;
+  }
+
+  /** Handles a peer's report, if it sent one, and returns this node's; may write to disk. */
+  public byte[] respond(byte[] report) {
+    if (report.length > 0) {
+      receive(report);
+    }
+    return own().encode();
+  }
+
+  private HistoryReport own() {
+    return new HistoryReport(settings.self(), history.current(), group.leads(), members.inOrder());
+  }
+
+  private void receive(byte[] content) {
+    HistoryReport report = HistoryReport.decode(content);
+    received.put(report.node(), new Received(report, System.nanoTime()));
+    if (!history.abandonFor(report.history())) {
+      return;
+    }
+    String reason = "node " + report.node() + " holds the cluster's data, and this node has none";
+    try {
+      known.note(report.members());
+      Marker.discard(settings).set(reason);
+      gaveWay.complete(reason);
+    } catch (IOException e) {
+      settings.halt().end(reason + ", but it cannot write to " + settings.directory(), e);
+    }
+  }
+
+  private List<HistoryReport> recent() {
+    long now = System.nanoTime();
+    return received.values().stream().filter(each -> now - each.at < MAX_AGE_NANOS).map(Received::report).toList();
+  }
+
+  /** Why the named node takes no part in this node's group, if that is because of its history. */
+  public Optional<String> describe(String node) {
+    History own = history.current();
+    return recent().stream().filter(report -> report.node().equals(node) && !own.matches(report.history())).findFirst()
+        .map(report -> !report.history().hasData()
+            ? "has no data, and is restarting to rejoin"
+            : own.hasData() ? "holds the data of another cluster history" : "holds the cluster's data");
+  }
+
+  /** Makes no network call. */
+  public HistoryStatus status() {
+    History own = history.current();
+    List<HistoryReport> reports = recent();
+    List<String> unconfirmed = members.clients().keySet().stream().filter(
+        member -> reports.stream().noneMatch(report -> report.node().equals(member) && !report.history().hasData()))
+        .toList();
+    List<HistoryReport> foreign = reports.stream()
+        .filter(report -> report.history().hasData() && !own.matches(report.history())).toList();
+    boolean leaderless = group.leader() == null;
+    boolean mustNotServe = !foreign.isEmpty() && (leaderless || foreign.stream().anyMatch(HistoryReport::leads));
+    String problem = foreign.isEmpty() ? (leaderless && own.hasData() ? lostQuorum() : "") : conflict(own, foreign);
+    return new HistoryStatus(!own.origin().isEmpty() || own.equals(History.UNIDENTIFIED), own.hasData(), unconfirmed,
+        problem, mustNotServe);
+  }
+
+  private String conflict(History own, List<HistoryReport> foreign) {
+    String nodes = String.join(", ", foreign.stream().map(HistoryReport::node).toList());
+    if (!own.hasData()) {
+      return "this node has no data, and is restarting to join the cluster of " + nodes;
+    }
+    return "the data of " + settings.self() + " is from another cluster history than that of " + nodes
+        + "; neither side changes the other's files. Stop the nodes of the history that you do not want, export their data with"
+        + " 'spike operator raft recover' if you need it, and start them with empty data directories";
+  }
+
+  private String lostQuorum() {
+    List<String> lost = members.clients().keySet().stream().filter(awaitsReplacement).toList();
+    return lost.isEmpty() || 2 * lost.size() < members.all().size()
+        ? ""
+        : "no quorum can form, because " + String.join(", ", lost) + " lost " + (lost.size() == 1 ? "its" : "their")
+            + " data; keep the data directory of " + settings.self()
+            + ", and recover from quorum loss with 'spike operator raft recover'";
+  }
+}

@@ -1,0 +1,20 @@
+package io.spike.raft.model;
+
+import java.util.List;
+
+/**
+ * How a node's data relates to that of its peers.
+ *
+ * @param initialized whether this node's group is known to be initialized, even if its replica has applied nothing yet
+ * @param hasData whether the group has received any proposal; true before {@code initialized} during a restore
+ * @param unconfirmed the other members that have not just reported that they have no data
+ * @param problem what is wrong and what to do about it; empty if nothing is
+ * @param mustNotServe whether the problem means that clients could reach the wrong history through this node
+ */
+public record HistoryStatus(boolean initialized, boolean hasData, List<String> unconfirmed, String problem,
+    boolean mustNotServe) {
+
+  public HistoryStatus {
+    unconfirmed = List.copyOf(unconfirmed);
+  }
+}

@@ -1,0 +1,51 @@
+package io.spike.raft.peer;
+
+import io.spike.raft.history.History;
+import io.spike.raft.history.HistoryStamp;
+import io.spike.raft.history.LocalHistory;
+import io.spike.raft.history.LogEntries;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.jspecify.annotations.Nullable;
+
+/** Rejects Ratis requests from another history before Ratis compares their terms and indexes with its own. Thread-safe. */
+final class HistoryGuard extends RaftRequestGuard {
+
+  private final LocalHistory history;
+  private final LongSupplier term;
+
+  /** @param term this node's current Raft term */
+  HistoryGuard(LocalHistory history, LongSupplier term) {
+    this.history = history;
+    this.term = term;
+  }
+
+  @Override
+  Optional<String> refusal(RaftRpcRequestProto request, Object message) {
+    History sender = HistoryStamp.read(request);
+    return switch (message) {
+      case AppendEntriesRequestProto append -> fromLeader(sender, append.getLeaderTerm(),
+          () -> append.getEntriesList().stream().anyMatch(LogEntries::hasData));
+      // Only an older leader's snapshot is presumed to have data; a newer one's history says so.
+      case InstallSnapshotRequestProto snapshot -> fromLeader(sender, snapshot.getLeaderTerm(), () -> sender == null);
+      default -> history.refusalOfRaftRequest(sender);
+    };
+  }
+
+  private Optional<String> fromLeader(@Nullable History leader, long leaderTerm, BooleanSupplier sendsData) {
+    if (leaderTerm < term.getAsLong()) {
+      // Ratis will reject it and tell the sender to step down.
+      return history.refusalOfRaftRequest(leader);
+    }
+    try {
+      return history.follow(leader, sendsData);
+    } catch (IOException e) {
+      return Optional.of("cannot save the leader's history: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.spike.raft.recovery;
+
+import io.spike.raft.history.History;
+import io.spike.raft.peer.AdmissionRequest;
+import io.spike.raft.peer.HistoryReport;
+import io.spike.raft.peer.PeerBroadcast;
+import io.spike.raft.peer.PeerBroadcast.Answer;
+import io.spike.raft.peer.PeerRpc;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Obtains a leader's approval for a node that must not take part with the files that it has. Blocks; one thread at a time. */
+public final class Admission {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+  /** How often listening peers are asked whether a group exists, before this node starts without their response. */
+  private static final int ATTEMPTS = 15;
+
+  /**
+   * A leader's approval.
+   *
+   * @param generation the generation to start as; 0 for a first start
+   * @param history the group's
+   */
+  public record Approval(int generation, History history) {}
+
+  private final PeerBroadcast peers;
+  private final AdmissionRequest request;
+  private List<String> loggedRefusals = List.of();
+  private List<String> peersWithGroup = List.of();
+
+  public Admission(PeerBroadcast peers, AdmissionRequest request) {
+    this.peers = peers;
+    this.request = request;
+  }
+
+  /**
+   * Asks an existing group who a node with an empty directory is: a late starter, a member that lost its directory, or not a member
+   * yet. Empty if no peer knows of a group, so that this is a new one.
+   */
+  public Optional<Approval> forEmptyNode() throws IOException {
+    if (!groupExists()) {
+      return Optional.empty();
+    }
+    // An older cluster does not support the request, and identifies a node only by its settings.
+    if (peers.ask(PeerRpc.Kind.BEGIN, new byte[0]).stream().allMatch(Admission::isUnsupported)) {
+      return Optional.empty();
+    }
+    while (true) {
+      Optional<Approval> approval = attempt(PeerRpc.Kind.BEGIN);
+      if (approval.isPresent() || groupWasErased()) {
+        return approval;
+      }
+      StoreRebuild.pause();
+    }
+  }
+
+  /** Repeats a request of this kind until a leader approves it. */
+  public Approval await(PeerRpc.Kind kind) throws IOException {
+    while (true) {
+      Optional<Approval> approval = attempt(kind);
+      if (approval.isPresent()) {
+        return approval.get();
+      }
+      StoreRebuild.pause();
+    }
+  }
+
+  /** Waits for every listening peer, since a busy machine may respond slowly. */
+  private boolean groupExists() throws IOException {
+    for (int attempt = 1;; attempt++) {
+      List<Answer> responses = peers.ask(PeerRpc.Kind.VOTERS, new byte[0]);
+      peersWithGroup = responses.stream().filter(Admission::knowsGroup).map(Answer::peer).toList();
+      if (!peersWithGroup.isEmpty()) {
+        return true;
+      }
+      List<String> silent = responses.stream().filter(response -> !response.granted()).map(Answer::peer)
+          .filter(peers::listens).toList();
+      if (silent.isEmpty() || attempt == ATTEMPTS) {
+        return false;
+      }
+      LOG.info("node {} is waiting for a response from {} to determine whether a cluster already exists",
+          request.who().name(), silent);
+      StoreRebuild.pause();
+    }
+  }
+
+  /** Whether the peers that had a group are back without one, as when an operator has emptied them in order to restore a backup. */
+  private boolean groupWasErased() {
+    List<Answer> responses = peers.ask(PeerRpc.Kind.VOTERS, new byte[0]);
+    return responses.stream().noneMatch(Admission::knowsGroup) && responses.stream()
+        .filter(response -> peersWithGroup.contains(response.peer())).allMatch(Answer::granted);
+  }
+
+  private static boolean knowsGroup(Answer voters) {
+    return voters.granted() && voters.content().length > 0;
+  }
+
+  private static boolean isUnsupported(Answer response) {
+    return response.refusal().equals(PeerRpc.UNKNOWN_KIND);
+  }
+
+  private Optional<Approval> attempt(PeerRpc.Kind kind) {
+    List<String> refusals = new ArrayList<>();
+    for (Answer response : peers.ask(kind, request.encode())) {
+      if (response.granted() && response.content().length == Integer.BYTES) {
+        int generation = ByteBuffer.wrap(response.content()).getInt();
+        return historyOf(response.peer(), generation).map(history -> new Approval(generation, history));
+      }
+      refusals.add("node " + response.peer() + ": " + response.refusal());
+    }
+    if (!refusals.equals(loggedRefusals)) {
+      LOG.warn("node {} is waiting for the leader's approval to rejoin ({}); {}", request.who(), request.reason(),
+          String.join("; ", refusals));
+      loggedRefusals = refusals;
+    }
+    return Optional.empty();
+  }
+
+  /** Empty if the leader has stopped responding. */
+  private Optional<History> historyOf(String leader, int generation) {
+    Answer response = peers.ask(leader, PeerRpc.Kind.HISTORY, new byte[0]);
+    if (isUnsupported(response)) {
+      return Optional.of(generation > 0 ? History.UNIDENTIFIED : History.empty());
+    }
+    return response.granted() ? Optional.of(HistoryReport.decode(response.content()).history()) : Optional.empty();
+  }
+}

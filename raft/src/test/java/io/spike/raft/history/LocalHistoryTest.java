@@ -1,0 +1,124 @@
+package io.spike.raft.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.raft.history.HistoryFile.Content;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LocalHistoryTest {
+
+  private static final History DATA = History.decode("a:01:data");
+
+  @TempDir
+  Path directory;
+
+  private LocalHistory node(History history, boolean required) throws IOException {
+    return new LocalHistory("node-1", new HistoryFile(directory), new Content(history, required));
+  }
+
+  private History saved() throws IOException {
+    return new HistoryFile(directory).read().orElseThrow().history();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"groups without data merge, a::empty, b::empty, true",
+      "a follower that has not received the first proposal, a::empty, a:01:data, true",
+      "a node that lost its disk, b::empty, a:01:data, false",
+      "an upgraded node and a lost disk, b::empty, :01:data, false",
+      "an upgraded node and a newer one, :01:data, a:01:data, true",
+      "two restores of one backup, a:01:data, a:02:data, false",
+      "an unfinished restore beside a survivor, b::data, :01:data, false",
+      "data from an older version, ::data, a:01:data, true",
+      "data from an older version and a lost disk, ::data, b::empty, false"})
+  void matchesOnlyTheSameLog(String description, String one, String other, boolean expected) {
+    assertThat(History.decode(one).matches(History.decode(other))).as(description).isEqualTo(expected);
+    assertThat(History.decode(other).matches(History.decode(one))).as(description).isEqualTo(expected);
+  }
+
+  @Test
+  void followerSavesThatItHasDataBeforeAcceptingIt() throws IOException {
+    LocalHistory follower = node(History.empty(), false);
+    History leader = History.empty();
+
+    assertThat(follower.follow(leader, () -> false)).isEmpty();
+    assertThat(saved()).isEqualTo(leader);
+    assertThat(follower.follow(leader, () -> true)).isEmpty();
+    assertThat(saved()).isEqualTo(leader.withData());
+
+    assertThat(follower.follow(History.empty(), () -> false)).isPresent();
+    assertThat(follower.abandonFor(DATA)).isFalse();
+    assertThat(saved()).isEqualTo(leader.withData());
+  }
+
+  @Test
+  void leaderWithoutDataChoosesOneTokenPerTerm() throws IOException {
+    History inherited = History.empty();
+    LocalHistory leader = node(inherited, false);
+
+    History first = leader.lead(2, () -> false);
+
+    assertThat(first).isNotEqualTo(inherited).isEqualTo(saved()).isEqualTo(leader.lead(2, () -> false));
+    assertThat(leader.lead(3, () -> true)).isEqualTo(first.withData());
+  }
+
+  @Test
+  void olderVersionsAreRefusedOnceAllMembersAreUpgraded() throws IOException {
+    assertThat(node(DATA, false).follow(null, () -> true)).isEmpty();
+    assertThat(saved()).isEqualTo(DATA);
+
+    LocalHistory upgraded = node(DATA, true);
+    assertThat(upgraded.follow(null, () -> true)).isPresent();
+    assertThat(upgraded.refusalOfRaftRequest(null)).isPresent();
+    assertThat(upgraded.refusal(null)).as("a request to join").isEmpty();
+  }
+
+  @Test
+  void dataFromAnOlderLeaderIsIdentifiedByTheNextNewerOne() throws IOException {
+    LocalHistory follower = node(History.empty(), false);
+
+    assertThat(follower.follow(null, () -> true)).isEmpty();
+    assertThat(saved()).isEqualTo(History.UNIDENTIFIED);
+    assertThat(follower.follow(DATA, () -> false)).isEmpty();
+    assertThat(saved()).isEqualTo(DATA);
+  }
+
+  @Test
+  void nodeThatGaveWayRefusesItsFormerGroup() throws IOException {
+    History group = History.empty();
+    LocalHistory node = node(group, false);
+
+    assertThat(node.abandonFor(History.empty())).isFalse();
+    assertThat(node.abandonFor(DATA)).isTrue();
+    assertThat(node.follow(group, () -> true)).isPresent();
+    assertThat(saved().hasData()).isFalse();
+  }
+
+  @Test
+  void everyFlippedBitInTheFileIsDetected() throws IOException {
+    node(DATA, true);
+    Path file = directory.resolve("history");
+    byte[] intact = Files.readAllBytes(file);
+    for (int bit = 0; bit < intact.length * Byte.SIZE; bit++) {
+      byte[] damaged = intact.clone();
+      damaged[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
+      Files.write(file, damaged);
+      assertThat(new HistoryFile(directory).read()).as("bit %d", bit).isEmpty();
+    }
+  }
+
+  @Test
+  void stampSurvivesSerialization() throws IOException {
+    RaftRpcRequestProto request = RaftRpcRequestProto.newBuilder().setCallId(7).build();
+
+    assertThat(HistoryStamp.read(request)).isNull();
+    assertThat(HistoryStamp.read(RaftRpcRequestProto.parseFrom(HistoryStamp.add(request, DATA).toByteArray())))
+        .isEqualTo(DATA);
+  }
+}
