@@ -3,6 +3,7 @@ package io.spike.cli;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterKeeper;
 import io.spike.api.ClusterNode;
+import io.spike.api.NodeRole;
 import io.spike.api.RootKeyStatus;
 import io.spike.api.SealState;
 import io.spike.api.wire.ClusterCodecs;
@@ -48,7 +49,7 @@ final class Status extends ClusterVerb {
   }
 
   private static void printTable(PrintStream out, ClusterAnswer cluster) {
-    out.print("Cluster   " + orDash(cluster.clusterId()) + (cluster.initialized() ? "" : " (not initialized)") + "\n");
+    out.print("Cluster   " + orDash(cluster.clusterId()) + initialization(cluster) + "\n");
     out.print("Leader    " + orDash(cluster.leader()) + "\n");
     out.print("Term      " + cluster.term() + "\n");
     out.print("Position  " + orDash(Renderer.text(cluster.position())) + "\n");
@@ -76,6 +77,16 @@ final class Status extends ClusterVerb {
       keepers.row(keeper.name(), keeper.state().wire(), keeper.address());
     }
     keepers.print(out);
+  }
+
+  private static String initialization(ClusterAnswer cluster) {
+    if (cluster.initialized())
+      return "";
+    for (ClusterNode node : cluster.nodes()) {
+      if (node.role() == NodeRole.UNREACHABLE)
+        return " (the nodes that respond are not initialized)";
+    }
+    return " (not initialized)";
   }
 
   private static String describe(RootKeyStatus rootKey) {

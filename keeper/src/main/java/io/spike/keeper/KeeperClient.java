@@ -1,6 +1,7 @@
 package io.spike.keeper;
 
 import io.spike.api.ContributeRequest;
+import io.spike.api.KeeperState;
 import io.spike.api.Routes;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.EmptyCodecs;
@@ -8,6 +9,7 @@ import io.spike.api.wire.KeeperCodecs;
 import io.spike.identity.Roles;
 import io.spike.identity.SvidSource;
 import io.spike.keeper.KeeperException.Kind;
+import io.spike.keeper.Readings.Reading;
 import io.spike.store.crypto.SecretBytes;
 import java.io.IOException;
 import java.net.URI;
@@ -141,6 +143,18 @@ public final class KeeperClient implements AutoCloseable {
     } finally {
       Arrays.fill(body, (byte) 0);
     }
+  }
+
+  /** Whether each Keeper holds any shard, index 1 first; the shards are wiped unread. Nexus only. */
+  public List<KeeperState> states() throws InterruptedException {
+    return Readings.ofAll(this, index -> () -> switch (Readings.read(this, index, HeldShards.UNNAMED)) {
+      case Reading.Holds(var shard) -> {
+        shard.close();
+        yield KeeperState.HOLDS_SHARD;
+      }
+      case Reading.Empty _ -> KeeperState.EMPTY;
+      case Reading.Failed _ -> KeeperState.UNREACHABLE;
+    });
   }
 
   /** Whether Keeper {@code index} can hold shards of two root epochs at once; false if it is unreachable. */

@@ -70,7 +70,7 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
     AuditStream told = AuditStream.toStandardOutput(config.auditResources());
-    NexusNode node = NexusNode.start(config, identity, told);
+    RestartingNode node = new RestartingNode(() -> NexusNode.start(config, identity, told));
     HeapWatch.start(log::warn);
     return new Running(() -> {
       node.close();

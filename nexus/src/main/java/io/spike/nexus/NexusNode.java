@@ -89,6 +89,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -171,6 +172,7 @@ public final class NexusNode implements AutoCloseable {
         peer -> NodeStatus.decode(peer.facts()).fitness(config.zones().leading()));
     raft = parts.add(RaftNode.start(settings, store.replica(), identity,
         config.roles()::isNexus, () -> state.facts().encode(), candidates));
+    state.historyOf(raft);
     state.locate(parts.add(new PeerStatusCache(raft)));
     // Projections. They stop receiving entries before Raft, and with it the log, closes.
     parts.add(store.projections()).add(index);
@@ -222,7 +224,7 @@ public final class NexusNode implements AutoCloseable {
         () -> Stream.of(comparisons.dispute(), task.wrongShards(), zones.warning(), disk.warning())
             .flatMap(Optional::stream)
             .reduce((a, b) -> a + "; " + b),
-        () -> task.keepers().or(() -> Optional.of(collector.status().keepers())), journal::backlog, told::dropped,
+        () -> task.keepers().or(unsealing::keepers), journal::backlog, told::dropped,
         disk::free, raft::clockOffsets, () -> raft.members().size()));
 
     BackupSpool backups = BackupSpool.in(directory(config, "backup"), store, settings.freeSpaceMin());
@@ -245,7 +247,7 @@ public final class NexusNode implements AutoCloseable {
         auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, partCounting, identity),
         KeyFeature.routes(node, collector, unsealing, restoration, rotations, tenantRotations, tenants),
         ClusterRoutes.of(state,
-            new ClusterReport(state, raft, config.keepers(), comparisons::suspicion, backupTask::status, store.log()),
+            new ClusterReport(state, raft, keepers, comparisons::suspicion, backupTask::status, store.log()),
             new Membership(store, raft, candidates, reader, writer, state, drain)),
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups))).flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
@@ -347,6 +349,11 @@ public final class NexusNode implements AutoCloseable {
 
   public NodeState state() {
     return state;
+  }
+
+  /** Completes, with the reason, if this node has no data and must be restarted to join the nodes that have. */
+  CompletableFuture<String> gaveWay() {
+    return raft.gaveWay();
   }
 
   /** For tests of this module. */

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -106,9 +107,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   static TestCluster uninitialized(Path data, int size, Duration svidLife) throws IOException {
     TestCluster cluster = new TestCluster(data, size, svidLife);
-    for (int i = 0; i < size; i++) {
-      cluster.start(i);
-    }
+    cluster.startAll();
     return cluster;
   }
 
@@ -116,9 +115,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   static TestCluster uninitialized(Path data, int size, Map<String, String> variables) throws IOException {
     TestCluster cluster = new TestCluster(data, size, Duration.ofHours(1));
     cluster.more.putAll(variables);
-    for (int i = 0; i < size; i++) {
-      cluster.start(i);
-    }
+    cluster.startAll();
     return cluster;
   }
 
@@ -129,9 +126,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   static TestCluster withSealed(Path data, int size, int sealed) throws Exception {
     TestCluster cluster = new TestCluster(data, size, Duration.ofHours(1));
     cluster.cutOff = sealed;
-    for (int i = 0; i < size; i++) {
-      cluster.start(i);
-    }
+    cluster.startAll();
     int first = cluster.leader();
     if (first != sealed) {
       cluster.node(first).raft().transferLeadership("nexus-" + (sealed + 1), TIMEOUT).join();
@@ -206,6 +201,17 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   private static String urls(List<Integer> ports) {
     return ports.stream().map(port -> "https://127.0.0.1:" + port).collect(Collectors.joining(","));
+  }
+
+  /** Waits until all nodes follow a leader: one that is first contacted after bootstrap would give way. */
+  private void startAll() throws IOException {
+    for (int i = 0; i < size; i++) {
+      start(i);
+    }
+    await("all nodes follow the leader", () -> {
+      Optional<String> leader = Optional.of("nexus-" + (leader() + 1));
+      return runningNodes().stream().allMatch(node -> node.state().leaderName().equals(leader));
+    });
   }
 
   /** Starts a node that was stopped. */

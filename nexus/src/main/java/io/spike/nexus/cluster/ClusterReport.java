@@ -5,8 +5,11 @@ import io.spike.api.ClusterKeeper;
 import io.spike.api.ClusterNode;
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
+import io.spike.api.SealState;
+import io.spike.keeper.KeeperClient;
 import io.spike.nexus.log.Await;
 import io.spike.raft.RaftNode;
+import io.spike.raft.model.HistoryStatus;
 import io.spike.raft.model.PeerReport;
 import io.spike.raft.model.Role;
 import io.spike.store.cluster.Cluster;
@@ -35,19 +38,20 @@ public final class ClusterReport {
 
   private final NodeState node;
   private final RaftNode raft;
-  private final List<URI> keepers;
+  private final KeeperClient keepers;
   private final Function<String, Optional<String>> suspicion;
   private final Supplier<Optional<String>> backup;
   private final LogStore log;
 
   /** @param backup the backup status as a clause; empty if no backups are scheduled */
-  public ClusterReport(NodeState node, RaftNode raft, List<URI> keepers, Function<String, Optional<String>> suspicion,
+  public ClusterReport(NodeState node, RaftNode raft, KeeperClient keepers,
+      Function<String, Optional<String>> suspicion,
       Supplier<Optional<String>> backup, LogStore log) {
     this.backup = backup;
     this.log = log;
     this.node = node;
     this.raft = raft;
-    this.keepers = List.copyOf(keepers);
+    this.keepers = keepers;
     this.suspicion = suspicion;
   }
 
@@ -59,10 +63,15 @@ public final class ClusterReport {
         .filter(peer -> peer.term() == newestTerm).findFirst();
     long[] clocks = peers.stream().filter(PeerReport::reachable).mapToLong(ClusterReport::clock).sorted().toArray();
     long middle = clocks.length == 0 ? 0 : clocks[(clocks.length - 1) / 2];
-    List<ClusterNode> nodes = peers.stream().map(peer -> node(peer, leading, middle)).toList();
     Cluster cluster = node.state().cluster();
-    return new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()), cluster != null,
-        nodes, keepers(peers, leading), Health.position(node.state()),
+    HistoryStatus history = raft.history();
+    boolean initialized = cluster != null || history.initialized();
+    // Before initialization no node watches the Keepers.
+    List<KeeperState> keeperStates = initialized ? reportedKeepers(peers, leading) : keepers.states();
+    String advice = BootstrapAdvice.of(initialized, history, keeperStates);
+    List<ClusterNode> nodes = peers.stream().map(peer -> node(peer, leading, middle, advice)).toList();
+    return new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()), initialized,
+        nodes, keepers(keeperStates), Health.position(node.state()),
         leading.map(PeerReport::id).or(() -> leader).orElse(null), newestTerm, RootKeyReport.status(cluster),
         backup.get().orElse(null), growth(peers).orElse(null));
   }
@@ -82,7 +91,7 @@ public final class ClusterReport {
         .orElse("");
   }
 
-  private ClusterNode node(PeerReport peer, Optional<PeerReport> leading, long middleClock) {
+  private ClusterNode node(PeerReport peer, Optional<PeerReport> leading, long middleClock, String advice) {
     NodeStatus facts = peer.reachable() ? NodeStatus.decode(peer.facts()) : NodeStatus.UNKNOWN;
     String address = facts.address().isEmpty()
         ? node.address(peer.id()).map(URI::toString).orElse("")
@@ -94,7 +103,7 @@ public final class ClusterReport {
     long lag = leading.map(l -> Math.max(0, l.applied() - peer.applied())).orElse(-1L);
     return new ClusterNode(peer.id(), address, NodeState.role(peer.role()), peer.term(), Math.max(0, peer.applied()),
         lag, facts.seal(), facts.version(), TimeUnit.NANOSECONDS.toMillis(clock(peer) - middleClock),
-        reason(peer, facts));
+        reason(peer, facts.seal() == SealState.UNINITIALIZED ? advice : facts.reason()));
   }
 
   private String unreachable(PeerReport peer) {
@@ -102,8 +111,8 @@ public final class ClusterReport {
     return suspicion.apply(peer.id()).map(found -> said + "; " + found).orElse(said);
   }
 
-  private @Nullable String reason(PeerReport peer, NodeStatus facts) {
-    String all = Stream.of(Optional.of(facts.reason()).filter(said -> !said.isEmpty()), suspicion.apply(peer.id()))
+  private @Nullable String reason(PeerReport peer, String reported) {
+    String all = Stream.of(Optional.of(reported).filter(said -> !said.isEmpty()), suspicion.apply(peer.id()))
         .flatMap(Optional::stream).collect(Collectors.joining("; "));
     return all.isEmpty() ? null : all;
   }
@@ -113,18 +122,22 @@ public final class ClusterReport {
     return peer.clock() - peer.roundTrip() / 2;
   }
 
-  /** Prefers the leader's view of the Keepers, and falls back to any node that has queried them recently. */
-  private List<ClusterKeeper> keepers(List<PeerReport> peers, Optional<PeerReport> leading) {
+  /** Prefers the leader's view of the Keepers, and falls back to a sealed node that is querying them. */
+  private static List<KeeperState> reportedKeepers(List<PeerReport> peers, Optional<PeerReport> leading) {
     List<KeeperState> states = leading.map(peer -> NodeStatus.decode(peer.facts()).keepers()).orElse(List.of());
     for (PeerReport peer : peers) {
       if (states.isEmpty() && peer.reachable()) {
         states = NodeStatus.decode(peer.facts()).keepers();
       }
     }
+    return states;
+  }
+
+  private List<ClusterKeeper> keepers(List<KeeperState> states) {
     List<ClusterKeeper> all = new ArrayList<>();
     for (int i = 0; i < keepers.size(); i++) {
       KeeperState state = i < states.size() ? states.get(i) : KeeperState.UNKNOWN;
-      all.add(new ClusterKeeper("keeper-" + (i + 1), keepers.get(i).toString(), state));
+      all.add(new ClusterKeeper("keeper-" + (i + 1), keepers.address(i + 1).toString(), state));
     }
     return all;
   }

@@ -9,6 +9,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.config.ClusterMember;
 import io.spike.nexus.journal.Journal;
 import io.spike.nexus.log.Clocks;
+import io.spike.raft.RaftNode;
+import io.spike.raft.model.HistoryStatus;
 import io.spike.raft.model.RaftStatus;
 import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
@@ -43,6 +45,7 @@ public final class NodeState {
   private final String zone;
   private volatile LongSupplier secondsUntilFull = () -> -1;
   private volatile Function<String, Optional<URI>> told = _ -> Optional.empty();
+  private volatile Supplier<Optional<HistoryStatus>> history = Optional::empty;
   private volatile Supplier<String> members = () -> "";
   private volatile Parts parts = new Parts(Optional::empty, Optional::empty, Optional::empty,
       Optional::empty, Optional::empty, Optional::empty, () -> Journal.Backlog.NONE, () -> 0, () -> -1,
@@ -85,6 +88,11 @@ public final class NodeState {
 
   public void attach(Parts running) {
     parts = running;
+  }
+
+  /** Takes the history of this node's Raft log into account from now on. */
+  public void historyOf(RaftNode raft) {
+    history = () -> Optional.of(raft.history());
   }
 
   /** Reports this disk's forecast to peers from now on. */
@@ -163,7 +171,8 @@ public final class NodeState {
   public SealState seal() {
     Cluster cluster = store.state().cluster();
     if (cluster == null) {
-      return SealState.UNINITIALIZED;
+      // After a crash or a join, the store is empty until a leader says which entries are committed.
+      return history.get().filter(HistoryStatus::initialized).isPresent() ? SealState.SEALED : SealState.UNINITIALIZED;
     }
     if (!cluster.distributed()) {
       return SealState.INITIALIZING;
@@ -176,7 +185,7 @@ public final class NodeState {
   /** Why it cannot serve data now; empty when it can. */
   public Optional<Failure> notReady() {
     return switch (seal()) {
-      case UNSEALED -> parts.unerased.get().map(why -> Failure.notReady(Reason.LAGGING, why));
+      case UNSEALED -> obstacle().map(why -> Failure.notReady(Reason.LAGGING, why));
       case UNINITIALIZED, INITIALIZING -> Optional.of(Failure.notReady(Reason.UNINITIALIZED, reason()));
       case SEALED, SEALED_BY_OPERATOR, UNKNOWN -> Optional.of(Failure.notReady(Reason.SEALED, reason()));
     };
@@ -184,15 +193,29 @@ public final class NodeState {
 
   /** Why the node is not serving, as a clause; empty if it is. */
   public String reason() {
+    Optional<String> conflict = conflict();
+    if (conflict.isPresent()) {
+      return conflict.get();
+    }
     return switch (seal()) {
       case UNSEALED -> leaderName().isEmpty() ? "no leader is known" : parts.unerased.get().orElse("");
-      case UNINITIALIZED -> "the cluster is not initialized; run 'spike bootstrap'";
+      case UNINITIALIZED -> BootstrapAdvice.NOT_INITIALIZED;
       case INITIALIZING -> "not all Keepers have received their shard yet";
       case SEALED_BY_OPERATOR -> "sealed by an operator; run 'spike operator unseal' or 'spike operator restore'"
           + parts.restoring.get().map(how -> "; " + how).orElse("");
-      case SEALED, UNKNOWN ->
-        parts.restoring.get().or(parts.obstacle).orElse("collecting root key shards from the Keepers");
+      case SEALED, UNKNOWN -> store.state().cluster() == null
+          ? "waiting for a leader to bring this node's store up to date"
+          : parts.restoring.get().or(parts.obstacle).orElse("collecting root key shards from the Keepers");
     };
+  }
+
+  /** Why an unsealed node must not serve. */
+  private Optional<String> obstacle() {
+    return conflict().or(parts.unerased);
+  }
+
+  private Optional<String> conflict() {
+    return history.get().filter(HistoryStatus::mustNotServe).map(HistoryStatus::problem);
   }
 
   /** Like {@link #reason()}, plus warnings that apply while serving. */
@@ -200,8 +223,9 @@ public final class NodeState {
     Optional<String> standingStill = role() == NodeRole.LEADER
         ? Clocks.standingStill(store.state().logTime(), Clocks.nanos(clock))
         : Optional.empty();
-    return Stream.of(Optional.of(reason()).filter(reason -> !reason.isEmpty()), parts.dispute.get(), standingStill)
-        .flatMap(Optional::stream).collect(Collectors.joining("; "));
+    return Stream.of(Optional.of(reason()).filter(reason -> !reason.isEmpty()),
+        history.get().map(HistoryStatus::problem).filter(problem -> !problem.isEmpty()), parts.dispute.get(),
+        standingStill).flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
   }
 
   /** The known state of the Keepers, index 1 first; empty before the first query. */
@@ -225,6 +249,6 @@ public final class NodeState {
   }
 
   public boolean serves() {
-    return seal() == SealState.UNSEALED && leaderName().isPresent() && parts.unerased.get().isEmpty();
+    return seal() == SealState.UNSEALED && leaderName().isPresent() && obstacle().isEmpty();
   }
 }

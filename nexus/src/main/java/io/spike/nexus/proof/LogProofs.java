@@ -8,6 +8,7 @@ import io.spike.api.Reason;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.cluster.BootstrapAdvice;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.OwnEntries;
 import io.spike.nexus.log.Reader;
@@ -80,7 +81,7 @@ public final class LogProofs {
   }
 
   private static Failure uninitialized() {
-    return Failure.notReady(Reason.UNINITIALIZED, "the cluster is not initialized; run 'spike bootstrap'");
+    return Failure.notReady(Reason.UNINITIALIZED, BootstrapAdvice.NOT_INITIALIZED);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.spike.keeper.Shard;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.cluster.BootstrapAdvice;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
 import io.spike.store.EventStore;
@@ -65,7 +66,7 @@ public final class RecoveryShards {
     Caller caller = call.permissions().on(store.state());
     Cluster cluster = store.state().cluster();
     if (cluster == null || !cluster.distributed()) {
-      throw Failure.notReady(Reason.UNINITIALIZED, "the cluster is not initialized; run 'spike bootstrap'");
+      throw Failure.notReady(Reason.UNINITIALIZED, BootstrapAdvice.NOT_INITIALIZED);
     }
     Outcome outcome = writer.control(() -> store.control().recoveryShardsGiven(caller), call.deadline());
     if (!(outcome instanceof Outcome.Accepted accepted)) {

@@ -4,6 +4,7 @@ import io.spike.api.Reason;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.cluster.BootstrapAdvice;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
 import io.spike.store.EventStore;
@@ -77,7 +78,7 @@ public final class Sealing {
     reader.confirm(call.deadline());
     Cluster cluster = store.state().cluster();
     if (cluster == null || !cluster.distributed()) {
-      throw Failure.notReady(Reason.UNINITIALIZED, "the cluster is not initialized; run 'spike bootstrap'");
+      throw Failure.notReady(Reason.UNINITIALIZED, BootstrapAdvice.NOT_INITIALIZED);
     }
     return cluster;
   }

@@ -40,6 +40,8 @@ public final class UnsealLoop implements AutoCloseable {
   private final RunningTask running;
   private volatile String obstacle = "";
   private volatile boolean hurried;
+  /** Whether the latest attempt queried the Keepers in vain, so that the next one is due within seconds. */
+  private volatile boolean polling;
   private long retries;
 
   /** Starts immediately; {@code collector} is still owned by the caller. */
@@ -55,6 +57,11 @@ public final class UnsealLoop implements AutoCloseable {
     return obstacle.isEmpty() || store.isUnsealed() ? Optional.empty() : Optional.of(obstacle);
   }
 
+  /** The Keepers' states while this loop keeps querying them; otherwise empty, since its last view may be long outdated. */
+  public Optional<List<KeeperReport>> keepers() {
+    return polling && wanted() ? Optional.of(collector.status().keepers()) : Optional.empty();
+  }
+
   /** Ends the current pause because something has changed. */
   public void hurry() {
     hurried = true;
@@ -68,6 +75,7 @@ public final class UnsealLoop implements AutoCloseable {
     }
     if (!wanted() || attempt()) {
       retries = 0;
+      polling = false;
       return LOOK_AGAIN;
     }
     return BACKOFF.delay(retries++);
@@ -87,6 +95,7 @@ public final class UnsealLoop implements AutoCloseable {
       }
       Optional<SecretBytes> key = collector.attempt(store::isRootKey);
       if (key.isEmpty()) {
+        polling = true;
         blocked(shardsFound());
         return false;
       }
@@ -104,6 +113,7 @@ public final class UnsealLoop implements AutoCloseable {
       LOG.error("unsealing failed", e);
       blocked("unsealing failed: " + e.getMessage());
     } catch (Exception e) {
+      polling = false;
       blocked("cannot confirm the cluster state: " + e.getMessage());
     }
     return false;

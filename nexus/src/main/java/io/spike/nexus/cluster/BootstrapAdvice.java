@@ -1,0 +1,41 @@
+package io.spike.nexus.cluster;
+
+import io.spike.api.KeeperState;
+import io.spike.raft.model.HistoryStatus;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What to tell the operator of nodes that have no data. They look the same before the first bootstrap as after losing their disks, so
+ * bootstrap is advised only when every node and Keeper has confirmed that it is empty.
+ */
+public final class BootstrapAdvice {
+
+  /** For responses that cannot query the other nodes and the Keepers. */
+  public static final String NOT_INITIALIZED = "the cluster is not initialized; run 'spike status' for the next step";
+
+  private BootstrapAdvice() {}
+
+  /** @param keepers the state of each Keeper, index 1 first */
+  static String of(boolean initialized, HistoryStatus history, List<KeeperState> keepers) {
+    if (initialized) {
+      return "this node has not received the cluster's data yet";
+    }
+    if (history.hasData()) {
+      return "a restore has begun; if it was interrupted, run 'spike operator backup restore' again with the same file";
+    }
+    List<String> doubts = new ArrayList<>();
+    history.unconfirmed().forEach(node -> doubts.add(node + " may hold data"));
+    for (int i = 0; i < keepers.size(); i++) {
+      if (keepers.get(i) == KeeperState.HOLDS_SHARD) {
+        doubts.add("keeper-" + (i + 1) + " holds a shard");
+      } else if (keepers.get(i) != KeeperState.EMPTY) {
+        doubts.add("keeper-" + (i + 1) + " may hold a shard");
+      }
+    }
+    return doubts.isEmpty()
+        ? "the cluster is not initialized; run 'spike bootstrap', or restore a backup"
+        : "this node has no data, but the cluster may already be initialized: " + String.join(", ", doubts)
+            + ". Start all nodes and Keepers; if the data is lost, restore a backup";
+  }
+}
