@@ -24,6 +24,10 @@ public final class DurabilityChecker implements Checker {
         .map(write -> write + " was acknowledged as version " + write.result().version() + " and is lost").toList();
   }
 
+  public static long acknowledgedWrites(History history) {
+    return writes(history).stream().filter(write -> write.is(Outcome.OK)).count();
+  }
+
   static List<Operation> writes(History history) {
     return history.operations()
         .filter(operation -> operation.is(Workload.REGISTER) && operation.request().action().createsVersion()).toList();

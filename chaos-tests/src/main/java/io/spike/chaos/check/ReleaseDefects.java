@@ -11,10 +11,17 @@ import java.util.stream.Stream;
 /** Makes checkers tolerate the known defects of release 4454067, for as long as a node ran that release. */
 public final class ReleaseDefects {
 
-  private ReleaseDefects() {}
+  private static final String RELEASE = "4454067";
+
+  private final boolean apply;
+
+  /** @param upgradedFrom the commit that an upgrade starts from; nothing is tolerated for another release */
+  public ReleaseDefects(String upgradedFrom) {
+    apply = upgradedFrom.equals(RELEASE);
+  }
 
   /** A read can be older than an earlier read. It must still reflect every acknowledged write. */
-  public static Checker withUnorderedReads(Checker checker) {
+  public Checker withUnorderedReads(Checker checker) {
     return adjust(checker, (operation, upgraded) -> Stream.of(operation.is(Action.READ)
         ? new Operation(operation.call(), Math.max(operation.end(), upgraded), operation.node(), operation.request(),
             operation.result())
@@ -22,12 +29,12 @@ public final class ReleaseDefects {
   }
 
   /** For Porcupine, whose search would try every subset of unordered reads. */
-  public static Checker withoutReads(Checker checker) {
+  public Checker withoutReads(Checker checker) {
     return adjust(checker, (operation, _) -> Stream.<Event>of(operation).filter(_ -> !operation.is(Action.READ)));
   }
 
   /** A retried patch can get 409, and a node that is shutting down can respond with 400. */
-  public static Checker withoutWrongStatuses(Checker checker) {
+  public Checker withoutWrongStatuses(Checker checker) {
     return adjust(checker, (operation, _) -> Stream.<Event>of(operation).filter(_ -> !hasKnownWrongStatus(operation)));
   }
 
@@ -37,7 +44,10 @@ public final class ReleaseDefects {
         || (status == 400 && operation.result().error().contains("the request body could not be read"));
   }
 
-  private static Checker adjust(Checker checker, BiFunction<Operation, Long, Stream<Event>> change) {
+  private Checker adjust(Checker checker, BiFunction<Operation, Long, Stream<Event>> change) {
+    if (!apply) {
+      return checker;
+    }
     return history -> {
       long upgraded = history.of(Event.FaultWindow.class).filter(fault -> fault.fault().equals("upgrade-node"))
           .mapToLong(Event.FaultWindow::end).max().orElse(0);

@@ -3,6 +3,7 @@ package io.spike.chaos.cluster;
 import static java.util.stream.Collectors.joining;
 
 import io.spike.chaos.history.Recorder;
+import io.spike.identity.dev.DevSocket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,18 +13,19 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/** Three Nexus nodes and three Keepers on a {@link Backend}. Thread-safe. */
+/** Nexus nodes and three Keepers on a {@link Backend}. Thread-safe. */
 public final class Cluster {
 
   /** On the sandbox's private tmpfs. */
   public static final Path DIRECTORY = Path.of("/run/cluster");
-  private static final int SIZE = 3;
+  private static final int KEEPERS = 3;
 
   private final Backend backend;
   private final ClusterSpec spec;
   private final Recorder recorder;
   private final Path logs;
   private final Network network = new Network();
+  private final Traffic traffic = new Traffic();
   private final Identities identities;
   private final List<Server> servers = new CopyOnWriteArrayList<>();
   private final List<Server> keepers = new CopyOnWriteArrayList<>();
@@ -40,19 +42,30 @@ public final class Cluster {
 
   /** Starts all servers and initializes the cluster. */
   public void bootstrap() throws IOException, InterruptedException {
-    for (int i = 0; i < SIZE; i++) {
+    for (int i = 0; i < KEEPERS; i++) {
       keepers.add(create("keeper"));
+    }
+    while (nodes.size() < spec.nodes()) {
       addNode();
     }
-    Path directory = Files.createDirectories(DIRECTORY.resolve("bootstrap"));
-    writeHosts(directory);
     start(servers);
-    ProcessBuilder command = new ProcessBuilder(Shell.words(spec.launcher(), "bootstrap", "--timeout", "2m"));
-    command.environment().putAll(
-        Settings.common(directory, identities.listen(directory.resolve("api.sock"), "/spike/bootstrap").endpoint()));
-    command.environment()
-        .putAll(Map.of("SPIKE_ADDR", Settings.urls(nodes), "SPIKE_NEXUS_KEEPER_PEERS", Settings.urls(keepers)));
-    Files.writeString(logs.resolve("bootstrap.log"), Shell.run(command));
+    Files.writeString(logs.resolve("bootstrap.log"),
+        spike("/spike/bootstrap", List.of("bootstrap", "--timeout", "2m")));
+  }
+
+  /** Runs the CLI against this cluster with the SPIFFE ID path {@code identity}, and returns its output. */
+  public String spike(String identity, List<String> arguments) throws IOException, InterruptedException {
+    Path directory = Files.createTempDirectory(DIRECTORY, "cli");
+    Files.createDirectory(directory.resolve("tmp"));
+    writeHosts(directory);
+    try (DevSocket socket = identities.listen(directory.resolve("api.sock"), identity)) {
+      ProcessBuilder command = new ProcessBuilder(
+          Stream.concat(Stream.of(spec.launcher().toString()), arguments.stream()).toList());
+      command.environment().putAll(Settings.common(directory, socket.endpoint()));
+      command.environment()
+          .putAll(Map.of("SPIKE_ADDR", Settings.urls(nodes), "SPIKE_NEXUS_KEEPER_PEERS", Settings.urls(keepers)));
+      return Shell.run(command);
+    }
   }
 
   public List<Server> nodes() {
@@ -79,6 +92,10 @@ public final class Cluster {
 
   public Network network() {
     return network;
+  }
+
+  public Traffic traffic() {
+    return traffic;
   }
 
   public Identities identities() {

@@ -67,6 +67,11 @@ public final class Monitor {
     return client.send(node.health(), HEALTH).status();
   }
 
+  /** Whether the node's health port is open, as it is from early in its start. */
+  public boolean responds(Server node) throws InterruptedException {
+    return status(node) != 0;
+  }
+
   public boolean isServing(Server node) throws InterruptedException {
     int status = status(node);
     return status == LEADER || status == FOLLOWER;

@@ -17,6 +17,8 @@ import tools.jackson.databind.JsonNode;
 public final class Operator {
 
   public static final String SUPERUSER = "/spike/pilot/role/superuser";
+  /** Needs the node to be unsealed, in contact with the leader and caught up. */
+  public static final Call LINEARIZABLE_READ = Call.post("/v1/tenants?action=list", Map.of());
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration BACKOFF = Duration.ofMillis(200);
 
@@ -75,8 +77,7 @@ public final class Operator {
     List<String> problems = new ArrayList<>();
     Client client = cluster.identities().client(SUPERUSER);
     for (Server node : cluster.nodes()) {
-      // A linearizable read needs the node to be unsealed, in contact with the leader and caught up.
-      Response read = client.send(node.api(), Call.post("/v1/tenants?action=list", Map.of()));
+      Response read = client.send(node.api(), LINEARIZABLE_READ);
       if (!read.isOk()) {
         return List.of(node + " does not serve reads: " + read.error());
       }

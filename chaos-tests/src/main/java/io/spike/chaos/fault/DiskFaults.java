@@ -16,7 +16,7 @@ final class DiskFaults {
   /** The documented 50 ms, plus a margin for a flush that waits for the CPU. */
   private static final Duration UNFLUSHED = Duration.ofSeconds(1);
   /** Access records reach the log within a second, if the node has a leader; plus a margin. */
-  private static final Duration NOT_IN_LOG = Duration.ofSeconds(3);
+  static final Duration NOT_IN_LOG = Duration.ofSeconds(3);
   /** The node may delete files just after its disk was filled. */
   private static final long NEARLY_FULL = 32 << 20;
   private static final List<String> DAMAGEABLE = List.of("raft/.*/current/log_.*", "raft/.*/current/raft-meta.*",

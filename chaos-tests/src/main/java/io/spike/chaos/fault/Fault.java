@@ -32,6 +32,7 @@ public enum Fault {
   DISK_FULL(DiskFaults::fill),
   BIT_FLIP(DiskFaults::flipBit),
   DISK_REPLACED(DiskFaults::replace),
+  LOSE_DISKS(LostDisks::inject),
   POWER_LOSS_LEADER(DiskFaults::cutLeadersPower),
   POWER_LOSS_ALL(DiskFaults::cutAllPower),
 
@@ -47,7 +48,8 @@ public enum Fault {
   TENANT_KEY_ROTATION(Maintenance::rotateTenantKeys),
   REPLACE_MEMBER(Maintenance::replaceMember),
   SNAPSHOT_INSTALL(Maintenance::installSnapshot),
-  BACKUP(Maintenance::backUp),
+  BACKUP(Restores::backUp),
+  RESTORE_BACKUP(Restores::restoreBackup),
 
   UPGRADE_NODE(Upgrades::upgradeNode),
   ROLL_BACK_NODE(Upgrades::rollBackNode),

@@ -1,21 +1,15 @@
 package io.spike.chaos.fault;
 
-import io.spike.api.Position;
 import io.spike.chaos.cluster.Await;
-import io.spike.chaos.cluster.Cluster;
 import io.spike.chaos.cluster.Monitor;
 import io.spike.chaos.cluster.Operator;
 import io.spike.chaos.cluster.Server;
-import io.spike.chaos.cluster.Shell;
 import io.spike.chaos.history.Recording;
 import io.spike.chaos.http.Call;
 import io.spike.chaos.http.Response;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** What operators do to a running cluster. */
 final class Maintenance {
@@ -87,19 +81,5 @@ final class Maintenance {
     step.cluster().start(node);
     Await.until(node + " has installed a snapshot",
         () -> monitor.metric(node, "spike_raft_snapshots_installed_total") > 0);
-  }
-
-  /** The file stays with the cluster's files, so that it is searched for plaintext too. */
-  static void backUp(Step step) throws IOException, InterruptedException {
-    Position before = Position
-        .parse(step.operator().require(Call.post("/v1/tenants?action=list", Map.of())).position());
-    Path file = Files.write(Cluster.DIRECTORY.resolve(before + ".backup"),
-        step.operator().require(Call.post("/v1/operator/backup/save", Map.of())
-            .withHeader("Content-Type", "application/octet-stream")).body());
-    String report = Shell.run(step.environment().launcher(), "operator", "backup", "inspect", "-f", "json", file);
-    Position saved = Position.parse(JsonMapper.shared().readTree(report).path("position").asString());
-    if (saved.sequence() < before.sequence()) {
-      throw new IOException("the backup ends at " + saved + ", but " + before + " was acknowledged before it started");
-    }
   }
 }

@@ -50,6 +50,12 @@ public sealed interface Event {
   /** A fault may have destroyed the access records that this node wrote to its journal during the interval. */
   record JournalLoss(long start, long end, String node) implements Event {}
 
+  /** A stopped node had {@code held} log entries before other nodes lost their disks; {@code found} can be exported afterwards. */
+  record Copy(String node, long held, long found) implements Event {}
+
+  /** A node's status misled the operator after disks were lost. */
+  record WrongStatus(long time, String node, String problem) implements Event {}
+
   /** Time zero, in UTC like the servers' logs. */
   record Started(String utc) implements Event {}
 

@@ -10,15 +10,12 @@ import java.nio.file.StandardCopyOption;
 /** What runs need besides the distribution. Building it may download packages, so it happens outside the sandbox. */
 record Artifacts(Path root) {
 
-  /** The last release. */
-  private static final String RELEASE = "4454067";
-
   Path launcher() {
     return root.resolve("spike");
   }
 
-  Path releasedLauncher() {
-    return root.resolve("target/released-" + RELEASE + "/spike");
+  Path releasedLauncher(String commit) {
+    return root.resolve("target/released-" + commit + "/spike");
   }
 
   Path image() {
@@ -41,13 +38,14 @@ record Artifacts(Path root) {
       }
       Files.move(partial, image(), StandardCopyOption.REPLACE_EXISTING);
     }
-    if (options.scenarios().contains(Scenario.UPGRADE)
-        && !Files.exists(releasedLauncher().resolveSibling("cli/target/dist/built"))) {
-      System.out.println("building release " + RELEASE);
+    Path released = releasedLauncher(options.release());
+    if ((options.testRelease() || options.scenarios().contains(Scenario.UPGRADE))
+        && !Files.exists(released.resolveSibling("cli/target/dist/built"))) {
+      System.out.println("building release " + options.release());
       Shell.run("bash", "-o", "pipefail", "-ec", """
           mkdir -p "${2%/*}"
           git -C "$0" archive "$1" | tar -x -C "${2%/*}"
-          "$2" version""", root, RELEASE, releasedLauncher());
+          "$2" version""", root, options.release(), released);
     }
   }
 }

@@ -17,12 +17,19 @@ import java.util.function.Function;
 /**
  * The command line.
  *
+ * @param runs how many consecutive seeds each scenario gets
+ * @param release the commit that the upgrade scenario starts from
+ * @param testRelease whether to test that release instead of this checkout
  * @param rate requests per second
  * @param soak how long to keep a cluster under load; zero to run each scenario once
  */
-record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, long seed, int rounds, int rate,
-    Duration soak, Path output) {
+record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, long seed, int runs, int rounds,
+    int rate,
+    String release, boolean testRelease, Duration soak, Path output) {
 
+  /** The released commits, oldest first, that have all the routes that the workloads use. */
+  private static final List<String> RELEASES = List.of("4454067", "7814bfe");
+  private static final int MAX_RUNS = 1000;
   private static final int MAX_ROUNDS = 20;
   private static final int MAX_HOURS = 1000;
   private static final int SOAK_ROUNDS = 3;
@@ -40,10 +47,13 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
           --backend netns|docker  run servers in network namespaces (default) or in containers of the shipped image
           --scenario NAME,...     run these scenarios (default: all that the back end supports, except smoke)
           --seed N                repeat the fault schedule of an earlier run (default: random)
+          --runs N                run each scenario N times, with consecutive seeds (default: 1)
           --rounds N              inject each fault N times per run, up to %d (default: 1, or %d with --hours)
           --rate N                send up to N requests per second, from %d to %d (default: %d)
           --hours N               repeat the scenarios with new seeds until N hours have been spent under load
           --broken NAME,...|all   test the harness instead: run broken builds, and expect a violation in each
+          --upgrade-from COMMIT   start the upgrade scenario from this release: %s (default: the newest)
+          --release COMMIT        test this release instead of the checkout
           --output DIR            write the results to DIR (default: target/chaos/runs)
 
         Scenarios, with their faults:
@@ -52,7 +62,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
         %s
         Exit codes: 0 passed, 1 a run failed or a broken build was not caught, 2 invalid options or a missing prerequisite.
         """
-        .formatted(MAX_ROUNDS, SOAK_ROUNDS, MIN_RATE, MAX_RATE, RATE,
+        .formatted(MAX_ROUNDS, SOAK_ROUNDS, MIN_RATE, MAX_RATE, RATE, String.join(" or ", RELEASES),
             table(Scenario.values(),
                 scenario -> scenario.faults().stream().distinct().map(String::valueOf).collect(joining(" "))),
             table(Defect.values(), defect -> "caught by " + defect.checker() + " in " + defect.scenario()));
@@ -69,7 +79,9 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
     List<Scenario> scenarios = new ArrayList<>();
     List<Defect> defects = new ArrayList<>();
     long seed = ThreadLocalRandom.current().nextLong(1_000_000_000);
+    int runs = 1;
     int rounds = 0;
+    String release = RELEASES.getLast();
     int rate = RATE;
     Duration soak = Duration.ZERO;
     Path output = root.resolve("target/chaos/runs");
@@ -85,6 +97,9 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
         case "--scenario" -> scenarios.addAll(chooseAll(option, value(option, words), Scenario.values()));
         case "--broken" -> defects.addAll(chooseAll(option, value(option, words), Defect.values()));
         case "--seed" -> seed = number(option, value(option, words), Long::valueOf, 0, Long.MAX_VALUE);
+        case "--runs" -> runs = number(option, value(option, words), Integer::valueOf, 1, MAX_RUNS);
+        case "--upgrade-from", "--release" ->
+          release = choose(option, value(option, words), RELEASES.toArray(String[]::new));
         case "--rounds" -> rounds = number(option, value(option, words), Integer::valueOf, 1, MAX_ROUNDS);
         case "--rate" -> rate = number(option, value(option, words), Integer::valueOf, MIN_RATE, MAX_RATE);
         case "--hours" -> soak = Duration
@@ -99,6 +114,14 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
     if (docker && scenarios.contains(Scenario.UPGRADE)) {
       throw new IllegalArgumentException("the upgrade scenario needs --backend netns, because no release has an image");
     }
+    if (given.contains("--runs") && (!soak.isZero() || !defects.isEmpty())) {
+      throw new IllegalArgumentException("--runs cannot be combined with --hours or --broken");
+    }
+    boolean testRelease = given.contains("--release");
+    if (testRelease && (docker || scenarios.isEmpty() || scenarios.contains(Scenario.UPGRADE)
+        || given.contains("--upgrade-from"))) {
+      throw new IllegalArgumentException("--release needs --backend netns, and a --scenario other than upgrade");
+    }
     if (scenarios.isEmpty() && defects.isEmpty()) {
       scenarios.addAll(List.of(Scenario.values()));
       scenarios.remove(Scenario.SMOKE);
@@ -106,8 +129,8 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
         scenarios.remove(Scenario.UPGRADE);
       }
     }
-    return new Options(docker, List.copyOf(scenarios), List.copyOf(defects), seed,
-        rounds > 0 ? rounds : soak.isZero() ? 1 : SOAK_ROUNDS, rate, soak, output);
+    return new Options(docker, List.copyOf(scenarios), List.copyOf(defects), seed, runs,
+        rounds > 0 ? rounds : soak.isZero() ? 1 : SOAK_ROUNDS, rate, release, testRelease, soak, output);
   }
 
   String backend() {

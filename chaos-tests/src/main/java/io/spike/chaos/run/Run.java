@@ -6,6 +6,7 @@ import io.spike.chaos.check.AuditChecker;
 import io.spike.chaos.check.CanaryChecker;
 import io.spike.chaos.check.Checker;
 import io.spike.chaos.check.ConvergenceChecker;
+import io.spike.chaos.check.CopyChecker;
 import io.spike.chaos.check.CoverageChecker;
 import io.spike.chaos.check.DurabilityChecker;
 import io.spike.chaos.check.ExactlyOnceChecker;
@@ -20,7 +21,6 @@ import io.spike.chaos.check.WatchChecker;
 import io.spike.chaos.cluster.Await;
 import io.spike.chaos.cluster.Backend;
 import io.spike.chaos.cluster.Cluster;
-import io.spike.chaos.cluster.ClusterSpec.Compaction;
 import io.spike.chaos.cluster.Monitor;
 import io.spike.chaos.cluster.Operator;
 import io.spike.chaos.cluster.Shell;
@@ -52,6 +52,7 @@ final class Run {
   private final int rate;
   private final Schedule schedule;
   private final Path directory;
+  private final ReleaseDefects known;
   private final String canary = "canary-" + UUID.randomUUID();
 
   Run(Artifacts artifacts, Scenario scenario, long seed, Options options, Path directory) {
@@ -61,6 +62,7 @@ final class Run {
     this.schedule = scenario.schedule(seed, options.rounds());
     this.rate = options.rate();
     this.directory = directory;
+    this.known = new ReleaseDefects(options.release());
   }
 
   /** @param launcher the build that the servers start with */
@@ -68,7 +70,7 @@ final class Run {
     Files.writeString(directory.resolve("schedule.txt"),
         schedule.entries().stream().map(entry -> entry + "\n").collect(joining()));
     try (Recorder recorder = new Recorder(directory.resolve("history.jsonl"))) {
-      Cluster cluster = new Cluster(backend, scenario.cluster(launcher), recorder, directory.resolve("logs"));
+      Cluster cluster = new Cluster(backend, scenario.cluster(launcher, seed), recorder, directory.resolve("logs"));
       try {
         List<String> errors = exercise(cluster, recorder);
         cluster.kill();
@@ -96,13 +98,20 @@ final class Run {
       cluster.bootstrap();
       nemesis.awaitRecovery();
       operator.exportShards();
-      load.start(new Random(seed));
-      if (cluster.spec().compaction().equals(Compaction.RARE)) {
-        // The first destroy starts an erasure at once, and that takes a snapshot.
+      Random random = new Random(seed);
+      load.start(random);
+      boolean snapshots = scenario.hasSnapshots(seed);
+      if (snapshots) {
+        load.startDestroying(random);
+      }
+      if (snapshots && scenario.waitsForErasure()) {
         Await.until("every node has erased",
             () -> operator.readLog("NodeErased", 1).path("entries").size() >= cluster.nodes().size());
       }
       nemesis.run(schedule);
+      if (!snapshots) {
+        load.startDestroying(random);
+      }
       // A short schedule at a low rate can end before the slower workloads have completed a cycle.
       Await.within(ProgressChecker.LIMIT, () -> CoverageChecker.missingKinds(recorder.history()).isEmpty());
       load.stop();
@@ -120,16 +129,17 @@ final class Run {
       throws IOException, InterruptedException {
     SequencedMap<String, Checker> checkers = new LinkedHashMap<>();
     checkers.put("completion", _ -> errors);
+    checkers.put("copies", new CopyChecker());
     checkers.put("progress", new ProgressChecker());
-    checkers.put("status-codes", ReleaseDefects.withoutWrongStatuses(new StatusChecker()));
+    checkers.put("status-codes", known.withoutWrongStatuses(new StatusChecker()));
     checkers.put("revocation", RevocationChecker.REVOKED);
     checkers.put("destruction", RevocationChecker.DESTROYED);
     checkers.put("lists", new ListChecker());
     checkers.put("plaintext", new CanaryChecker(canary, List.of(Cluster.DIRECTORY, directory.resolve("logs"))));
     // The others need the final state.
     if (errors.isEmpty()) {
-      checkers.put("linearizability", ReleaseDefects.withUnorderedReads(new LinearizabilityChecker()));
-      checkers.put("porcupine", ReleaseDefects.withoutReads(new Porcupine(artifacts.porcupine(), directory)));
+      checkers.put("linearizability", known.withUnorderedReads(new LinearizabilityChecker()));
+      checkers.put("porcupine", known.withoutReads(new Porcupine(artifacts.porcupine(), directory)));
       checkers.put("durability", new DurabilityChecker());
       checkers.put("exactly-once", new ExactlyOnceChecker());
       checkers.put("audit", new AuditChecker());

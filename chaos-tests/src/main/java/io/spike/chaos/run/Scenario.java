@@ -1,6 +1,8 @@
 package io.spike.chaos.run;
 
 import static io.spike.chaos.fault.Fault.*;
+import static io.spike.chaos.fault.Fault.LOSE_DISKS;
+import static io.spike.chaos.fault.Fault.RESTORE_BACKUP;
 
 import io.spike.chaos.cluster.ClusterSpec;
 import io.spike.chaos.cluster.ClusterSpec.Compaction;
@@ -24,6 +26,9 @@ enum Scenario {
   POWER(POWER_LOSS_LEADER, POWER_LOSS_ALL),
   BLACKOUT(POWER_LOSS_ALL),
   DISK(DISK_FULL, BIT_FLIP, BIT_FLIP, DISK_REPLACED),
+  /** Any four consecutive seeds cover three and five nodes, with and without snapshots. */
+  LOST_DISKS(LOSE_DISKS),
+  RESTORE(RESTORE_BACKUP, KILL_LEADER),
   KEEPERS(KEEPER_DOWN, KEEPERS_LOST, TOTAL_OUTAGE),
   IDENTITY(LEADER_SVID_EXPIRES, FOLLOWER_SVID_EXPIRES, CA_ROTATION),
   MAINTENANCE(ROOT_KEY_ROTATION, TENANT_KEY_ROTATION, REPLACE_MEMBER, SNAPSHOT_INSTALL, BACKUP, KILL_LEADER),
@@ -64,20 +69,31 @@ enum Scenario {
     };
   }
 
-  ClusterSpec cluster(Path launcher) {
-    return new ClusterSpec(launcher, this == IDENTITY ? SHORT_SVID_LIFETIME : SVID_LIFETIME, needsFakeClocks(),
-        this == BLACKOUT
+  ClusterSpec cluster(Path launcher, long seed) {
+    return new ClusterSpec(launcher, this == LOST_DISKS && seed % 2 == 1 ? 5 : 3,
+        this == IDENTITY ? SHORT_SVID_LIFETIME : SVID_LIFETIME, needsFakeClocks(),
+        this == BLACKOUT || !hasSnapshots(seed)
             ? Compaction.RARE
-            : faults.contains(SNAPSHOT_INSTALL) ? Compaction.FREQUENT : Compaction.NORMAL);
+            : this == LOST_DISKS || faults.contains(SNAPSHOT_INSTALL) ? Compaction.FREQUENT : Compaction.NORMAL);
+  }
+
+  /** Without snapshots, a node's store has never been flushed when the first fault strikes. */
+  boolean hasSnapshots(long seed) {
+    return this != LOST_DISKS || seed / 2 % 2 == 1;
+  }
+
+  /** Whether the first erasure, and so its snapshot, must precede the faults. */
+  boolean waitsForErasure() {
+    return this == BLACKOUT || this == LOST_DISKS;
   }
 
   boolean needsFakeClocks() {
     return faults.contains(LEADER_CLOCK_AHEAD);
   }
 
-  /** The disk faults may all hit followers, and the same node may lead again after a blackout. */
+  /** The disk faults may all hit followers, and the same node may lead again after all have stopped. */
   int minimumLeaderChanges() {
-    return this == DISK || this == BLACKOUT ? 0 : 1;
+    return this == DISK || this == BLACKOUT || this == LOST_DISKS ? 0 : 1;
   }
 
   @Override

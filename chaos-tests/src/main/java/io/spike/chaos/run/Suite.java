@@ -33,7 +33,7 @@ final class Suite {
     List<Scenario> scenarios = options.scenarios();
     // A soak ends at its first failure, because a cluster that cannot start would never accumulate time under load.
     for (int i = 0; options.soak().isZero()
-        ? i < scenarios.size()
+        ? i < scenarios.size() * options.runs()
         : failed == 0 && totals.underLoad().compareTo(options.soak()) < 0; i++) {
       run(scenarios.get(i % scenarios.size()), options.seed() + i / scenarios.size());
     }
@@ -44,10 +44,13 @@ final class Suite {
 
   private void run(Scenario scenario, long seed) throws IOException, InterruptedException {
     Path directory = directory(scenario + "-" + options.backend() + "-" + seed);
+    boolean released = options.testRelease() || scenario == Scenario.UPGRADE;
     Verdict verdict = new Run(artifacts, scenario, seed, options, directory).execute(backend,
-        scenario == Scenario.UPGRADE ? artifacts.releasedLauncher() : artifacts.launcher());
+        released ? artifacts.releasedLauncher(options.release()) : artifacts.launcher());
     report(verdict, verdict.failed().isEmpty(), scenario.toString(),
-        "--backend %s --scenario %s --seed %d".formatted(options.backend(), scenario, seed), directory);
+        "--backend %s --scenario %s --seed %d".formatted(options.backend(), scenario, seed)
+            + (released ? (options.testRelease() ? " --release " : " --upgrade-from ") + options.release() : ""),
+        directory);
   }
 
   private void runBroken(Defect defect) throws IOException, InterruptedException {

@@ -44,6 +44,7 @@ public final class Load implements AutoCloseable {
     destroys = new Destroys(requests, application);
   }
 
+  /** Starts all workloads except {@linkplain #startDestroying destroys}. */
   public void start(Random random) throws IOException, InterruptedException {
     for (Recording recording : Recording.values()) {
       operator.require(Call.post("/v1/tenants", Map.of("name", recording.tenant())));
@@ -69,10 +70,15 @@ public final class Load implements AutoCloseable {
       }
     }
     Revocations revocations = new Revocations(requests, application);
-    for (Activity activity : List.<Activity>of(destroys, revocations::policy, revocations::token,
+    for (Activity activity : List.<Activity>of(revocations::policy, revocations::token,
         revocations::suspension)) {
       clients.start(activity, random);
     }
+  }
+
+  /** The first destroy starts an erasure at once, and that takes a snapshot. */
+  public void startDestroying(Random random) {
+    clients.start(destroys, random);
   }
 
   /** Waits for the requests in flight. */

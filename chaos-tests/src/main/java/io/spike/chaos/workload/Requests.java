@@ -81,7 +81,7 @@ final class Requests {
 
   Operation once(Server node, Request request, Attempt attempt) throws InterruptedException {
     long start = recorder.now();
-    return record(start, node, request, secrets.result(request, attempt.send(node)));
+    return record(start, node, request, secrets.result(request, cluster.traffic().send(() -> attempt.send(node))));
   }
 
   /** Retries a write with the same request ID on one node after another, as the CLI and the Java client do. */
@@ -92,7 +92,8 @@ final class Requests {
     boolean mayTakeEffect = false;
     for (int attempt = 0;; attempt++) {
       Server node = cluster.node(first + attempt);
-      Result result = secrets.result(request, client.send(node.api(), call.withRequestId(request.id())));
+      Result result = secrets.result(request,
+          cluster.traffic().send(() -> client.send(node.api(), call.withRequestId(request.id()))));
       Outcome outcome = result.outcome();
       if (outcome == Outcome.OK && loseResponse && attempt == 0) {
         mayTakeEffect = true;

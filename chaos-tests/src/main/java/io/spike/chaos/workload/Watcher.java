@@ -23,11 +23,15 @@ import tools.jackson.databind.json.JsonMapper;
 /** Watches the registers under a prefix, and resumes on a random node every few seconds. */
 final class Watcher implements Activity {
 
+  private static final int POSITION_LOST = 410;
+
   private final Cluster cluster;
   private final Recorder recorder;
   private final Client client;
   private final String prefix;
   private volatile Position position;
+  /** The position of the last change; heartbeats advance {@link #position} beyond it. */
+  private volatile Position lastChange;
 
   Watcher(Cluster cluster, Recorder recorder, Client client, String prefix, Position from) {
     this.cluster = cluster;
@@ -35,6 +39,7 @@ final class Watcher implements Activity {
     this.client = client;
     this.prefix = prefix;
     position = from;
+    lastChange = from;
   }
 
   String prefix() {
@@ -55,6 +60,9 @@ final class Watcher implements Activity {
           CompletableFuture.delayedExecutor(random.nextInt(1000, 5000), TimeUnit.MILLISECONDS)
               .execute(() -> close(body));
           read(new BufferedReader(new InputStreamReader(body, UTF_8)));
+        } else if (response.statusCode() == POSITION_LOST) {
+          // A restored backup has every change, but may end before the last heartbeat.
+          position = lastChange;
         }
       }
     } catch (IOException _) {
@@ -71,6 +79,9 @@ final class Watcher implements Activity {
       if (path.contains("/" + Registers.FOLDER)) {
         change.path("versions")
             .forEach(version -> recorder.add(new Event.Watched(prefix, next.sequence(), path, version.asLong())));
+      }
+      if (!path.isEmpty()) {
+        lastChange = next;
       }
       position = next;
     }

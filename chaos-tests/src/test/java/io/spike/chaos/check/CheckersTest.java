@@ -52,7 +52,7 @@ class CheckersTest {
 
   @Test
   void aReadMayGoBackOnlyBeforeAnUpgradeHasFinished() throws Exception {
-    Checker checker = ReleaseDefects.withUnorderedReads(new LinearizabilityChecker());
+    Checker checker = new ReleaseDefects("4454067").withUnorderedReads(new LinearizabilityChecker());
     Event upgrade = new Event.FaultWindow(0, 20 * SECOND, "upgrade-node", List.of(), false);
     Event first = put(0, "a", OK, 1);
     Event second = put(2, "b", UNKNOWN, 0);
@@ -166,6 +166,14 @@ class CheckersTest {
     finds("followed version 1", checker, first, first, second, closed, stored(2, "b"));
     finds("position 10", checker, first, new Watched("", 9, KEY, 2), closed, stored(2, "b"));
     finds("ended at", checker, first, closed, stored(2, "b"));
+  }
+
+  @Test
+  void copiesMustSurviveAndStatusMustNotMislead() throws Exception {
+    Checker checker = new CopyChecker();
+    accepts(checker, new Event.Copy("nexus-1", 40, 40), new Event.Copy("nexus-2", 40, 41));
+    finds("only 0 can be exported", checker, new Event.Copy("nexus-1", 40, 0));
+    finds("advises bootstrap", checker, new Event.WrongStatus(0, "nexus-1", "advises bootstrap"));
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,13 @@ class ScenarioTest {
   void theSeedDeterminesTheSchedule(Scenario scenario) {
     Schedule first = scenario.schedule(7, 2);
     assertThat(scenario.schedule(7, 2)).isEqualTo(first).isNotEqualTo(scenario.schedule(8, 2));
+  }
+
+  @Test
+  void fourSeedsOfLostDisksCoverBothSizesWithAndWithoutSnapshots() {
+    assertThat(LongStream.range(5, 9).mapToObj(seed -> Scenario.LOST_DISKS.cluster(Path.of("spike"), seed).nodes()
+        + " " + Scenario.LOST_DISKS.hasSnapshots(seed)))
+        .containsExactlyInAnyOrder("3 true", "3 false", "5 true", "5 false");
   }
 
   @Test
