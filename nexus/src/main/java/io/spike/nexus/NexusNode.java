@@ -384,7 +384,7 @@ public final class NexusNode implements AutoCloseable {
   }
 
   private void transferLeadership() {
-    if (raft.status().role() == io.spike.raft.model.Role.LEADER) {
+    if (raft.status().role() == io.spike.raft.model.Role.LEADER && !gaveWay().isDone()) {
       try {
         raft.transferLeadership(null, TRANSFER_TIMEOUT).join();
       } catch (RuntimeException e) {

@@ -572,7 +572,7 @@ public final class RaftNode implements AutoCloseable {
   /** Transfers leadership if possible, stops, and closes the replica; idempotent. */
   @Override
   public void close() {
-    if (!closed.get() && group.leads() && !members.clients().isEmpty()) {
+    if (!closed.get() && !gaveWay().isDone() && group.leads() && !members.clients().isEmpty()) {
       transferLeadership(null, TRANSFER_ON_CLOSE).handle((_, error) -> {
         if (error != null) {
           LOG.info("shutting down without transferring leadership: {}", error.getMessage());

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * @param token random; chosen by each leader of a group that has no data, and fixed from the first proposal on. Empty if the data
  *     came from a version without histories
  * @param origin the replica's {@link io.spike.store.log.Replica#origin}; empty until it is known
- * @param hasData whether the group has received a proposal, which it may have acknowledged
+ * @param hasData whether the group has committed a proposal, which it may have acknowledged
  */
 public record History(String token, String origin, boolean hasData) {
 

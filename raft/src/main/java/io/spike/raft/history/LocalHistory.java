@@ -64,7 +64,7 @@ public final class LocalHistory {
    * Takes over a leader's history before this node accepts its entries.
    *
    * @param leader null for an older version
-   * @param sendsData whether the request brings proposals or a snapshot; evaluated only while this node has no data
+   * @param sendsData whether the request brings proposals or a snapshot; evaluated only for an older version
    * @return why the request must be refused; empty if it may be handled
    */
   public Optional<String> follow(@Nullable History leader, BooleanSupplier sendsData) throws IOException {
@@ -90,14 +90,14 @@ public final class LocalHistory {
     if (leader == null) {
       return sendsData.getAsBoolean() ? History.UNIDENTIFIED : own;
     }
-    return sendsData.getAsBoolean() ? leader.withData() : leader;
+    return leader;
   }
 
   /**
    * The history with which this node leads in {@code term}. A group without data gets a new token in every term. Otherwise a node
    * that stopped before the first proposal could pass the real token on to nodes that have lost their disks.
    *
-   * @param logHasData whether this node's Raft log holds a proposal, committed or not
+   * @param logHasData whether this node's Raft log holds a proposal; other nodes may then have applied it under the current token
    */
   public History lead(long term, BooleanSupplier logHasData) throws IOException {
     if (current().hasData()) {
@@ -105,7 +105,9 @@ public final class LocalHistory {
     }
     synchronized (this) {
       if (!current().hasData() && term > tokenTerm) {
-        save(logHasData.getAsBoolean() ? current().withData() : History.empty());
+        if (!logHasData.getAsBoolean()) {
+          save(History.empty());
+        }
         tokenTerm = term;
       }
       return current();

@@ -77,7 +77,7 @@ public final class HistoryExchange {
       });
     }
     String problem = status().problem();
-    if (!problem.isEmpty() && !problem.equals(logged)) {
+    if (!problem.isEmpty() && !problem.equals(logged) && history.current().hasData()) {
       LOG.error("{}", problem);
     }
     logged = problem;

@@ -6,7 +6,7 @@ import java.util.List;
  * How a node's data relates to that of its peers.
  *
  * @param initialized whether this node's group is known to be initialized, even if its replica has applied nothing yet
- * @param hasData whether the group has received any proposal; true before {@code initialized} during a restore
+ * @param hasData whether the group has committed any proposal; true before {@code initialized} during a restore
  * @param unconfirmed the other members that have not just reported that they have no data
  * @param problem what is wrong and what to do about it; empty if nothing is
  * @param mustNotServe whether the problem means that clients could reach the wrong history through this node

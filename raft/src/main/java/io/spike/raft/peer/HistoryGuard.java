@@ -31,8 +31,7 @@ final class HistoryGuard extends RaftRequestGuard {
     return switch (message) {
       case AppendEntriesRequestProto append -> fromLeader(sender, append.getLeaderTerm(),
           () -> append.getEntriesList().stream().anyMatch(LogEntries::hasData));
-      // Only an older leader's snapshot is presumed to have data; a newer one's history says so.
-      case InstallSnapshotRequestProto snapshot -> fromLeader(sender, snapshot.getLeaderTerm(), () -> sender == null);
+      case InstallSnapshotRequestProto snapshot -> fromLeader(sender, snapshot.getLeaderTerm(), () -> true);
       default -> history.refusalOfRaftRequest(sender);
     };
   }

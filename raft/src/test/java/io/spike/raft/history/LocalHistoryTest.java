@@ -43,13 +43,13 @@ class LocalHistoryTest {
   }
 
   @Test
-  void followerSavesThatItHasDataBeforeAcceptingIt() throws IOException {
+  void followerHasDataOnceItsLeaderHasCommittedSome() throws IOException {
     LocalHistory follower = node(History.empty(), false);
     History leader = History.empty();
 
-    assertThat(follower.follow(leader, () -> false)).isEmpty();
-    assertThat(saved()).isEqualTo(leader);
     assertThat(follower.follow(leader, () -> true)).isEmpty();
+    assertThat(saved()).as("the next leader may still drop the proposal").isEqualTo(leader);
+    assertThat(follower.follow(leader.withData(), () -> false)).isEmpty();
     assertThat(saved()).isEqualTo(leader.withData());
 
     assertThat(follower.follow(History.empty(), () -> false)).isPresent();
@@ -65,7 +65,8 @@ class LocalHistoryTest {
     History first = leader.lead(2, () -> false);
 
     assertThat(first).isNotEqualTo(inherited).isEqualTo(saved()).isEqualTo(leader.lead(2, () -> false));
-    assertThat(leader.lead(3, () -> true)).isEqualTo(first.withData());
+    assertThat(leader.lead(3, () -> true)).as("with a proposal in its log").isEqualTo(first);
+    assertThat(leader.lead(4, () -> false)).isNotEqualTo(first);
   }
 
   @Test
