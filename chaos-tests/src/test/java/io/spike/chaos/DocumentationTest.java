@@ -53,7 +53,7 @@ class DocumentationTest {
 
   @Test
   void everyClassOnTheArchitecturePageExists() throws IOException {
-    Set<String> named = CLASS.matcher(prose(ROOT.resolve("docs/architecture.md"))).results().map(name -> name.group(1))
+    Set<String> named = CLASS.matcher(prose(ROOT.resolve("docs/contributing/architecture.md"))).results().map(name -> name.group(1))
         .collect(Collectors.toSet());
     assertThat(named).hasSizeGreaterThanOrEqualTo(10);
     assertThat(classes()).containsAll(named);
@@ -61,7 +61,7 @@ class DocumentationTest {
 
   private static List<Path> pages() throws IOException {
     List<Path> pages = new ArrayList<>();
-    for (String directory : List.of("", "docs", "docs/adr", "examples")) {
+    for (String directory : List.of("", "docs", "docs/adr", "docs/contributing", "examples")) {
       try (Stream<Path> files = Files.list(ROOT.resolve(directory))) {
         files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
       }

@@ -24,14 +24,14 @@ class DocumentedTestsTest {
 
   @Test
   void everyInvariantHasATestNamedAfterIt() throws IOException {
-    List<Integer> documented = ROW.matcher(Files.readString(ROOT.resolve("docs/invariants.md"))).results()
+    List<Integer> documented = ROW.matcher(Files.readString(ROOT.resolve("docs/contributing/invariants.md"))).results()
         .map(row -> Integer.valueOf(row.group(1))).toList();
     assertThat(documented).isNotEmpty().containsExactlyInAnyOrderElementsOf(tested());
   }
 
   @Test
   void everyTestNamedForARatisWorkaroundExists() throws IOException {
-    List<MatchResult> named = NAMED_TEST.matcher(Files.readString(ROOT.resolve("docs/ratis-workarounds.md"))).results()
+    List<MatchResult> named = NAMED_TEST.matcher(Files.readString(ROOT.resolve("docs/contributing/ratis-workarounds.md"))).results()
         .toList();
     List<Path> sources;
     try (Stream<Path> files = Files.walk(ROOT.resolve("raft/src/test/java"))) {

@@ -39,6 +39,7 @@ class VocabularyTest {
   @Test
   void theManualUsesStandardTerms() throws IOException {
     List<Path> pages = new ArrayList<>(list(ROOT.resolve("docs")));
+    pages.addAll(list(ROOT.resolve("docs/contributing")));
     // The CLI reference is generated from main code, which the other test checks.
     pages.removeIf(page -> !page.toString().endsWith(".md") || page.endsWith("cli.md"));
     pages.add(ROOT.resolve("README.md"));

@@ -5,7 +5,7 @@ import java.util.Locale;
 /**
  * The kinds of entries. Codes are part of the storage format, and a kind's meaning and fact layout never change. A new
  * layout needs a new kind, which decodes to the same {@link Event} and is not written until the log reaches its feature
- * level (docs/changing-the-log.md).
+ * level (docs/contributing/changing-the-log.md).
  */
 public enum EntryKind {
   /** The cluster was initialized with its identity and keys. Control entry. */
