@@ -24,7 +24,7 @@ class DocumentedTestsTest {
 
   @Test
   void everyInvariantHasATestNamedAfterIt() throws IOException {
-    List<Integer> documented = ROW.matcher(Files.readString(ROOT.resolve("docs/contributing/invariants.md"))).results()
+    List<Integer> documented = ROW.matcher(Files.readString(ROOT.resolve("docs/contributing/architecture.md"))).results()
         .map(row -> Integer.valueOf(row.group(1))).toList();
     assertThat(documented).isNotEmpty().containsExactlyInAnyOrderElementsOf(tested());
   }
