@@ -53,8 +53,8 @@ class DocumentationTest {
 
   @Test
   void everyClassOnTheArchitecturePageExists() throws IOException {
-    Set<String> named = CLASS.matcher(prose(ROOT.resolve("docs/contributing/architecture.md"))).results().map(name -> name.group(1))
-        .collect(Collectors.toSet());
+    Set<String> named = CLASS.matcher(prose(ROOT.resolve("docs/contributing/architecture.md"))).results()
+        .map(name -> name.group(1)).collect(Collectors.toSet());
     assertThat(named).hasSizeGreaterThanOrEqualTo(10);
     assertThat(classes()).containsAll(named);
   }

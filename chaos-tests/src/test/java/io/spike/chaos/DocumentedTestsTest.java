@@ -24,15 +24,17 @@ class DocumentedTestsTest {
 
   @Test
   void everyInvariantHasATestNamedAfterIt() throws IOException {
-    List<Integer> documented = ROW.matcher(Files.readString(ROOT.resolve("docs/contributing/architecture.md"))).results()
+    String page = Files.readString(ROOT.resolve("docs/contributing/architecture.md"));
+    int section = page.indexOf("## Invariants");
+    List<Integer> documented = ROW.matcher(page).region(section, page.indexOf("\n## ", section)).results()
         .map(row -> Integer.valueOf(row.group(1))).toList();
     assertThat(documented).isNotEmpty().containsExactlyInAnyOrderElementsOf(tested());
   }
 
   @Test
   void everyTestNamedForARatisWorkaroundExists() throws IOException {
-    List<MatchResult> named = NAMED_TEST.matcher(Files.readString(ROOT.resolve("docs/contributing/ratis-workarounds.md"))).results()
-        .toList();
+    String page = Files.readString(ROOT.resolve("docs/contributing/ratis-workarounds.md"));
+    List<MatchResult> named = NAMED_TEST.matcher(page).results().toList();
     List<Path> sources;
     try (Stream<Path> files = Files.walk(ROOT.resolve("raft/src/test/java"))) {
       sources = files.toList();
