@@ -7,7 +7,7 @@ import io.spike.bench.audit.AuditCommand;
 import io.spike.bench.policy.PolicyCommand;
 import io.spike.bench.replay.ReplayCommand;
 import io.spike.bench.command.BenchVerb;
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;

@@ -1,6 +1,6 @@
 package io.spike.bench;
 
-import io.spike.cli.DevFile;
+import io.spike.cli.context.DevFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.spike.bench;
 
 import io.spike.dev.ControlClient;
 import io.spike.dev.DevException;
-import io.spike.cli.DevFile;
+import io.spike.cli.context.DevFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,6 +1,6 @@
 package io.spike.bench;
 
-import io.spike.cli.DevFile;
+import io.spike.cli.context.DevFile;
 import io.spike.client.ClientSettings;
 import io.spike.identity.IdentityUnavailableException;
 import io.spike.identity.Role;

@@ -2,7 +2,7 @@ package io.spike.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.cli.DevFile;
+import io.spike.cli.context.DevFile;
 import io.spike.client.SpikeClient;
 import io.spike.identity.ExternalTls;
 import io.spike.identity.dev.HeldPorts;

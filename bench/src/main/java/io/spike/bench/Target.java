@@ -1,6 +1,6 @@
 package io.spike.bench;
 
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import java.util.Locale;
 
 /** The nodes that receive requests. */

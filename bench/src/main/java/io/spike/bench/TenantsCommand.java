@@ -3,7 +3,7 @@ package io.spike.bench;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SecretValues;
 import io.spike.api.TenantRequest;
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;

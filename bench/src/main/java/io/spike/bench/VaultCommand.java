@@ -2,7 +2,7 @@ package io.spike.bench;
 
 import io.spike.bench.command.Programs;
 import io.spike.bench.etcd.Etcd;
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;

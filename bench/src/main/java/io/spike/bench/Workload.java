@@ -3,7 +3,7 @@ package io.spike.bench;
 import io.spike.api.PutPolicyRequest;
 import io.spike.dev.ControlClient;
 import io.spike.dev.DevException;
-import io.spike.cli.DevFile;
+import io.spike.cli.context.DevFile;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.client.Upload;

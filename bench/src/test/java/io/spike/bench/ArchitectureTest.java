@@ -8,8 +8,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.spike.cli.CommandException;
-import io.spike.cli.DevFile;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.context.DevFile;
 import io.spike.testkit.process.KubeApiServer;
 
 @AnalyzeClasses(packages = "io.spike.bench", importOptions = ImportOption.DoNotIncludeTests.class)

@@ -1,9 +1,13 @@
 package io.spike.cli;
 
-import java.time.Duration;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import java.time.Duration;
 
 /** {@code spike bootstrap}. The implementation is loaded only when it runs. */
 final class Bootstrap implements Verb {

@@ -1,30 +1,32 @@
 package io.spike.cli;
 
-import io.spike.cli.audit.AuditCommands;
-import io.spike.cli.cipher.CipherCommands;
-import io.spike.cli.mount.MountCommands;
-import io.spike.cli.operator.OperatorCommands;
-import io.spike.cli.policy.PolicyCommands;
-import io.spike.cli.secret.SecretCommands;
-import io.spike.cli.tenancy.TenancyCommands;
-import io.spike.cli.tenant.TenantCommands;
 import io.spike.api.BuildVersion;
+import io.spike.cli.audit.AuditCommands;
 import io.spike.cli.audit.Why;
 import io.spike.cli.auth.AuthCommands;
+import io.spike.cli.cipher.CipherCommands;
+import io.spike.cli.command.CommandTable;
+import io.spike.cli.command.Verb;
 import io.spike.cli.completion.Completion;
 import io.spike.cli.context.ContextCommands;
-import io.spike.cli.secret.SecretRun;
-import io.spike.cli.tree.TreeApply;
-import io.spike.cli.tree.TreeExport;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.login.Login;
 import io.spike.cli.login.Logout;
 import io.spike.cli.login.WhoAmI;
+import io.spike.cli.mount.MountCommands;
+import io.spike.cli.operator.OperatorCommands;
+import io.spike.cli.policy.PolicyCommands;
+import io.spike.cli.secret.SecretCommands;
+import io.spike.cli.secret.SecretRun;
+import io.spike.cli.tenancy.TenancyCommands;
+import io.spike.cli.tenant.TenantCommands;
+import io.spike.cli.tree.TreeApply;
+import io.spike.cli.tree.TreeExport;
 import io.spike.cli.ui.Ui;
 import io.spike.cli.watch.WatchChanges;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All commands. Building the whole tree costs more than most commands do, so it is built only for help, completion and
@@ -57,7 +59,7 @@ public final class CommandTree {
       .add("status", () -> new Status())
       .add("ui", () -> new Ui())
       .add("bootstrap", () -> new Bootstrap())
-      .add("completion", () -> new Completion())
+      .add("completion", () -> new Completion(CommandTree::whole))
       .add("version", () -> new Version());
 
   private CommandTree() {}

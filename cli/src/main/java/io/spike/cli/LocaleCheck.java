@@ -1,5 +1,6 @@
 package io.spike.cli;
 
+import io.spike.cli.line.CommandException;
 import java.util.Map;
 
 /**

@@ -1,10 +1,12 @@
 package io.spike.cli;
 
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.spike.cli.line.Command;
 
 /**
  * Commands that are separate programs: the servers, the development cluster and the benchmark. They are loaded by name,

@@ -1,7 +1,13 @@
 package io.spike.cli;
 
 import io.spike.api.config.DnsCache;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.command.Verb;
+import io.spike.cli.connection.ContextConnector;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 import io.spike.cli.line.Parser;
 import io.spike.cli.line.Usage;
@@ -21,7 +27,7 @@ public final class Spike {
     // Some commands run with Logback on the class path, which would print debug lines to standard output.
     if (!Programs.named(arguments))
       System.setProperty("logback.configurationFile", LOGGING);
-    Console console = Console.ofProcess();
+    Console console = Console.ofProcess(new ContextConnector());
     int exitCode = runLegible(arguments, console);
     console.out().flush();
     if (exitCode == ExitCode.OK && Programs.named(arguments))

@@ -1,5 +1,7 @@
 package io.spike.cli;
 
+import io.spike.cli.command.CommandTable;
+
 /** The main class of the run that records the AOT cache. It links every group's table, so that no command pays for that at startup. */
 public final class StartupTraining {
 

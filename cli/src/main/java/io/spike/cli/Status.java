@@ -8,10 +8,17 @@ import io.spike.api.RootKeyStatus;
 import io.spike.api.SealState;
 import io.spike.api.wire.ClusterCodecs;
 import io.spike.api.wire.RawJson;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
+import io.spike.cli.output.Table;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
-import io.spike.cli.line.Command;
-import io.spike.cli.line.Parsed;
 
 /** {@code spike status}. */
 final class Status extends ClusterVerb {

@@ -1,7 +1,10 @@
 package io.spike.cli;
 
 import io.spike.api.BuildVersion;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 
 /** {@code spike version}. */

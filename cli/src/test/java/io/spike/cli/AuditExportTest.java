@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.spike.cli.Shell.Result;
+import io.spike.cli.line.ExitCode;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

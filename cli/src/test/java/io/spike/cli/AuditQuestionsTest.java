@@ -3,6 +3,7 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.Shell.Result;
+import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.Headers;
 import io.spike.api.Routes;
 import io.spike.cli.Shell.Result;
+import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

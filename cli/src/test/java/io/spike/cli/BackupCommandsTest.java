@@ -9,6 +9,7 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.log.BatchFrame;
+import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.proposal.Caller;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.spike.store.log.Replica.RaftPosition;
 
 class BackupCommandsTest {
 

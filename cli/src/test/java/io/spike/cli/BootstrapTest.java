@@ -3,6 +3,10 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.cli.command.Console;
+import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.connection.ContextConnector;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Parsed;
 import io.spike.cli.line.Parser;
 import java.io.InputStream;
@@ -22,7 +26,7 @@ class BootstrapTest {
 
   private static Console console(Map<String, String> environment) {
     return new Console(InputStream.nullInputStream(), System.out, System.err, environment, Path.of(""), false,
-        new WorkloadConnector());
+        new ContextConnector());
   }
 
   private static Duration timeout(Map<String, String> environment, String... arguments) throws CommandException {

@@ -9,6 +9,8 @@ import io.spike.cli.Shell.Result;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.context.ConfigFile;
 import io.spike.cli.context.Context;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.identity.Identity;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;

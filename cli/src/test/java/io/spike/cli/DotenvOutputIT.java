@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.SecretValues;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.Shell.Result;
+import io.spike.cli.command.Console;
+import io.spike.cli.connection.ContextConnector;
 import io.spike.cli.env.Variables;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parser;
 import io.spike.testkit.Prerequisites;
 import java.io.IOException;
@@ -96,7 +100,7 @@ class DotenvOutputIT {
           random.ints(1 + random.nextInt(6), 0, PIECES.size()).mapToObj(PIECES::get).collect(Collectors.joining()));
     }
     Console console = new Console(InputStream.nullInputStream(), System.out, System.err, Map.of(), directory, false,
-        new WorkloadConnector());
+        new ContextConnector());
     Map<String, String> written = new TreeMap<>();
     StringBuilder file = new StringBuilder();
     for (String value : values) {

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.cli.command.Console;
+import io.spike.cli.connection.ContextConnector;
 import io.spike.cli.env.EnvFile;
+import io.spike.cli.line.CommandException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -34,7 +37,7 @@ class EnvFileTest {
   private Map<String, String> read(byte[] file) throws CommandException {
     Console console = new Console(new ByteArrayInputStream(file),
         new PrintStream(new ByteArrayOutputStream(), true, UTF_8),
-        new PrintStream(err, true, UTF_8), Map.of(), Path.of("/"), false, new WorkloadConnector());
+        new PrintStream(err, true, UTF_8), Map.of(), Path.of("/"), false, new ContextConnector());
     Map<String, String> values = new LinkedHashMap<>();
     EnvFile.read("-", console).forEach((key, value) -> values.put(key, new String(value, UTF_8)));
     return values;

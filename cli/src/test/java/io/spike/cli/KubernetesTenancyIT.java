@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.spike.api.wire.RawJson;
 import io.spike.cli.Shell.Result;
+import io.spike.cli.line.ExitCode;
 import io.spike.testkit.Prerequisites;
 import io.spike.testkit.process.KubeApiServer;
 import java.net.http.HttpResponse;

@@ -3,6 +3,7 @@ package io.spike.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.cli.line.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

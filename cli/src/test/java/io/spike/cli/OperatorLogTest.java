@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.spike.cli.Shell.Result;
+import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.concurrent.FutureTask;

@@ -38,7 +38,7 @@ class QuickClassPathTest {
       forArguments.invoke(null, (Object) new String[]{"secret", "get", "db/creds"});
 
       List<Class<?>> loaded = List.copyOf(loader.loaded);
-      assertThat(loaded).filteredOn(loader.loadClass("io.spike.cli.Verb")::isAssignableFrom)
+      assertThat(loaded).filteredOn(loader.loadClass("io.spike.cli.command.Verb")::isAssignableFrom)
           .extracting(Class::getSimpleName)
           .containsExactlyInAnyOrder("Verb", "ClusterVerb", "SecretGet");
       assertThat(loaded).extracting(Class::getSimpleName).filteredOn(name -> name.endsWith("Commands"))

@@ -10,6 +10,7 @@ import io.spike.api.AuditSpan;
 import io.spike.api.Printable;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.audit.Bundles;
+import io.spike.cli.line.ExitCode;
 import io.spike.client.audit.ProvenQuery;
 import io.spike.store.index.OperationWords;
 import io.spike.testkit.Prerequisites;

@@ -4,9 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.wire.RawJson;
-import io.spike.cli.Renderer.Style;
+import io.spike.cli.command.Console;
+import io.spike.cli.connection.ContextConnector;
+import io.spike.cli.output.Fields;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
+import io.spike.cli.output.Renderer.Style;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +117,9 @@ class RendererTest {
 
   private static String render(Format format, Style style, Consumer<Renderer> action) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    PrintStream out = EscapingStream.around(new PrintStream(bytes, false, UTF_8));
+    // The console adds the escaping that commands print through.
+    PrintStream out = new Console(InputStream.nullInputStream(), new PrintStream(bytes, false, UTF_8), System.err,
+        Map.of(), Path.of(""), false, new ContextConnector()).out();
     action.accept(new Renderer(out, format, style));
     out.flush();
     return bytes.toString(UTF_8);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.spike.cli.Shell.Result;
+import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

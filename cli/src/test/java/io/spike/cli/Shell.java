@@ -2,6 +2,11 @@ package io.spike.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.cli.command.Connector;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.connection.ContextConnector;
+import io.spike.cli.line.CommandException;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.identity.SpiffeId;

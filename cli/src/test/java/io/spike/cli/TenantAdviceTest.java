@@ -2,6 +2,7 @@ package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.cli.line.ExitCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,6 +7,7 @@ import io.spike.api.AuditHistory;
 import io.spike.api.AuditSpan;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.audit.Bundles;
+import io.spike.cli.line.ExitCode;
 import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.io.OutputStream;

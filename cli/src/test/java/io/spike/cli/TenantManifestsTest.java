@@ -3,6 +3,9 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.Shell.Result;
+import io.spike.cli.io.YamlFile;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.spike.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.cli.line.ExitCode;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevWorkloadApi;
 import io.spike.identity.dev.Registrations;

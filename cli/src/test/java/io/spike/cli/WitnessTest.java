@@ -6,6 +6,7 @@ import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.audit.Bundles;
 import io.spike.cli.audit.FakeWitness;
+import io.spike.cli.line.ExitCode;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Tls;
 import io.spike.testkit.Prerequisites;

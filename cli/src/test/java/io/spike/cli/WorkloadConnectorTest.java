@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.spike.cli.Shell.Result;
+import io.spike.cli.line.ExitCode;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevWorkloadApi;
 import io.spike.identity.dev.IssuedSvid;

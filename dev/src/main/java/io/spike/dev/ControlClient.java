@@ -1,6 +1,6 @@
 package io.spike.dev;
 
-import io.spike.cli.DevFile;
+import io.spike.cli.context.DevFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;

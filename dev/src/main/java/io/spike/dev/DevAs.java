@@ -1,9 +1,9 @@
 package io.spike.dev;
 
-import io.spike.cli.CallersEnvironment;
-import io.spike.cli.CommandException;
-import io.spike.cli.DevFile;
-import io.spike.cli.PassedSignals;
+import io.spike.cli.process.CallersEnvironment;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.context.DevFile;
+import io.spike.cli.process.PassedSignals;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;

@@ -1,7 +1,7 @@
 package io.spike.dev;
 
 import io.spike.api.Position;
-import io.spike.cli.DevFile;
+import io.spike.cli.context.DevFile;
 import io.spike.dev.HealthProbe.Health;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.TrustRoot;

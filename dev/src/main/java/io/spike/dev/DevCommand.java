@@ -2,8 +2,8 @@ package io.spike.dev;
 
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.ForeignAgents;
-import io.spike.cli.CommandException;
-import io.spike.cli.ExitCode;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;

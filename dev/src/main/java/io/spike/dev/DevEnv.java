@@ -1,8 +1,8 @@
 package io.spike.dev;
 
-import io.spike.cli.DevFile;
-import io.spike.cli.ExitCode;
-import io.spike.cli.ShellWord;
+import io.spike.cli.context.DevFile;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.output.ShellWord;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Parsed;

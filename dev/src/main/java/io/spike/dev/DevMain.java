@@ -1,8 +1,8 @@
 package io.spike.dev;
 
 import io.spike.api.Printable;
-import io.spike.cli.CommandException;
-import io.spike.cli.ExitCode;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.Spike;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;

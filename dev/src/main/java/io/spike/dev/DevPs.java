@@ -1,11 +1,11 @@
 package io.spike.dev;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Fields;
-import io.spike.cli.Format;
-import io.spike.cli.Renderer;
-import io.spike.cli.Table;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.output.Fields;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
+import io.spike.cli.output.Table;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;

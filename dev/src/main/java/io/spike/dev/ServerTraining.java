@@ -3,7 +3,7 @@ package io.spike.dev;
 import io.spike.api.SecretValues;
 import io.spike.api.config.ForeignAgents;
 import io.spike.api.wire.BadMessageException;
-import io.spike.cli.DevFile;
+import io.spike.cli.context.DevFile;
 import io.spike.cli.Spike;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;

@@ -2,7 +2,7 @@ package io.spike.dev;
 
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
-import io.spike.cli.DevFile;
+import io.spike.cli.context.DevFile;
 import io.spike.identity.Roles;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Tls;

@@ -4,7 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.spike.bench.alone.InProcessStore;
 import io.spike.bench.alone.WorkDirectory;
 import io.spike.bench.command.BenchVerb;
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;

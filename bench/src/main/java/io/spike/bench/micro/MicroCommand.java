@@ -2,7 +2,7 @@ package io.spike.bench.micro;
 
 import io.spike.bench.alone.WorkDirectory;
 import io.spike.bench.command.BenchVerb;
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;

@@ -1,7 +1,7 @@
 package io.spike.bench.policy;
 
 import io.spike.bench.command.BenchVerb;
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;

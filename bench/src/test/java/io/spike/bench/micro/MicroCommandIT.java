@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.bench.alone.WorkDirectory;
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Parser;
 import java.io.PrintWriter;
 import java.io.StringWriter;

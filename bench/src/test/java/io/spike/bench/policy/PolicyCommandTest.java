@@ -3,7 +3,7 @@ package io.spike.bench.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Parser;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,6 +1,6 @@
 package io.spike.cli.audit;
 
-import io.spike.cli.CommandTable;
+import io.spike.cli.command.CommandTable;
 import io.spike.cli.export.AuditExport;
 import io.spike.cli.export.AuditTail;
 

@@ -3,11 +3,11 @@ package io.spike.cli.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.ConsistencyProof;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 import io.spike.client.audit.TreeHead;
 import io.spike.client.audit.UnprovenException;

@@ -1,16 +1,16 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AsOf;
-import io.spike.cli.CallersEnvironment;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.PassedSignals;
-import io.spike.cli.ReadArguments;
-import io.spike.cli.Verb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.ReadArguments;
+import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.process.CallersEnvironment;
+import io.spike.cli.process.PassedSignals;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,13 +1,13 @@
 package io.spike.cli.audit;
 
 import io.spike.api.UnusedAnswer;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.Format;
-import io.spike.cli.Span;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Span;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Format;
 
 /** {@code spike audit unused}. */
 public final class AuditUnused extends ClusterVerb {

@@ -3,10 +3,10 @@ package io.spike.cli.audit;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.Target;
+import io.spike.cli.command.Console;
+import io.spike.cli.io.Target;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.client.audit.VerifierKey;

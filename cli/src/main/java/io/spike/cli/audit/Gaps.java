@@ -1,9 +1,9 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditGap;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Format;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.output.Format;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditGap;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.Fields;
-import io.spike.cli.Format;
-import io.spike.cli.Renderer;
-import io.spike.cli.Table;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Fields;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
+import io.spike.cli.output.Table;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

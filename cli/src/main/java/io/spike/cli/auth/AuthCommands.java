@@ -1,6 +1,6 @@
 package io.spike.cli.auth;
 
-import io.spike.cli.CommandTable;
+import io.spike.cli.command.CommandTable;
 
 /** The {@code spike auth} commands. */
 public final class AuthCommands {

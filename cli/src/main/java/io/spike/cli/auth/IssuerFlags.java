@@ -1,10 +1,10 @@
 package io.spike.cli.auth;
 
 import io.spike.api.Issuer;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.TextFile;
+import io.spike.cli.command.Console;
+import io.spike.cli.io.TextFile;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.util.ArrayList;

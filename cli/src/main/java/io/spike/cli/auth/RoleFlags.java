@@ -2,8 +2,8 @@ package io.spike.cli.auth;
 
 import io.spike.api.GoDuration;
 import io.spike.api.IssuerRole;
-import io.spike.cli.CommandException;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.spike.cli.backup;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Fields;
-import io.spike.cli.Format;
-import io.spike.cli.Progress;
-import io.spike.cli.Renderer;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.output.Fields;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.cluster.Cluster;

@@ -1,11 +1,11 @@
 package io.spike.cli.backup;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Target;
-import io.spike.cli.Verb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Verb;
+import io.spike.cli.io.Target;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.nexus.backup.SurvivorBackup;

@@ -1,6 +1,6 @@
 package io.spike.cli.cipher;
 
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.util.Base64;

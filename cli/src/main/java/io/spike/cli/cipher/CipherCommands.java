@@ -1,6 +1,6 @@
 package io.spike.cli.cipher;
 
-import io.spike.cli.CommandTable;
+import io.spike.cli.command.CommandTable;
 
 /** The {@code spike cipher} commands. */
 public final class CipherCommands {

@@ -2,10 +2,10 @@ package io.spike.cli.cipher;
 
 import io.spike.api.EncryptAnswer;
 import io.spike.api.EncryptRequest;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.client.Upload;

@@ -1,16 +1,23 @@
 package io.spike.cli.completion;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.CommandTree;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Verb;
-import java.util.List;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** {@code spike completion}: prints a script that completes commands, flags and some flag values. */
 public final class Completion implements Verb {
+
+  private final Supplier<Command> tree;
+
+  /** @param tree supplies all commands, including this one */
+  public Completion(Supplier<Command> tree) {
+    this.tree = tree;
+  }
 
   @Override
   public Command command() {
@@ -22,7 +29,7 @@ public final class Completion implements Verb {
   @Override
   public int run(Parsed parsed, Console console) throws CommandException {
     String shell = parsed.arguments(1, 1).getFirst();
-    List<CompletionNode> nodes = CompletionNode.of(CommandTree.whole());
+    List<CompletionNode> nodes = CompletionNode.of(tree.get());
     console.out().print(switch (shell) {
       case "bash" -> BashScript.of(nodes);
       case "zsh" -> ZshScript.of(nodes);

@@ -1,10 +1,11 @@
 package io.spike.cli.context;
 
 import io.spike.api.LoginAnswer;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.DevFile;
-import io.spike.cli.ExitCode;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Parsed;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
 import io.spike.identity.SvidConfig;
@@ -35,6 +36,11 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
   private static final List<String> ADDRESSES = List.of(ADDR, "SPIKE_NEXUS_API_URL");
   private static final List<String> CREDENTIALS = List.of(TOKEN, WorkloadApi.ENDPOINT_VARIABLE, SvidConfig.CERT_FILE,
       SvidConfig.KEY_FILE, SvidConfig.BUNDLE_FILE);
+
+  /** The context that applies to a command line. */
+  public static ActiveContext of(Parsed parsed, Console console) throws CommandException {
+    return of(console, parsed.value(GlobalOptions.CONTEXT, ""), parsed.values(GlobalOptions.ADDR));
+  }
 
   /**
    * Finds the context of a command. The configuration file is not read if flags and variables give all that is needed.

@@ -1,9 +1,9 @@
 package io.spike.cli.context;
 
 import io.spike.api.wire.RawJson;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.Fields;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.output.Fields;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -11,10 +11,10 @@ import static io.spike.cli.context.Setting.TENANT;
 import static io.spike.cli.context.Setting.TRUST_ROOT;
 
 import io.spike.api.wire.RawJson;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.Fields;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Fields;
 import io.spike.client.ClientSettings;
 import io.spike.identity.Roles;
 import io.spike.identity.TrustRoot;

@@ -1,6 +1,6 @@
 package io.spike.cli.context;
 
-import io.spike.cli.CommandTable;
+import io.spike.cli.command.CommandTable;
 
 /** The {@code spike context} commands. */
 public final class ContextCommands {

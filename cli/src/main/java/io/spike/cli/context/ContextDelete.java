@@ -1,11 +1,11 @@
 package io.spike.cli.context;
 
 import io.spike.api.LoginAnswer;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Verb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 import java.time.Instant;
 

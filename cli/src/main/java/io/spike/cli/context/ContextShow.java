@@ -1,13 +1,13 @@
 package io.spike.cli.context;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Format;
-import io.spike.cli.Renderer;
-import io.spike.cli.Verb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
 import java.util.List;
 
 /** {@code spike context show}. */

@@ -1,9 +1,9 @@
 package io.spike.cli.context;
 
 import io.spike.api.LoginAnswer;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.Fields;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.output.Fields;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.spike.cli.env;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.ExitCode;
-import io.spike.cli.PassedSignals;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.process.PassedSignals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.spike.cli.env;
 
 import io.spike.api.Utf8;
 import io.spike.api.Validation;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.TextFile;
+import io.spike.cli.command.Console;
+import io.spike.cli.io.TextFile;
+import io.spike.cli.line.CommandException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package io.spike.cli.env;
 
 import io.spike.api.SecretValues;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.io.ByteArrayOutputStream;

@@ -1,14 +1,13 @@
 package io.spike.cli.export;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.Platform;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.process.Platform;
 import io.spike.identity.ExternalTls;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;

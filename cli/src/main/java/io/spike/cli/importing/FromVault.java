@@ -1,14 +1,14 @@
 package io.spike.cli.importing;
 
 import io.spike.api.Validation;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Format;
-import io.spike.cli.PlainCalls;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.connection.PlainCalls;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Format;
 import io.spike.identity.ExternalTls;
 import java.io.IOException;
 import java.net.URI;

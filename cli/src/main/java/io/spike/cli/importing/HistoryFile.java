@@ -1,8 +1,8 @@
 package io.spike.cli.importing;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.Target;
+import io.spike.cli.command.Console;
+import io.spike.cli.io.Target;
+import io.spike.cli.line.CommandException;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

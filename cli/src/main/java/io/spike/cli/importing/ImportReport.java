@@ -1,9 +1,9 @@
 package io.spike.cli.importing;
 
-import io.spike.cli.Fields;
-import io.spike.cli.Format;
-import io.spike.cli.Renderer;
-import io.spike.cli.Table;
+import io.spike.cli.output.Fields;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
+import io.spike.cli.output.Table;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.spike.cli.importing;
 
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Format;
-import io.spike.cli.GlobalOptions;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Format;
 import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
 import io.spike.identity.Role;
@@ -84,7 +84,7 @@ public final class OperatorImport extends ClusterVerb {
 
   /** The environment for the source: the same SVID, possibly with another trust root. */
   private static Console outside(Parsed parsed, Console console) throws CommandException {
-    ActiveContext active = GlobalOptions.activeContext(parsed, console);
+    ActiveContext active = ActiveContext.of(parsed, console);
     if (active.usesToken())
       throw CommandException.usage(FROM + " requires an SVID, because a token is valid only in its own cluster; unset "
           + ActiveContext.TOKEN + ", or use a context with a Workload API socket or SVID files.");

@@ -1,15 +1,15 @@
 package io.spike.cli.importing;
 
 import io.spike.api.TenantImportAnswer;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Format;
-import io.spike.cli.Progress;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Format;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,5 @@
 package io.spike.cli.line;
 
-import io.spike.cli.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -1,6 +1,5 @@
 package io.spike.cli.line;
 
-import io.spike.cli.CommandException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

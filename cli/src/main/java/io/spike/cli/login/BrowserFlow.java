@@ -2,9 +2,8 @@ package io.spike.cli.login;
 
 import io.spike.api.MixUpDefense;
 import io.spike.api.Pkce;
-import io.spike.cli.Browser;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.util.Base64;

@@ -1,8 +1,8 @@
 package io.spike.cli.login;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;

@@ -1,18 +1,18 @@
 package io.spike.cli.login;
 
 import io.spike.api.LoginAnswer;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Failures;
-import io.spike.cli.GlobalOptions;
-import io.spike.cli.TokenConnection;
-import io.spike.cli.Verb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Failures;
+import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.command.Verb;
+import io.spike.cli.connection.TokenConnection;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.context.ConfigFile;
 import io.spike.cli.context.Context;
 import io.spike.cli.context.TokenFile;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.RawJson;
-import io.spike.cli.CommandException;
-import io.spike.cli.ExitCode;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import java.net.URLDecoder;
 import java.util.HashMap;
 import java.util.Map;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.MixUpDefense;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.identity.ExternalTls;
 import java.io.IOException;
 import java.net.URI;

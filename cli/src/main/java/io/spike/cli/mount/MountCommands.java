@@ -1,6 +1,6 @@
 package io.spike.cli.mount;
 
-import io.spike.cli.CommandTable;
+import io.spike.cli.command.CommandTable;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;

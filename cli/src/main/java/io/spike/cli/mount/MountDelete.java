@@ -2,11 +2,11 @@ package io.spike.cli.mount;
 
 import io.spike.api.MountRequest;
 import io.spike.api.endpoint.MountEndpoints;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 
 /** {@code spike mount delete}. */

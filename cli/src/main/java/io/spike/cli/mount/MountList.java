@@ -3,16 +3,16 @@ package io.spike.cli.mount;
 import io.spike.api.Mount;
 import io.spike.api.MountRequest;
 import io.spike.api.endpoint.MountEndpoints;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Fields;
-import io.spike.cli.Format;
-import io.spike.cli.Renderer;
-import io.spike.cli.Table;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Fields;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
+import io.spike.cli.output.Table;
 import java.util.List;
 
 /** {@code spike mount list}. */

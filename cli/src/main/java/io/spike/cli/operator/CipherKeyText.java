@@ -1,7 +1,7 @@
 package io.spike.cli.operator;
 
 import io.spike.api.wire.HexBytes;
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
 import io.spike.keeper.ShardText;

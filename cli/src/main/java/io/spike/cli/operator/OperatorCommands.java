@@ -1,10 +1,10 @@
 package io.spike.cli.operator;
 
-import io.spike.cli.CommandTable;
 import io.spike.cli.backup.BackupInspect;
 import io.spike.cli.backup.BackupRestore;
 import io.spike.cli.backup.BackupSave;
 import io.spike.cli.backup.RaftRecover;
+import io.spike.cli.command.CommandTable;
 import io.spike.cli.importing.OperatorImport;
 
 /** The {@code spike operator} commands. */

@@ -2,12 +2,12 @@ package io.spike.cli.operator;
 
 import io.spike.api.RestoreAnswer;
 import io.spike.api.RestoreRequest;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.ShardInput;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.io.ShardInput;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 
 /** {@code spike operator restore}. */

@@ -1,8 +1,8 @@
 package io.spike.cli.operator;
 
 import io.spike.api.wire.RecoveryText;
-import io.spike.cli.CommandException;
-import io.spike.cli.ExitCode;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

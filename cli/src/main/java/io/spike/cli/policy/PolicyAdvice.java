@@ -2,9 +2,9 @@ package io.spike.cli.policy;
 
 import io.spike.api.LintAnswer;
 import io.spike.api.PutPolicyRequest;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.spike.cli.policy;
 
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.Validation;
-import io.spike.cli.CommandException;
-import io.spike.cli.ExitCode;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.util.ArrayList;

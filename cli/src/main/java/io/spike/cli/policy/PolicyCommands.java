@@ -1,6 +1,6 @@
 package io.spike.cli.policy;
 
-import io.spike.cli.CommandTable;
+import io.spike.cli.command.CommandTable;
 
 /** The {@code spike policy} commands. */
 public final class PolicyCommands {

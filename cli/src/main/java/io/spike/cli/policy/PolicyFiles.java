@@ -1,11 +1,11 @@
 package io.spike.cli.policy;
 
 import io.spike.api.PutPolicyRequest;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.TextFile;
-import io.spike.cli.YamlFile;
+import io.spike.cli.command.Console;
+import io.spike.cli.io.TextFile;
+import io.spike.cli.io.YamlFile;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;

@@ -1,14 +1,14 @@
 package io.spike.cli.policy;
 
 import io.spike.api.PutPolicyRequest;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.Format;
 import io.spike.cli.audit.Gaps;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Format;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;

@@ -2,10 +2,10 @@ package io.spike.cli.secret;
 
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
-import io.spike.cli.CommandException;
-import io.spike.cli.GlobalOptions;
-import io.spike.cli.Moment;
+import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.command.Moment;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.time.Instant;

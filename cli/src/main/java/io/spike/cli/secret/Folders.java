@@ -2,9 +2,9 @@ package io.spike.cli.secret;
 
 import io.spike.api.ListNamesAnswer;
 import io.spike.api.ListNamesRequest;
-import io.spike.cli.CommandException;
-import io.spike.cli.ExitCode;
-import io.spike.cli.GlobalOptions;
+import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;

@@ -1,8 +1,8 @@
 package io.spike.cli.secret;
 
 import io.spike.api.Validation;
-import io.spike.cli.CommandException;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.security.SecureRandom;

@@ -1,14 +1,14 @@
 package io.spike.cli.secret;
 
 import io.spike.api.Validation;
-import io.spike.cli.CommandException;
-import io.spike.cli.ExitCode;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import io.spike.cli.line.Command;
-import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
 
 /** Arguments shared by the secret commands, with SPIKE's error messages. */
 final class SecretArguments {

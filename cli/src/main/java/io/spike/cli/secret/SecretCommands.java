@@ -1,6 +1,6 @@
 package io.spike.cli.secret;
 
-import io.spike.cli.CommandTable;
+import io.spike.cli.command.CommandTable;
 
 /** The {@code spike secret} commands. */
 public final class SecretCommands {

@@ -1,18 +1,18 @@
 package io.spike.cli.secret;
 
 import io.spike.api.SecretValues;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Format;
-import io.spike.cli.ReadArguments;
-import io.spike.cli.Target;
-import io.spike.cli.VersionArgument;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.ReadArguments;
+import io.spike.cli.command.VersionArgument;
 import io.spike.cli.env.Variables;
+import io.spike.cli.io.Target;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Format;
 import io.spike.client.CallOptions;
 import java.util.Arrays;
 import java.util.Base64;

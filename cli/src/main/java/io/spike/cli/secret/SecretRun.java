@@ -1,18 +1,18 @@
 package io.spike.cli.secret;
 
-import io.spike.cli.CallersEnvironment;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.Platform;
-import io.spike.cli.ReadArguments;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.ReadArguments;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.env.ChildProgram;
 import io.spike.cli.env.ProcessExec;
 import io.spike.cli.env.Variables;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.process.CallersEnvironment;
+import io.spike.cli.process.Platform;
 import io.spike.client.CallOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.spike.cli.secret;
 
 import io.spike.api.SecretValues;
-import io.spike.cli.CommandException;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Failures;
-import io.spike.cli.ShellWord;
+import io.spike.cli.command.Failures;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.output.ShellWord;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.LinkedHashMap;

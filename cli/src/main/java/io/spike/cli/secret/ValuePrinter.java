@@ -1,9 +1,9 @@
 package io.spike.cli.secret;
 
 import io.spike.api.SecretValues;
-import io.spike.cli.CommandException;
-import io.spike.cli.Format;
-import io.spike.cli.Renderer;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.spike.cli.tenancy;
 
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

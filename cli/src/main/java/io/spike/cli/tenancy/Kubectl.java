@@ -2,9 +2,9 @@ package io.spike.cli.tenancy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

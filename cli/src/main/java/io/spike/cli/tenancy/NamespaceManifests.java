@@ -1,6 +1,6 @@
 package io.spike.cli.tenancy;
 
-import io.spike.cli.Renderer;
+import io.spike.cli.output.Renderer;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

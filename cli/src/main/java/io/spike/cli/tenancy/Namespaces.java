@@ -1,7 +1,7 @@
 package io.spike.cli.tenancy;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.ExitCode;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package io.spike.cli.tenancy;
 
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.Format;
-import io.spike.cli.GlobalOptions;
-import io.spike.cli.HomeDomain;
-import io.spike.cli.Verb;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.command.Verb;
+import io.spike.cli.connection.HomeDomain;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Format;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.spike.cli.tenancy;
 
-import io.spike.cli.CommandTable;
+import io.spike.cli.command.CommandTable;
 
 /** The {@code spike tenancy} commands. */
 public final class TenancyCommands {

@@ -5,9 +5,9 @@ import io.spike.api.TenantPartsAnswer;
 import io.spike.api.TenantPartsAnswer.Part;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.TenantPartCodecs;
-import io.spike.cli.Format;
-import io.spike.cli.Renderer;
-import io.spike.cli.Table;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
+import io.spike.cli.output.Table;
 import java.io.PrintStream;
 import java.util.List;
 

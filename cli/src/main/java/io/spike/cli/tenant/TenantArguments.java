@@ -2,8 +2,8 @@ package io.spike.cli.tenant;
 
 import io.spike.api.TenantLimit;
 import io.spike.api.TenantRequest;
-import io.spike.cli.CommandException;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.spike.cli.tenant;
 
-import io.spike.cli.CommandTable;
+import io.spike.cli.command.CommandTable;
 import io.spike.cli.importing.TenantImport;
 import io.spike.cli.tenancy.TenantManifests;
 

@@ -1,20 +1,20 @@
 package io.spike.cli.tenant;
 
-import io.spike.cli.GlobalOptions;
-import io.spike.cli.Progress;
-import java.time.Duration;
 import io.spike.api.TenantDetails;
 import io.spike.api.wire.AuditCodecs;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Target;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.command.Progress;
+import io.spike.cli.io.Target;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
 import java.io.IOException;
+import java.time.Duration;
 
 /** {@code spike tenant erase}. */
 public final class TenantErase extends ClusterVerb {

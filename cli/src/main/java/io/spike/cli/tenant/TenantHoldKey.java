@@ -1,19 +1,19 @@
 package io.spike.cli.tenant;
 
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Failures;
-import io.spike.cli.GlobalOptions;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Failures;
+import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeException;
-import io.spike.keeper.ShareSet;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
 import io.spike.keeper.ShardText;
+import io.spike.keeper.ShareSet;
 import io.spike.store.crypto.SecretBytes;
 import java.security.SecureRandom;
 import java.util.Arrays;

@@ -2,9 +2,9 @@ package io.spike.cli.tenant;
 
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.TenantRequest;
-import io.spike.cli.CommandException;
-import io.spike.cli.TextFile;
-import io.spike.cli.YamlFile;
+import io.spike.cli.io.TextFile;
+import io.spike.cli.io.YamlFile;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.policy.PolicyFiles;
 import java.io.IOException;
 import java.io.InputStream;

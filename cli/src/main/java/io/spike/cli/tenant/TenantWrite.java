@@ -1,14 +1,14 @@
 package io.spike.cli.tenant;
 
 import io.spike.api.TenantRequest;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Format;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.output.Format;
 import java.util.List;
 
 /** {@code spike tenant create} and {@code update}. */

@@ -1,6 +1,6 @@
 package io.spike.cli.tree;
 
-import io.spike.cli.CommandException;
+import io.spike.cli.line.CommandException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;

@@ -1,14 +1,14 @@
 package io.spike.cli.tree;
 
 import io.spike.api.SecretLocation;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Confirmation;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.Progress;
-import io.spike.cli.TextFile;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Confirmation;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.Progress;
+import io.spike.cli.io.TextFile;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.cli.secret.Folders;

@@ -2,8 +2,8 @@ package io.spike.cli.tree;
 
 import io.spike.api.SecretLocation;
 import io.spike.api.Validation;
-import io.spike.cli.CommandException;
-import io.spike.cli.TextFile;
+import io.spike.cli.io.TextFile;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.tree.JsonWalker.Field;
 import java.util.ArrayList;
 import java.util.HashSet;

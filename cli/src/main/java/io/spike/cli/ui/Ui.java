@@ -1,14 +1,14 @@
 package io.spike.cli.ui;
 
-import io.spike.cli.Browser;
-import io.spike.cli.ClusterVerb;
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
-import io.spike.cli.ExitCode;
-import io.spike.cli.GlobalOptions;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
+import io.spike.cli.login.Browser;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.spike.cli.watch;
 
-import io.spike.cli.CallersEnvironment;
-import io.spike.cli.Console;
+import io.spike.cli.command.Console;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.context.Context;
+import io.spike.cli.process.CallersEnvironment;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;

@@ -3,8 +3,8 @@ package io.spike.cli.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.spike.cli.CommandException;
-import io.spike.cli.Console;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;

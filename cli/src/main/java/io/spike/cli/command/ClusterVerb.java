@@ -1,0 +1,83 @@
+package io.spike.cli.command;
+
+import io.spike.api.AsOf;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Parsed;
+import io.spike.client.CallOptions;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+
+/** A command that calls the cluster. All input is validated before it connects. */
+public abstract class ClusterVerb implements Verb {
+
+  private final boolean write;
+
+  /** @param write whether the command changes state */
+  protected ClusterVerb(boolean write) {
+    this.write = write;
+  }
+
+  /** The part of a command that needs a client. */
+  @FunctionalInterface
+  public interface Call {
+
+    /** Returns an {@link ExitCode}; client exceptions are reported automatically. */
+    int run(SpikeClient client) throws CommandException;
+  }
+
+  /** Declares the help and the flags other than {@link GlobalOptions}. */
+  protected abstract Command declare();
+
+  /** Reads and validates the command line and, if needed, standard input. */
+  protected abstract Call prepare(Parsed parsed, Console console) throws CommandException;
+
+  /** Adjusts the common call options for this command. */
+  protected CallOptions options(Parsed parsed, CallOptions common) throws CommandException {
+    return common;
+  }
+
+  /** Whether the command may outlive its SVID, for example by running until interrupted. */
+  protected boolean isLong(Parsed parsed) {
+    return false;
+  }
+
+  @Override
+  public final Command command() {
+    return GlobalOptions.addTo(declare());
+  }
+
+  @Override
+  public final int run(Parsed parsed, Console console) throws CommandException {
+    GlobalOptions options = GlobalOptions.of(parsed, console);
+    CallOptions callOptions = options(parsed, atMoment(options.callOptions(), console));
+    Call call = prepare(parsed, console);
+    Connector connector = console.connector();
+    try (SpikeClient client = isLong(parsed)
+        ? connector.connectForLong(console, options)
+        : connector.connect(console, options)) {
+      return call.run(client.with(callOptions));
+    } catch (SpikeException e) {
+      throw Failures.of(e, write);
+    }
+  }
+
+  /**
+   * Inside {@code spike audit replay}, every read is a point-in-time read. The server rejects those that it cannot
+   * serve that way.
+   */
+  private CallOptions atMoment(CallOptions options, Console console) throws CommandException {
+    String moment = console.variable(ReadArguments.MOMENT);
+    if (moment.isEmpty())
+      return options;
+    if (write)
+      throw CommandException.usage(
+          "writes are not allowed while replaying the state as of " + moment + "; exit 'spike audit replay' first.");
+    try {
+      return options.withAsOf(AsOf.parse(moment));
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage(ReadArguments.MOMENT + ": " + e.getMessage() + ".");
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.spike.cli.command;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands and subgroups of one command group, created on demand. Register them with lambdas: a method reference
+ * loads its class as soon as the table is built, which slows the start of every other command in the group.
+ */
+public final class CommandTable {
+
+  public sealed interface Entry {}
+
+  public record Leaf(Supplier<Verb> verb) implements Entry {}
+
+  public record Group(Supplier<CommandTable> table) implements Entry {}
+
+  private final Map<String, Entry> entries = new LinkedHashMap<>();
+
+  public CommandTable add(String name, Supplier<Verb> verb) {
+    return put(name, new Leaf(verb));
+  }
+
+  /** Registers a subgroup; its summary is in {@code CommandTree}. */
+  public CommandTable group(String name, Supplier<CommandTable> group) {
+    return put(name, new Group(group));
+  }
+
+  private CommandTable put(String name, Entry entry) {
+    if (entries.putIfAbsent(name, entry) != null)
+      throw new IllegalArgumentException("command '" + name + "' is registered twice");
+    return this;
+  }
+
+  public Map<String, Entry> entries() {
+    return entries;
+  }
+
+  /** Creates the command that the leading words name; returns null if they name a group or nothing. */
+  public @Nullable Verb find(List<String> words) {
+    Entry entry = words.isEmpty() ? null : entries.get(words.getFirst());
+    if (entry instanceof Group group)
+      return group.table.get().find(words.subList(1, words.size()));
+    return entry instanceof Leaf leaf ? leaf.verb.get() : null;
+  }
+}

@@ -1,0 +1,63 @@
+package io.spike.cli.command;
+
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import java.io.IOException;
+
+/** SPIKE's confirmation prompt, answered on standard input or skipped with {@code --yes}. */
+public final class Confirmation {
+
+  private static final String YES = "--yes";
+  private static final int LONGEST_ANSWER = 100;
+
+  private Confirmation() {}
+
+  public static Command addTo(Command command) {
+    return command.with(Flag.toggle("skip the confirmation prompt", YES));
+  }
+
+  /**
+   * Whether to proceed; prints a message if not. As in SPIKE, only {@code y} and {@code Y} confirm.
+   *
+   * @throws CommandException if there is no input, so that a script does not assume success
+   */
+  public static boolean given(Parsed parsed, Console console, String question) throws CommandException {
+    if (parsed.has(YES))
+      return true;
+    console.out().print(question + " (y/N): ");
+    console.out().flush();
+    if (line(console).strip().equalsIgnoreCase("y"))
+      return true;
+    console.out().println("Operation canceled.");
+    return false;
+  }
+
+  /** Prints {@code warning}, and returns whether to proceed. Only a person is asked, so scripts never block. */
+  public static boolean warn(Parsed parsed, Console console, String warning) throws CommandException {
+    console.notice(warning);
+    return !console.isInteractive() || given(parsed, console, "Continue?");
+  }
+
+  private static String line(Console console) throws CommandException {
+    StringBuilder line = new StringBuilder();
+    try {
+      int c = console.in().read();
+      if (c < 0)
+        throw unanswered(console);
+      for (; c >= 0 && c != '\n' && line.length() < LONGEST_ANSWER; c = console.in().read()) {
+        line.append((char) c);
+      }
+    } catch (IOException _) {
+      throw unanswered(console);
+    }
+    return line.toString();
+  }
+
+  private static CommandException unanswered(Console console) {
+    console.out().println();
+    return CommandException
+        .usage("nothing was changed: no confirmation on standard input; use " + YES + " to skip the prompt.");
+  }
+}

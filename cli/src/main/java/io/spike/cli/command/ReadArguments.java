@@ -1,0 +1,66 @@
+package io.spike.cli.command;
+
+import io.spike.api.AsOf;
+import io.spike.api.Consistency;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.Parsed;
+import io.spike.client.CallOptions;
+import java.time.InstantSource;
+import java.util.function.Function;
+
+/** The flags of read commands: consistency and point in time. */
+public final class ReadArguments {
+
+  /** Set by {@code spike audit replay}: acts as {@code --as-of} and makes commands reject all writes. */
+  public static final String MOMENT = "SPIKE_AS_OF";
+
+  private static final String AS_OF = "--as-of";
+  private static final String CONSISTENCY = "--consistency";
+
+  private ReadArguments() {}
+
+  public static Command addTo(Command command) {
+    return command
+        .with(
+            Flag.value("MOMENT",
+                "read the state as of a log position (1.42), a timestamp, a date or a time ago (2h)", AS_OF))
+        .with(Flag
+            .value("MODE", "read consistency: linearizable (the default; never stale), "
+                + "at-least=POSITION (no older than that log position) or local (may be stale)",
+                CONSISTENCY)
+            .withChoices("linearizable", "at-least=", "local"));
+  }
+
+  /** Applies the flags to the call options; errors name the flag. */
+  public static CallOptions of(Parsed parsed, CallOptions common) throws CommandException {
+    CallOptions options = common;
+    if (parsed.has(AS_OF))
+      options = options.withAsOf(moment(parsed, AS_OF));
+    if (parsed.has(CONSISTENCY))
+      options = options.withConsistency(parse(parsed, CONSISTENCY, Consistency::parse));
+    return options;
+  }
+
+  /** Parses a flag as a point in time, in any {@code --as-of} format. */
+  public static AsOf moment(Parsed parsed, String flag) throws CommandException {
+    return parse(parsed, flag, text -> Moment.parse(text, InstantSource.system()));
+  }
+
+  /** Parses the start of a range: a time or date means its first instant instead of its last. */
+  public static AsOf beginning(Parsed parsed, String flag) throws CommandException {
+    AsOf moment = moment(parsed, flag);
+    return moment instanceof AsOf.At
+        ? moment
+        : new AsOf.When(parse(parsed, flag, text -> Moment.beginning(text, InstantSource.system())));
+  }
+
+  private static <T> T parse(Parsed parsed, String flag, Function<String, T> parse) throws CommandException {
+    try {
+      return parse.apply(parsed.value(flag, ""));
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage(flag + ": " + e.getMessage() + ".");
+    }
+  }
+}

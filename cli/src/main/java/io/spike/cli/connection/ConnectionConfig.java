@@ -1,0 +1,101 @@
+package io.spike.cli.connection;
+
+import io.spike.cli.command.Console;
+import io.spike.cli.context.DevFile;
+import io.spike.cli.line.CommandException;
+import io.spike.client.ClientSettings;
+import io.spike.identity.Role;
+import io.spike.identity.Roles;
+import io.spike.identity.SvidConfig;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The SVID's source and the cluster's addresses. In order of precedence: flags, the environment, a development
+ * cluster in {@code .spike} here or in a parent directory (only if no socket or SVID file is set), SPIKE's
+ * defaults.
+ *
+ * @param roles maps SPIFFE IDs to roles
+ * @param addresses of Nexus nodes
+ */
+public record ConnectionConfig(SvidConfig svid, Roles roles, List<URI> addresses) {
+
+  private static final String SOCKET = "SPIFFE_ENDPOINT_SOCKET";
+  private static final String DEFAULT_ADDRESS = "https://localhost:8553";
+
+  /** Resolves the configuration; {@code addresses} are from the command line and may be empty. */
+  public static ConnectionConfig of(Console console, List<String> addresses) throws CommandException {
+    DevFile cluster = SvidConfig.isSet(console.environment()) ? null : developmentCluster(console);
+    if (cluster != null) {
+      console.hint("using the development cluster of process " + cluster.pid() + " (" + SOCKET + " is not set)");
+    }
+    try {
+      SvidConfig svid = cluster == null
+          ? SvidConfig.from(console.environment())
+          : SvidConfig.workloadApi(cluster.socket());
+      return new ConnectionConfig(svid, roles(console, cluster),
+          ClientSettings.parse(addresses(console, addresses, cluster)));
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage(e.getMessage() + ".");
+    }
+  }
+
+  /** Resolves the roles without printing which cluster is used. */
+  static Roles rolesFor(Console console) throws CommandException {
+    try {
+      return roles(console, SvidConfig.isSet(console.environment()) ? null : developmentCluster(console));
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage(e.getMessage() + ".");
+    }
+  }
+
+  private static Roles roles(Console console, @Nullable DevFile cluster) {
+    return Roles.from(cluster == null ? console.environment() : inTrustDomain(console, cluster.trustRoot()));
+  }
+
+  private static @Nullable DevFile developmentCluster(Console console) throws CommandException {
+    try {
+      return DevFile.find(console.directory()).orElse(null);
+    } catch (IOException e) {
+      throw CommandException.usage(e.getMessage() + ".");
+    }
+  }
+
+  private static List<String> addresses(Console console, List<String> given, @Nullable DevFile cluster) {
+    List<String> explicit = explicitAddresses(console, given);
+    if (!explicit.isEmpty())
+      return explicit;
+    return cluster == null ? List.of(DEFAULT_ADDRESS) : cluster.addresses();
+  }
+
+  /** The addresses from the command line or else the environment; may be empty. */
+  static List<String> explicitAddresses(Console console, List<String> given) {
+    if (!given.isEmpty())
+      return given;
+    String list = console.variable("SPIKE_ADDR");
+    if (list.isEmpty())
+      list = console.variable("SPIKE_NEXUS_API_URL");
+    if (list.isEmpty())
+      return List.of();
+    List<String> addresses = new ArrayList<>();
+    for (String address : list.split(",", -1)) {
+      addresses.add(address.strip());
+    }
+    return addresses;
+  }
+
+  /** Uses the development cluster's trust domain for unset variables. */
+  private static Map<String, String> inTrustDomain(Console console, String trustDomain) {
+    Map<String, String> environment = new HashMap<>(console.environment());
+    environment.putIfAbsent(Roles.TRUST_ROOT, trustDomain);
+    for (Role role : Role.values()) {
+      environment.putIfAbsent(role.variable(), trustDomain);
+    }
+    return environment;
+  }
+}

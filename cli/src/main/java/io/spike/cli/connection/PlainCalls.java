@@ -1,0 +1,67 @@
+package io.spike.cli.connection;
+
+import io.spike.cli.command.Console;
+import io.spike.cli.command.GlobalOptions;
+import io.spike.cli.context.ActiveContext;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Parsed;
+import io.spike.client.ClientSettings;
+import io.spike.identity.IdentityUnavailableException;
+import io.spike.identity.SvidSource;
+import io.spike.identity.Tls;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP client for one node, for APIs that the Java client does not cover. The caller closes it.
+ *
+ * @param token to send with each request; empty with mutual TLS
+ * @param identity null with a token
+ */
+public record PlainCalls(HttpClient client, URI address, String token,
+    @Nullable SvidSource identity) implements AutoCloseable {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** Connects with the same node and identity as other commands. */
+  public static PlainCalls open(Console console, Parsed parsed) throws CommandException {
+    List<String> addresses = parsed.values(GlobalOptions.ADDR);
+    ActiveContext active = ActiveContext.of(parsed, console);
+    if (active.usesToken()) {
+      TokenConnection connection = TokenConnection.of(active, addresses);
+      String token = active.token(connection.addresses());
+      return new PlainCalls(client(Tls.clientWithoutSvid(connection.bundle(), connection.roles()::isNexus)),
+          ClientSettings.parse(connection.addresses()).getFirst(), token, null);
+    }
+    ConnectionConfig around = ConnectionConfig.of(active.console(), addresses);
+    try {
+      SvidSource identity = around.svid().open(TIMEOUT, _ -> true);
+      return new PlainCalls(client(Tls.client(identity, around.roles()::isNexus)), around.addresses().getFirst(), "",
+          identity);
+    } catch (IdentityUnavailableException e) {
+      throw new CommandException(ExitCode.UNAVAILABLE, e.getMessage() + ".");
+    }
+  }
+
+  private static HttpClient client(SSLContext tls) {
+    return HttpClient.newBuilder().sslContext(tls).sslParameters(Tls.parameters()).connectTimeout(TIMEOUT).build();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    if (identity != null)
+      identity.close();
+  }
+
+  /** Omits the token. */
+  @Override
+  public String toString() {
+    return "PlainCalls[" + address + "]";
+  }
+}

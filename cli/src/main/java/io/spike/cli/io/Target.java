@@ -1,0 +1,136 @@
+package io.spike.cli.io;
+
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command's output: standard output, or a file readable only by its owner. A file is written under a temporary name
+ * and renamed when complete. A failure or a signal other than SIGKILL removes the temporary file.
+ */
+public final class Target extends OutputStream {
+
+  private static final Set<PosixFilePermission> OWNER_ALONE = PosixFilePermissions.fromString("rw-------");
+
+  private final String name;
+  private final Console console;
+  private @Nullable Path file;
+  private @Nullable Path beside;
+  private @Nullable SeekableByteChannel channel;
+  private boolean whole;
+
+  private Target(String name, Console console) {
+    this.name = name;
+    this.console = console;
+  }
+
+  /** The named file, or standard output if the name is empty. */
+  public static Target of(String name, Console console) {
+    return new Target(name, console);
+  }
+
+  /** Writes {@code bytes} as the whole content of the named file, or to standard output if the name is empty. */
+  public static void writeAll(String name, Console console, byte[] bytes) throws CommandException {
+    try (Target target = of(name, console)) {
+      target.write(bytes);
+      target.finish();
+    } catch (IOException e) {
+      throw CommandException.usage(e.getMessage() + ".");
+    }
+  }
+
+  @Override
+  public void write(int b) throws IOException {
+    write(new byte[]{(byte) b}, 0, 1);
+  }
+
+  @Override
+  public void write(byte[] bytes, int offset, int length) throws IOException {
+    if (name.isEmpty()) {
+      console.out().write(bytes, offset, length);
+      return;
+    }
+    try {
+      SeekableByteChannel out = opened();
+      for (ByteBuffer rest = ByteBuffer.wrap(bytes, offset, length); rest.hasRemaining();) {
+        out.write(rest);
+      }
+    } catch (IOException | InvalidPathException e) {
+      throw new IOException("the file '" + name + "' cannot be written: " + e.getMessage(), e);
+    }
+  }
+
+  /** Completes the output and moves the file into place. */
+  public void finish() throws IOException {
+    write(new byte[0], 0, 0);
+    if (channel == null || file == null)
+      return;
+    channel.close();
+    try {
+      if (beside != null)
+        Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw new IOException("the file '" + name + "' cannot be written: " + e.getMessage(), e);
+    }
+    whole = true;
+  }
+
+  private SeekableByteChannel opened() throws IOException {
+    if (channel == null) {
+      file = console.directory().resolve(name);
+      // Write directly to a device or pipe.
+      boolean direct = Files.exists(file) && !Files.isRegularFile(file);
+      if (direct) {
+        channel = Files.newByteChannel(file, Set.of(StandardOpenOption.WRITE));
+      } else {
+        channel = createTemporary(file.resolveSibling("." + file.getFileName() + "." + UUID.randomUUID()));
+      }
+    }
+    return channel;
+  }
+
+  /** Synchronized with the shutdown hook, which must not run between its registration and the file's creation. */
+  private synchronized SeekableByteChannel createTemporary(Path place) throws IOException {
+    try {
+      Runtime.getRuntime().addShutdownHook(new Thread(this::discardOnExit));
+    } catch (IllegalStateException e) {
+      throw new IOException("the command was interrupted", e);
+    }
+    SeekableByteChannel created = Files.newByteChannel(place,
+        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+        PosixFilePermissions.asFileAttribute(OWNER_ALONE));
+    beside = place;
+    return created;
+  }
+
+  private synchronized void discardOnExit() {
+    try {
+      if (beside != null)
+        Files.deleteIfExists(beside);
+    } catch (IOException _) {
+      console.notice("cannot remove the temporary file " + beside);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (channel == null)
+      return;
+    channel.close();
+    if (!whole && beside != null)
+      Files.deleteIfExists(beside);
+  }
+}

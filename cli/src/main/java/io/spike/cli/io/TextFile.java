@@ -1,0 +1,111 @@
+package io.spike.cli.io;
+
+import io.spike.api.Limits;
+import io.spike.api.Utf8;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** Reads user-written text files: UTF-8 or UTF-16, with any line endings. */
+public final class TextFile {
+
+  private static final int MAX_BYTES = 2 * Limits.MAX_VALUE_BYTES;
+
+  /**
+   * The checksum that sops adds to a JSON, YAML, dotenv or INI file. A file that is only quoted in a JSON string does not match,
+   * because its quotes and line breaks are escaped.
+   */
+  private static final Pattern SOPS_MAC = Pattern
+      .compile("(?m)(?:\"mac\"\\s*+:\\s*+\"|^[ \\t]++mac: \"?|^sops_mac=|^mac *+= )ENC\\[AES256_GCM,");
+
+  private TextFile() {}
+
+  /** Throws if sops has encrypted the text, which is still valid JSON, YAML or dotenv then. */
+  public static String requireDecrypted(String name, String text) throws CommandException {
+    if (SOPS_MAC.matcher(text).find())
+      throw stillEncrypted(name);
+    return text;
+  }
+
+  public static CommandException stillEncrypted(String name) {
+    return CommandException.usage(name + ": is still encrypted with sops; pipe the output of 'sops decrypt FILE' into "
+        + "this command, with - as the file name.");
+  }
+
+  /**
+   * Reads the whole file, without its byte order mark.
+   *
+   * @param name of the file, {@code -} for standard input
+   * @throws CommandException if it is unreadable, too large or not valid text
+   */
+  public static String read(String name, Console console) throws CommandException {
+    return read(name, console, MAX_BYTES);
+  }
+
+  /** Like {@link #read(String, Console)}, with another size limit. */
+  public static String read(String name, Console console, int maxBytes) throws CommandException {
+    try {
+      return name.equals("-")
+          ? read(console.in(), name, maxBytes)
+          : read(console.directory().resolve(name), name, maxBytes);
+    } catch (IOException | InvalidPathException e) {
+      throw unreadable(name, e);
+    }
+  }
+
+  /** Reads {@code file}, and calls it {@code name} in errors. */
+  public static String read(Path file, String name) throws CommandException {
+    return read(file, name, MAX_BYTES);
+  }
+
+  private static String read(Path file, String name, int maxBytes) throws CommandException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return read(in, name, maxBytes);
+    } catch (NoSuchFileException _) {
+      throw CommandException.usage("the file '" + name + "' does not exist.");
+    } catch (IOException e) {
+      throw unreadable(name, e);
+    }
+  }
+
+  private static String read(InputStream in, String name, int maxBytes) throws IOException, CommandException {
+    byte[] bytes = in.readNBytes(maxBytes + 1);
+    if (bytes.length > maxBytes)
+      throw CommandException.usage(name + ": is larger than the limit of " + maxBytes + " bytes.");
+    return decoded(name, bytes);
+  }
+
+  private static CommandException unreadable(String name, Exception e) {
+    return CommandException.usage("the file '" + name + "' cannot be read: " + e.getMessage() + ".");
+  }
+
+  /** The byte order mark selects the encoding. CR-only line endings become newlines. */
+  private static String decoded(String name, byte[] bytes) throws CommandException {
+    int first = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;
+    Charset charset = first == 0xfffe
+        ? StandardCharsets.UTF_16LE
+        : first == 0xfeff ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
+    String text = new String(bytes, charset);
+    if (charset.equals(StandardCharsets.UTF_8) && Utf8.repair(bytes) != bytes) {
+      int bad = text.indexOf('\ufffd');
+      throw fault(name, text, bad, "invalid UTF-8; save the file as UTF-8");
+    }
+    if (text.startsWith("\ufeff"))
+      text = text.substring(1);
+    return text.indexOf('\n') < 0 ? text.replace('\r', '\n') : text;
+  }
+
+  /** An error at a position, with its line number. */
+  public static CommandException fault(String name, String text, int position, String reason) {
+    long line = 1 + text.substring(0, Math.max(0, position)).chars().filter(c -> c == '\n').count();
+    return CommandException.usage(name + ", line " + line + ": " + reason + ".");
+  }
+}

@@ -1,0 +1,177 @@
+package io.spike.cli.output;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.api.Printable;
+import io.spike.api.SecretValues;
+import io.spike.api.wire.GoTime;
+import io.spike.api.wire.JsonOutput;
+import io.spike.api.wire.JsonText;
+import io.spike.api.wire.RawJson;
+import io.spike.api.wire.ValuesJson;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prints a command's result in the requested format. The command supplies a document, and an action that prints the
+ * human-readable form, usually a {@link Table}.
+ *
+ * <p>A document is a {@link RawJson} (typically an encoded API response), {@link Fields}, a map, a list, a whole number, a
+ * boolean, an {@link Instant} or null; any other object is printed as a string. Secret values are passed as
+ * {@link SecretValues} or UTF-8 {@code byte[]}, with {@link Style#SECRET}.
+ */
+public final class Renderer {
+
+  /** Indentation. New commands use the default; the others preserve released output. */
+  public enum Style {
+    DEFAULT(2, 2, 0),
+    /** YAML as Go's yaml.v3 indents it. */
+    GO(2, 4, 4),
+    /** SPIKE's layout for secret values. JSON is written as bytes, so that no value becomes a string. */
+    SECRET(4, 4, 4),
+    /** YAML lists are indented below their key. */
+    INDENTED_LISTS(2, 2, 2),
+    /** JSON on one line. */
+    COMPACT(0, 2, 0);
+
+    private final int json;
+    private final int yamlMap;
+    private final int yamlList;
+
+    Style(int json, int yamlMap, int yamlList) {
+      this.json = json;
+      this.yamlMap = yamlMap;
+      this.yamlList = yamlList;
+    }
+  }
+
+  private final PrintStream out;
+  private final Format format;
+  private final Style style;
+  private boolean listStarted;
+
+  /** Uses the default style. {@code out} is the console's stream, which escapes control characters in text. */
+  public Renderer(PrintStream out, Format format) {
+    this(out, format, Style.DEFAULT);
+  }
+
+  public Renderer(PrintStream out, Format format, Style style) {
+    this.out = out;
+    this.format = format;
+    this.style = style;
+  }
+
+  /** Prints a complete result. */
+  public void print(Object document, Runnable text) {
+    print(document, document, text);
+  }
+
+  /** Prints a complete result whose JSON and YAML forms have different fields. */
+  public void print(Object json, Object yaml, Runnable text) {
+    switch (format) {
+      case JSON -> printJson(json, style.json);
+      case YAML -> out.print(new YamlText(style.yamlMap, style.yamlList).document(yaml));
+      case HUMAN, CSV -> text.run();
+    }
+  }
+
+  /** Prints one record of a stream: a line of JSON, or an item of a YAML list. */
+  public void record(Object document, Runnable text) {
+    if (format == Format.JSON) {
+      printJson(document, 0);
+    } else {
+      print(List.of(document), text);
+    }
+  }
+
+  /** Prints one element of a list as it arrives; {@link #endList} completes the list. */
+  public void element(Object document, Runnable text) {
+    if (format == Format.JSON) {
+      String json = "\n" + new String(JsonText.indented(json(document), style.json), UTF_8);
+      out.print((listStarted ? "," : "[") + json.replace("\n", "\n" + " ".repeat(style.json)));
+    } else {
+      print(List.of(document), text);
+    }
+    listStarted = true;
+  }
+
+  /** Ends a list; {@code emptyText} prints the human-readable form of an empty one. */
+  public void endList(Runnable emptyText) {
+    if (!listStarted) {
+      print(List.of(), emptyText);
+    } else if (format == Format.JSON) {
+      out.print("\n]\n");
+    }
+  }
+
+  /** Prints one line of CSV (RFC 4180), as bytes because the console would escape the line ending. */
+  public void csv(List<String> cells) {
+    out.writeBytes(cells.stream().map(Renderer::csvCell).collect(Collectors.joining(",", "", "\r\n")).getBytes(UTF_8));
+  }
+
+  /** A leading apostrophe keeps a spreadsheet from evaluating the cell as a formula. */
+  private static String csvCell(String cell) {
+    String text = Printable.line(cell);
+    String safe = text.matches("[=+@-].*") ? "'" + text : text;
+    return safe.matches(".*[\",].*") ? "\"" + safe.replace("\"", "\"\"") + "\"" : safe;
+  }
+
+  /** Returns a scalar as text; null is empty. */
+  public static String text(@Nullable Object value) {
+    return value == null ? "" : value instanceof Instant time ? GoTime.format(time) : value.toString();
+  }
+
+  public static byte[] json(Object document) {
+    return write(new JsonOutput(), document).finish();
+  }
+
+  /** Returns a document as YAML in the default style. */
+  public static String yaml(Object document) {
+    return new YamlText(Style.DEFAULT.yamlMap, Style.DEFAULT.yamlList).document(document);
+  }
+
+  private void printJson(Object document, int indent) {
+    byte[] compact = json(document);
+    byte[] json = indent == 0 ? compact : JsonText.indented(compact, indent);
+    if (style == Style.SECRET) {
+      out.write(json, 0, json.length);
+    } else {
+      out.print(new String(json, UTF_8));
+    }
+    out.write('\n');
+    Arrays.fill(compact, (byte) 0);
+    Arrays.fill(json, (byte) 0);
+  }
+
+  private static JsonOutput write(JsonOutput json, @Nullable Object value) {
+    return switch (value) {
+      case null -> json.nullValue();
+      case Boolean bool -> json.bool(bool);
+      case Number number -> json.number(number.longValue());
+      case byte[] utf8 -> json.utf8(utf8);
+      case RawJson raw -> json.raw(raw);
+      case SecretValues values -> {
+        try (RawJson encoded = RawJson.of(ValuesJson.encode(values))) {
+          yield json.raw(encoded);
+        }
+      }
+      case Fields fields -> write(json, fields.values());
+      case Map<?, ?> map -> {
+        json.beginObject();
+        map.forEach((name, field) -> write(json.name(text(name)), field));
+        yield json.endObject();
+      }
+      case List<?> list -> {
+        json.beginArray();
+        list.forEach(element -> write(json, element));
+        yield json.endArray();
+      }
+      default -> json.string(text(value));
+    };
+  }
+}

@@ -1,0 +1,9 @@
+package io.spike.cli.process;
+
+/** The operating system. The client package also runs where there is no {@code /proc}, such as on macOS. */
+public final class Platform {
+
+  public static final boolean LINUX = System.getProperty("os.name", "").equals("Linux");
+
+  private Platform() {}
+}
