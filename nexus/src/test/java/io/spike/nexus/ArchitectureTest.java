@@ -37,15 +37,16 @@ import io.spike.store.log.LogState;
 import java.time.Instant;
 
 /**
- * What holds the server's promise that every route of every face is authorized, recorded and answered in one way.
+ * Ensures that every route of every API is authorized, audited and answered in the same way.
  *
- * <p>Services read and write for a {@link Call} alone. The pipeline alone makes one, once it has judged the caller; it alone runs
- * what a face does with it, records, and maps failures. A face reaches neither the store nor a socket by another way.
+ * <p>Services read and write only on behalf of a {@link Call}. Only the pipeline creates one, after it has authorized
+ * the caller, and only the pipeline runs handlers, audits and maps failures. An API has no other access to the store or
+ * to a socket.
  */
 @AnalyzeClasses(packages = "io.spike.nexus", importOptions = ArchitectureTest.WithoutTests.class)
 class ArchitectureTest {
 
-  /** Wherever the build puts them. */
+  /** Excludes test classes, wherever the build puts them. */
   static final class WithoutTests implements ImportOption {
     @Override
     public boolean includes(Location location) {
@@ -55,7 +56,7 @@ class ArchitectureTest {
 
   private static final String PIPELINE = "io.spike.nexus.http.Pipeline";
   private static final String APIS = "io.spike.nexus.api..";
-  /** Tells strangers that the node is there, and nothing else. */
+  /** Probes are unauthenticated and report only the node's liveness and readiness. */
   private static final String PROBES = "io.spike.nexus.api.probe..";
   private static final String HTTP = "io.spike.nexus.http..";
   private static final String CODECS = "io.spike.api.wire..";
@@ -82,9 +83,9 @@ class ArchitectureTest {
       .orShould().callMethod(Audit.class, "allowed", Access.class, String.class)
       .orShould().callMethod(Audit.class, "answered", Answer.class);
 
-  /** What says so has an entry that was accepted in its hands: the answer gets no other record. */
+  /** Such a call gets no access record, so only classes that hold an accepted log entry for it may mark it. */
   @ArchTest
-  static final ArchRule ONLY_WHAT_WRITES_ENTRIES_SAYS_THAT_ONE_TELLS_OF_THE_CALL = noClasses().that()
+  static final ArchRule ONLY_LOG_WRITERS_MARK_A_CALL_AS_LOGGED = noClasses().that()
       .doNotBelongToAnyOf(Writer.class, Sealing.class, RecoveryShards.class, KeyRotations.class,
           TenantKeyHolding.class, TenantLifecycle.class, OperatorGrants.class, Membership.class)
       .should().callMethod(Call.class, "isDoneByEntry");
@@ -101,7 +102,7 @@ class ArchitectureTest {
       .orShould().dependOnClassesThat().resideInAnyPackage(JETTY, "io.spike.raft..");
 
   @ArchTest
-  static final ArchRule ONLY_HTTP_AND_PROBES_ANSWER = noClasses().that().resideOutsideOfPackages(HTTP, PROBES)
+  static final ArchRule ONLY_HTTP_AND_PROBES_USE_JETTY = noClasses().that().resideOutsideOfPackages(HTTP, PROBES)
       .should().dependOnClassesThat().resideInAPackage(JETTY);
 
   @ArchTest
@@ -124,7 +125,7 @@ class ArchitectureTest {
       .orShould().dependOnClassesThat(
           resideInAPackage("io.spike.raft.*..").and(not(resideInAPackage("io.spike.raft.model"))));
 
-  /** A node without a bucket then loads none of it. */
+  /** A node without a bucket target then does not load the SDK. */
   @ArchTest
   static final ArchRule ONLY_THE_BUCKET_TARGET_USES_THE_AWS_SDK = noClasses().that()
       .haveNameNotMatching("io\\.spike\\.nexus\\.backup\\.Bucket.*").should().dependOnClassesThat()

@@ -10,7 +10,7 @@ import io.spike.api.wire.AuditUseCodecs;
 import io.spike.api.wire.Codec;
 import io.spike.nexus.RawHttps.Answer;
 
-/** One identity's requests in tests of audit questions; {@code '} in a body stands for a double quote. */
+/** Sends one identity's requests in audit tests; {@code '} in a body stands for a double quote. */
 record AuditCaller(TestCluster cluster, RawHttps client) {
 
   static final String SCOPED = "spiffe://spike.ist/spike/pilot/scope/tenants/";
@@ -41,7 +41,7 @@ record AuditCaller(TestCluster cluster, RawHttps client) {
     return ask("/v1/audit/uses", body, AuditUseCodecs.USES_ANSWER);
   }
 
-  /** Gives the position of the write. */
+  /** Returns the position of the write. */
   String put(String path, String values) throws Exception {
     return ok("/v1/store/secrets", "{'path':'" + path + "','values':" + values + "}").header("X-Spike-Position");
   }

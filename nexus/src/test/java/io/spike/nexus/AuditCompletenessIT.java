@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An audit result has all that matches, or names what it leaves out. */
+/** An audit result either contains every match or reports its gaps. */
 @ExtendWith(SharedCluster.class)
 class AuditCompletenessIT {
 
@@ -52,7 +52,7 @@ class AuditCompletenessIT {
   }
 
   @Test
-  void everyQuestionNamesASealedOrErasedTenantButNotToAnotherTenantsAuditor() throws Exception {
+  void sealedOrErasedTenantIsReportedAsGap() throws Exception {
     String from = admin.put("tenants/complete-open/db", "{}");
     admin.put("tenants/complete-shut/db", "{}");
     admin.allowRead("complete", APP, "tenants/complete-shut/db");
@@ -88,7 +88,7 @@ class AuditCompletenessIT {
   }
 
   @Test
-  void aTenantsAuditorFindsAndProvesWhatOperatorsDidToIt() throws Exception {
+  void tenantAuditorFindsAndProvesOperatorActions() throws Exception {
     admin.put("tenants/complete-acts/db", "{}");
     for (String action : List.of("suspend", "resume", "seal", "unseal", "close")) {
       admin.tenant(action, "complete-acts");
@@ -103,7 +103,7 @@ class AuditCompletenessIT {
   }
 
   @Test
-  void requestsToASuspendedOrSealedTenantAreRecordedForItsAuditor() throws Exception {
+  void requestsToSuspendedOrSealedTenantAreRecorded() throws Exception {
     admin.put("tenants/complete-tried/db", "{}");
     for (List<String> actions : List.of(List.of("suspend", "resume"), List.of("seal", "unseal"))) {
       admin.tenant(actions.getFirst(), "complete-tried");
@@ -118,7 +118,7 @@ class AuditCompletenessIT {
   }
 
   @Test
-  void policiesOfOneNameAreToldApartByTheirTenant() throws Exception {
+  void sameNamedPoliciesAreDistinguishedByTenant() throws Exception {
     String name = "complete-rb";
     for (String tenant : List.of("complete-a", "complete-b")) {
       admin.put("tenants/" + tenant + "/db", "{}");
@@ -157,7 +157,7 @@ class AuditCompletenessIT {
       uses  | {'actor':'web'}                      | actor must be a SPIFFE ID
       uses  | {'since':'2026-01-02T00:00:00Z','until':'2026-01-01T00:00:00Z'} | since must be before until
       """)
-  void aFilterThatCannotMatchIsRejected(String route, String body, String message) throws Exception {
+  void unsatisfiableFilterIsRejected(String route, String body, String message) throws Exception {
     Answer answer = admin.post("/v1/audit/" + route, body);
     assertThat(answer.status()).isEqualTo(400);
     assertThat(answer.header("X-Spike-Message")).startsWith(message);

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A leaked value is owed a rotation for as long as any version serves it. */
+/** A leaked value needs rotation as long as any version serves it. */
 @ExtendWith(SharedCluster.class)
 class AuditExposureIT {
 
@@ -26,7 +26,7 @@ class AuditExposureIT {
     this.admin = new AuditCaller(cluster, TestCluster.SUPERUSER);
   }
 
-  /** A workload reads version 1 and loses its policy; gives the position of that version. */
+  /** A workload reads version 1 and then loses its policy. Returns the position of that version. */
   private String leak(String name) throws Exception {
     app = "spiffe://spike.ist/workload/exposure-" + name;
     path = "tenants/exposure/" + name;
@@ -56,7 +56,7 @@ class AuditExposureIT {
   }
 
   @Test
-  void aPatchOfAnotherKeyKeepsTheDebtAndAuditorsLearnNoKeyName() throws Exception {
+  void patchKeepsRotationDebtAndHidesKeysFromAuditors() throws Exception {
     leak("patch");
     admin.ok("/v1/secrets/write", "{'path':'" + path + "','patch':true,'values':{'note':'b'}}");
     assertOwed(2, "password");
@@ -72,7 +72,7 @@ class AuditExposureIT {
   }
 
   @Test
-  void aValueThatComesBackByAPutARestoreOrAnUndeleteIsOwedAgain() throws Exception {
+  void reintroducedValueNeedsRotationAgain() throws Exception {
     String leaked = leak("back");
     admin.put(path, ROTATED);
     assertThat(debt(admin, "{}")).isEmpty();
@@ -93,7 +93,7 @@ class AuditExposureIT {
   }
 
   @Test
-  void aVersionThatTheSecretDroppedIsStillCompared() throws Exception {
+  void prunedVersionIsStillCompared() throws Exception {
     leak("dropped");
     for (int i = 0; i < 12; i++) {
       admin.put(path, ROTATED);
@@ -104,7 +104,7 @@ class AuditExposureIT {
   }
 
   @Test
-  void aDestroyedVersionIsAssumedToLiveOn() throws Exception {
+  void destroyedVersionIsAssumedToBeCarriedOver() throws Exception {
     leak("destroyed");
     admin.put(path, ROTATED);
     change("/v1/secrets/destroy", 1);

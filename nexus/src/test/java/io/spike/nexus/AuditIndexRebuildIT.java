@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** While the audit index is built, whoever asks is told so, and never given what it has so far. */
+/** While the audit index is being built, queries fail instead of returning partial results. */
 @ExtendWith(SharedCluster.class)
 @Tag("faults")
 class AuditIndexRebuildIT {
@@ -42,7 +42,7 @@ class AuditIndexRebuildIT {
   @TempDir
   Path directory;
 
-  /** The index of this test alone, told of the log by nobody else. */
+  /** The index is private to this test, so nothing else feeds it. */
   private static void feed(AuditIndex index, EventStore store, long to) {
     index.take(store.log().withParts(index.position() + 1, to));
   }
@@ -60,7 +60,7 @@ class AuditIndexRebuildIT {
   }
 
   @Test
-  void an_index_that_is_being_built_answers_503_and_never_a_part(TestCluster cluster) throws Exception {
+  void queryDuringRebuildNeverReturnsPartialResult(TestCluster cluster) throws Exception {
     RawHttps client = cluster.client(0, TestCluster.SUPERUSER);
     for (int i = 0; i < SECRETS; i++) {
       assertThat(client.post("/v1/store/secrets", "{\"path\":\"" + FOLDER + i + "\",\"values\":{}}").status())

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What the audit streams of nodes and Keepers tell of real requests. */
+/** The audit stream lines that nodes and Keepers emit for real requests. */
 @ExtendWith(SharedCluster.class)
 class AuditStreamIT {
 
@@ -17,14 +17,14 @@ class AuditStreamIT {
     return cluster.told.stream().filter(line -> line.contains(word)).toList();
   }
 
-  /** Lines follow their answers. */
+  /** A line is emitted after its response is sent. */
   private static List<String> awaited(TestCluster cluster, String word, int count) {
     TestCluster.await("lines about " + word, () -> about(cluster, word).size() >= count);
     return about(cluster, word);
   }
 
   @Test
-  void a_write_and_a_read_are_told_with_caller_rule_and_resource_and_never_with_a_value(TestCluster cluster)
+  void writeAndReadAreLoggedWithoutValues(TestCluster cluster)
       throws Exception {
     RawHttps pilot = cluster.client(cluster.leader(), SUPERUSER);
 
@@ -41,7 +41,7 @@ class AuditStreamIT {
   }
 
   @Test
-  void what_is_done_with_a_policy_is_told_with_its_name(TestCluster cluster) throws Exception {
+  void policyRequestIsLoggedWithPolicyName(TestCluster cluster) throws Exception {
     cluster.client(cluster.leader(), SUPERUSER).post("/v1/acl/policy?action=get", "{\"id\":\"audited-policy\"}");
 
     assertThat(awaited(cluster, "\"Resource\":\"audited-policy\"", 1)).singleElement().asString()
@@ -49,7 +49,7 @@ class AuditStreamIT {
   }
 
   @Test
-  void a_denial_is_told_with_its_reason(TestCluster cluster) throws Exception {
+  void denialIsLoggedWithReason(TestCluster cluster) throws Exception {
     RawHttps stranger = cluster.client(cluster.leader(), TestCluster.STRANGER + "/audited");
 
     stranger.post("/v1/store/secrets?action=get", "{\"path\":\"audited/denied\"}");
@@ -60,7 +60,7 @@ class AuditStreamIT {
   }
 
   @Test
-  void what_is_no_route_is_told_as_fallback_with_its_caller(TestCluster cluster) throws Exception {
+  void unknownRouteIsLoggedAsFallback(TestCluster cluster) throws Exception {
     RawHttps stranger = cluster.client(cluster.leader(), TestCluster.STRANGER + "/lost");
 
     stranger.post("/audited/nowhere", "{}");
@@ -71,7 +71,7 @@ class AuditStreamIT {
   }
 
   @Test
-  void keepers_tell_who_took_and_gave_shards(TestCluster cluster) {
+  void keepersLogShardContributionsAndReads(TestCluster cluster) {
     assertThat(awaited(cluster, "\"Component\":\"keeper\"", 1)).anyMatch(
         line -> line.contains("\"Action\":\"shard contribute\"") && line.contains("spiffe://spike.ist/spike/bootstrap"))
         .anyMatch(line -> line.contains("\"Action\":\"shard get\"") && line.contains("spiffe://spike.ist/spike/nexus"));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Who did what, as auditors ask it. */
+/** Audit queries about who did what. */
 @ExtendWith(SharedCluster.class)
 class AuditTrailIT {
 
@@ -47,7 +47,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void what_was_acknowledged_is_there_at_once_page_by_page_and_counted() throws Exception {
+  void acknowledgedWritesAreImmediatelyPagedAndGrouped() throws Exception {
     for (int i = 0; i < 5; i++) {
       put("trail/pages/" + i % 2);
     }
@@ -67,7 +67,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void a_page_names_the_entries_around_all_that_can_tell_of_what_is_asked_for() throws Exception {
+  void pageReportsBoundsOfSearchedRange() throws Exception {
     put("trail/bounds/1");
     put("trail/bounds/2");
     put("trail/bounds/3");
@@ -86,7 +86,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void a_tenants_auditor_is_told_of_that_tenant_alone(TestCluster cluster) throws Exception {
+  void tenantAuditorSeesOnlyOwnTenant(TestCluster cluster) throws Exception {
     put("tenants/trail-a/x");
     put("tenants/trail-b/x");
     RawHttps auditor = cluster.client(cluster.follower(),
@@ -105,12 +105,12 @@ class AuditTrailIT {
   }
 
   @Test
-  void a_change_of_a_policy_has_one_record(TestCluster cluster) throws Exception {
+  void policyChangeHasOneRecord(TestCluster cluster) throws Exception {
     policy("trail-once", "spiffe://spike.ist/workload/once", "trail/once");
     assertThat(node.post("/v1/acl/policy?action=delete", "{\"id\":\"trail-once\"}").status()).isEqualTo(200);
     for (int i = 0; i < 3; i++) {
       int each = i;
-      TestCluster.await("all answers are in the log", () -> cluster.node(each).unrecorded().bytes() == 0);
+      TestCluster.await("all access records are in the log", () -> cluster.node(each).unrecorded().bytes() == 0);
     }
     assertThat(page(node, "{\"path\":\"trail-once\"}").records()).extracting(AuditRecord::operation)
         .containsExactly("policy delete", "policy put");
@@ -127,7 +127,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void a_strict_tenants_reads_are_in_the_log_before_they_are_answered() throws Exception {
+  void strictModeLogsReadBeforeResponding() throws Exception {
     put("tenants/trail-strict/x");
     assertThat(ask(node, "/v1/audit/recording", "{\"tenant\":\"trail-strict\"}", AuditUseCodecs.RECORDING).mode())
         .isEqualTo("folded");
@@ -140,9 +140,9 @@ class AuditTrailIT {
         .isEqualTo(400);
   }
 
-  /** A leak, from the question who knows the secret to the end of the debt. */
+  /** Follows a leak from finding the secret's readers to clearing the rotation debt. */
   @Test
-  void who_read_a_secret_is_known_with_the_policy_and_owes_a_rotation_once_it_may_not_any_more(TestCluster cluster)
+  void revokedReaderCreatesRotationDebt(TestCluster cluster)
       throws Exception {
     String app = "spiffe://spike.ist/workload/trail-app";
     put("trail/leak");
@@ -155,7 +155,7 @@ class AuditTrailIT {
     assertThat(reader.post(SECRETS + "?action=get", "{\"path\":\"trail/leak\",\"version\":9}").status()).isEqualTo(404);
     for (int i = 0; i < 3; i++) {
       int each = i;
-      TestCluster.await("all answers are in the log", () -> cluster.node(each).unrecorded().bytes() == 0);
+      TestCluster.await("all access records are in the log", () -> cluster.node(each).unrecorded().bytes() == 0);
     }
     assertThat(uses("{\"actor\":\"" + app + "\"}").stream().mapToLong(SecretUse::count).sum()).isEqualTo(3);
 
@@ -191,7 +191,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void a_read_is_granted_by_the_tenants_own_policy_where_the_system_tenant_has_one_of_that_name_and_version(
+  void readIsAttributedToTenantPolicyDespiteSystemNamesake(
       TestCluster cluster) throws Exception {
     String app = "spiffe://spike.ist/workload/trail-same";
     String secret = "tenants/trail-same/x";
@@ -202,7 +202,7 @@ class AuditTrailIT {
         + "$\",\"pathPattern\":\"^x$\",\"permissions\":[\"read\"]}").status()).isEqualTo(200);
     assertThat(cluster.client(0, app).post(SECRETS + "?action=get", "{\"path\":\"" + secret + "\"}").status())
         .isEqualTo(200);
-    TestCluster.await("the answer is in the log", () -> cluster.node(0).unrecorded().bytes() == 0);
+    TestCluster.await("the access record is in the log", () -> cluster.node(0).unrecorded().bytes() == 0);
 
     AuditRecord own = page(node, "{\"tenant\":\"trail-same\",\"operation\":\"policy put\"}").records().getFirst();
     assertThat(uses("{\"actor\":\"" + app + "\"}")).extracting(SecretUse::grant).containsExactly(own.position());
@@ -212,7 +212,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void a_list_is_on_record_with_the_policy_that_let_a_name_through_which_is_in_use_then(TestCluster cluster)
+  void listRecordsAllowingPolicyAndMarksItUsed(TestCluster cluster)
       throws Exception {
     String app = "spiffe://spike.ist/workload/trail-lists";
     put("trail/listed/x");
@@ -225,7 +225,7 @@ class AuditTrailIT {
     for (String prefix : List.of("trail/listed/", "tenants/trail-listed/", "trail/nothing/")) {
       assertThat(reader.post("/v1/secrets/names", "{\"prefix\":\"" + prefix + "\"}").status()).isEqualTo(200);
     }
-    TestCluster.await("the answers are in the log", () -> cluster.node(0).unrecorded().bytes() == 0);
+    TestCluster.await("the access records are in the log", () -> cluster.node(0).unrecorded().bytes() == 0);
 
     assertThat(page(node, "{\"actor\":\"" + app + "\"}").records()).extracting(AuditRecord::path, AuditRecord::policy)
         .containsExactlyInAnyOrder(tuple("trail/listed/", "policy trail-lists version 1"),
@@ -235,7 +235,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void a_list_by_one_tenants_policy_leaves_anothers_of_that_name_and_version_unused(TestCluster cluster)
+  void listLeavesOtherTenantsSameNamedPolicyUnused(TestCluster cluster)
       throws Exception {
     String app = "spiffe://spike.ist/workload/trail-two";
     for (String tenant : List.of("trail-idle", "trail-below", "trail-all")) {
@@ -247,7 +247,7 @@ class AuditTrailIT {
     assertThat(cluster.client(0, app + "/trail-below").post("/v1/secrets/names",
         "{\"prefix\":\"tenants/trail-below/\"}").status()).isEqualTo(200);
     assertThat(cluster.client(0, app + "/trail-all").post("/v1/secrets/names", "{}").body()).contains("tenants/");
-    TestCluster.await("the answers are in the log", () -> cluster.node(0).unrecorded().bytes() == 0);
+    TestCluster.await("the access records are in the log", () -> cluster.node(0).unrecorded().bytes() == 0);
 
     assertThat(ask(node, "/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).policies())
         .extracting(UnusedAnswer.Unused::name).contains("trail-idle/trail-readers")
@@ -255,7 +255,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void what_is_known_of_now_alone_is_not_told_as_an_earlier_moments_answer() throws Exception {
+  void currentStateQueriesRejectAsOf() throws Exception {
     put("trail/replayed");
     String asOf = "X-Spike-As-Of: 1.1";
     for (String route : List.of(QUERY, "/v1/audit/uses", "/v1/audit/unused", "/v1/acl/simulate")) {

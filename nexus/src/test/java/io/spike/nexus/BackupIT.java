@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A backup of one cluster brings up another, with other nodes and other shards. */
+/** Restores a backup of one cluster into another that has different nodes and shards. */
 @ExtendWith(SharedCluster.class)
 @Tag("faults")
 class BackupIT {
@@ -46,10 +46,10 @@ class BackupIT {
   Path data;
 
   @Test
-  void an_empty_cluster_goes_on_from_a_backup_and_deals_the_root_key_to_its_own_Keepers(TestCluster old)
+  void emptyClusterRestoresBackupAndReshardsRootKey(TestCluster old)
       throws Exception {
     write(old, "backup/db", "before");
-    TestCluster.await("the log can have a backup", () -> old.node(0).store().backups().possible());
+    TestCluster.await("a backup is possible", () -> old.node(0).store().backups().possible());
     Answer saved = old.client(old.follower(), TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
     assertThat(saved.status()).isEqualTo(200);
     List<byte[]> parts = new ArrayList<>();
@@ -70,7 +70,7 @@ class BackupIT {
         Answer taken = fresh.client(i % 2, RESTORER).octets(Routes.BACKUP_RESTORE, parts.get(i));
         assertThat(taken.status()).as(taken.header("X-Spike-Message")).isEqualTo(200);
       }
-      // Two of three, as the old cluster dealt them.
+      // The old cluster's threshold is two of three.
       assertThat(give(fresh, 1, shards.get(0)).body()).contains("\"remaining\":1");
       assertThat(give(fresh, 3, shards.get(2)).body()).contains("\"restored\":true");
       fresh.awaitServing();
@@ -80,10 +80,10 @@ class BackupIT {
       assertThat(read.header("X-Spike-Position")).startsWith("2.");
       assertThat(asOf(fresh, backup.position().toString()).body()).isEqualTo("{\"data\":{\"v\":\"before\"}}");
       assertThat(asOf(fresh, "1." + (backup.position().sequence() + 1)).status()).isEqualTo(410);
-      TestCluster.await("all three of the new Keepers are needed from now on", () -> fresh.node(0).store().state()
+      TestCluster.await("the threshold is that of the new cluster", () -> fresh.node(0).store().state()
           .initialized().threshold() == 3);
       write(fresh, "backup/db", "after");
-      TestCluster.await("both nodes hold the same", () -> {
+      TestCluster.await("both nodes have the same state", () -> {
         Set<String> roots = new HashSet<>();
         for (int i = 0; i < 2; i++) {
           roots.add(fresh.node(i).store().state().sequence() + " "
@@ -95,36 +95,36 @@ class BackupIT {
   }
 
   @Test
-  void the_cluster_makes_and_proves_backups_by_itself_and_tells_when_it_cannot() throws Exception {
+  void scheduledBackupsAreVerifiedAndFailuresReported() throws Exception {
     Path target = Files.createDirectory(data.resolve("target"));
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1,
         Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_NEXUS_BACKUP_INTERVAL", "1s",
             "SPIKE_NEXUS_BACKUP_KEEP", "2"))) {
-      TestCluster.await("one is proven", () -> status(cluster).contains("\"backup\":\"verified 2"));
-      TestCluster.await("older ones go", () -> {
+      TestCluster.await("a backup is verified", () -> status(cluster).contains("\"backup\":\"verified 2"));
+      TestCluster.await("older backups are deleted", () -> {
         String[] names = Objects.requireNonNull(target.toFile().list());
         return names.length == 4 && Arrays.stream(names).filter(name -> name.endsWith(".proven")).count() == 2;
       });
       Path aside = data.resolve("aside");
       Files.move(target, aside);
-      TestCluster.await("a target that refuses is told", () -> status(cluster).contains(target + " does not exist"));
+      TestCluster.await("the status reports the missing target", () -> status(cluster).contains(target + " does not exist"));
       write(cluster, "backup/refused", "goes on");
       Files.move(aside, target);
-      TestCluster.await("it works again", () -> !status(cluster).contains(target.toString()));
+      TestCluster.await("backups succeed again", () -> !status(cluster).contains(target.toString()));
     }
   }
 
   @Test
-  void a_rotation_of_the_root_key_is_followed_by_a_backup_and_status_warns_until_then() throws Exception {
+  void rootRotationWarnsUntilNextBackup() throws Exception {
     Path target = Files.createDirectory(data.resolve("target"));
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1,
         Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_NEXUS_BACKUP_INTERVAL", "24h"))) {
-      TestCluster.await("one is proven", () -> status(cluster).contains("\"backup\":\"verified 2"));
+      TestCluster.await("a backup is verified", () -> status(cluster).contains("\"backup\":\"verified 2"));
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/rotate", "{\"key\":\"root\"}").status())
           .isEqualTo(200);
       assertThat(status(cluster)).contains("keep the old recovery shards");
       shards(cluster);
-      TestCluster.await("a new one is proven", () -> status(cluster).contains("1 older backup needs"));
+      TestCluster.await("a new backup is verified", () -> status(cluster).contains("1 older backup needs"));
       assertThat(status(cluster)).contains("\"backup\":\"verified 2").doesNotContain("WARNING");
       try (Stream<Path> files = Files.list(target);
           InputStream newest = Files.newInputStream(
@@ -136,9 +136,9 @@ class BackupIT {
   }
 
   @Test
-  void what_the_nodes_own_disk_refuses_is_no_fault_of_who_asks_for_a_backup() throws Exception {
+  void localDiskFailureReturns503() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
-      TestCluster.await("the log can have a backup", () -> cluster.node(0).store().backups().possible());
+      TestCluster.await("a backup is possible", () -> cluster.node(0).store().backups().possible());
       Files.delete(data.resolve("nexus-1/backup"));
       Answer answer = cluster.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
       assertThat(answer.status()).isEqualTo(503);
@@ -148,11 +148,11 @@ class BackupIT {
   }
 
   @Test
-  void a_new_cluster_goes_on_from_all_that_the_Raft_log_of_a_node_left_alone_holds() throws Exception {
+  void newClusterRestoresFromSurvivorRaftLog() throws Exception {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     Path survivor = data.resolve("nexus-2");
     try (TestCluster cluster = TestCluster.ready(data, 2)) {
-      TestCluster.await("the log can have a backup", () -> cluster.node(0).store().backups().possible());
+      TestCluster.await("a backup is possible", () -> cluster.node(0).store().backups().possible());
       write(cluster, "backup/last", "acknowledged");
       assertThatThrownBy(() -> SurvivorBackup.write(survivor, file)).hasMessageContaining("stop it first");
       List<byte[]> shards = shards(cluster);
@@ -185,7 +185,7 @@ class BackupIT {
   }
 
   @Test
-  void what_a_node_that_died_left_of_a_backup_is_gone_before_it_looks_for_room() throws Exception {
+  void partialBackupIsDeletedBeforeDiskSpaceCheck() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1)) {
       cluster.stop(0);
       Path left = Files.writeString(data.resolve("nexus-1/backup/left.backup"), "half of it");

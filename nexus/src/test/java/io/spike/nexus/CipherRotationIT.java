@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rotation of a cipher key on a whole cluster: what was encrypted before decrypts wherever it is sent. */
+/** After a cipher key rotation, every node still decrypts older blobs. */
 @Tag("faults")
 class CipherRotationIT {
 
@@ -80,7 +80,7 @@ class CipherRotationIT {
     return Objects.requireNonNull(system).cipherEpoch();
   }
 
-  /** As sent in JSON mode. */
+  /** The decrypt request for the blob in JSON mode. */
   private static String json(byte[] blob) {
     Base64.Encoder base64 = Base64.getEncoder();
     return "{\"version\":1,\"nonce\":\"" + base64.encodeToString(Arrays.copyOfRange(blob, 1, 13))
@@ -116,7 +116,7 @@ class CipherRotationIT {
   }
 
   @Test
-  void blobs_of_all_epochs_decrypt_on_every_node_also_after_a_root_rotation_and_restarts() throws Exception {
+  void allEpochsDecryptAfterRootRotationAndRestart() throws Exception {
     int before = cipherEpoch(cluster.leader());
     List<byte[]> blobs = new ArrayList<>(encrypt(0));
     blobs.add(ofGoDeployment());
@@ -126,7 +126,7 @@ class CipherRotationIT {
     assertThat(cipherEpoch(follower)).isEqualTo(before + 1);
     blobs.addAll(encrypt(1));
     openEverywhere(blobs);
-    assertThat(rotate(cluster.leader(), "", "X-Spike-Request-Id: once").body()).as("the same request again")
+    assertThat(rotate(cluster.leader(), "", "X-Spike-Request-Id: once").body()).as("a retry of the same request")
         .isEqualTo(rotated.body());
 
     assertThat(pilot(0).post(ROTATE, "{\"key\":\"root\",\"dropOldRecovery\":true}").status()).isEqualTo(200);
@@ -148,9 +148,9 @@ class CipherRotationIT {
         .contains("\"facts\":\"tenant 0, cipher epoch " + (before + 1) + "\"", TestCluster.SUPERUSER);
   }
 
-  /** What a caller who takes an older state is told, too. */
+  /** This also applies to callers that accept stale reads. */
   @Test
-  void a_node_that_has_not_heard_of_the_new_key_waits_for_it_and_calls_no_blob_wrong() throws Exception {
+  void laggingNodeWaitsForNewCipherKey() throws Exception {
     int leader = cluster.leader();
     int late = cluster.follower();
     List<Future<Answer>> waiting = new ArrayList<>();
@@ -163,7 +163,7 @@ class CipherRotationIT {
             waiting.add(threads.submit(() -> pilot(late).octets(DECRYPT, blob, LOCAL)));
             waiting.add(threads.submit(() -> pilot(late).post(DECRYPT, json(blob), LOCAL)));
           }
-          // Asked later and answered: by then those above would have been told no.
+          // These are sent later, so the requests above would have failed by the time these complete.
           for (byte[] blob : old) {
             assertThat(pilot(late).octets(DECRYPT, blob, LOCAL).status()).isEqualTo(200);
             assertThat(pilot(late).post(DECRYPT, json(blob), LOCAL).status()).isEqualTo(200);
@@ -180,7 +180,7 @@ class CipherRotationIT {
   }
 
   @Test
-  void who_is_no_superuser_rotates_nothing_and_there_must_be_such_a_tenant() throws Exception {
+  void rotationRequiresSuperuserAndValidRequest() throws Exception {
     assertThat(cluster.client(0, TestCluster.STRANGER).post(ROTATE, "{\"key\":\"cipher\"}").status()).isEqualTo(401);
     assertThat(rotate(0, "nobody").status()).isEqualTo(404);
     assertThat(rotate(0, "No").status()).isEqualTo(400);

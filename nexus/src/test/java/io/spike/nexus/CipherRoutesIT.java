@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** SPIKE's cipher routes in exact bytes, asked of a node that follows, and whose keys they use. */
+/** SPIKE's cipher routes on a follower: their exact bytes, and which tenant's key they use. */
 @ExtendWith(SharedCluster.class)
 class CipherRoutesIT {
 
@@ -55,7 +55,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void whatIsEncryptedInOneModeDecryptsInBothAndOnEveryNode(TestCluster cluster) throws Exception {
+  void blobDecryptsInBothModesOnEveryNode(TestCluster cluster) throws Exception {
     Answer json = pilot.post(ENCRYPT, "{\"plaintext\":\"c3Bpa2U=\",\"algorithm\":\"whatever\"}");
     Matcher encrypted = ENCRYPTED.matcher(json.body());
     assertThat(encrypted.matches()).as(json.body()).isTrue();
@@ -83,7 +83,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void nothingAtAllEncryptsAndComesBackAsGoSaysIt() throws Exception {
+  void emptyPlaintextRoundTripsAsInGo() throws Exception {
     byte[] blob = pilot.octets(ENCRYPT, new byte[0]).bytes();
     assertThat(blob).hasSize(29);
     assertAnswer(pilot.octets(DECRYPT, blob), 200, "");
@@ -92,7 +92,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void anyBytesUpToTheLimitComeBack() throws Exception {
+  void plaintextUpToLimitRoundTrips() throws Exception {
     Random random = new Random(7);
     for (int length : new int[]{1, 1000, LIMIT - 16, LIMIT - 15, LIMIT}) {
       byte[] plain = new byte[length];
@@ -104,7 +104,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void aboveTheLimitIsOneClearNoInEitherMode() throws Exception {
+  void oversizedInputIsRejectedInBothModes() throws Exception {
     String failed = "{\"version\":0,\"nonce\":null,\"ciphertext\":null,\"err\":\"api_bad_request\"}";
     Answer stream = pilot.octets(ENCRYPT, new byte[LIMIT + 1]);
     assertAnswer(stream, 400, failed);
@@ -122,13 +122,13 @@ class CipherRoutesIT {
     assertAnswer(pilot.octets(ENCRYPT, new byte[3 << 20]), 400, failed);
   }
 
-  /** SPIKE's words, each with a line end. */
+  /** The bodies are SPIKE's own, each followed by a newline. */
   @ParameterizedTest
   @CsvSource({"'',crypto_failed_to_read_version", "02,crypto_unsupported_version", "00,crypto_unsupported_version",
       "01,crypto_failed_to_read_nonce", "0100010203040506070809,crypto_failed_to_read_nonce",
       "01000102030405060708090a0b,decryption failed", "01000102030405060708090a0baabb,decryption failed",
       "01000102030405060708090a0b024068fcadc33d8902d0445f44f5f2bb68285aec5c,decryption failed"})
-  void aBlobThatIsNoneIsRefusedInText(String hex, String word) throws Exception {
+  void malformedBlobIsRejectedWithTextBody(String hex, String word) throws Exception {
     Answer answer = pilot.octets(DECRYPT, HexFormat.of().parseHex(hex));
     assertAnswer(answer, 400, word + "\n");
     assertThat(answer.header("Content-Type")).isEqualTo("text/plain; charset=utf-8");
@@ -146,12 +146,12 @@ class CipherRoutesIT {
       "{\"version\":1,\"nonce\":\"AAECAwQFBgcICQoL\",\"ciphertext\":\"AkBo/K3DPYkC0ERfRPXyu2goWuxc\"};500;api_internal_error",
       "{\"version\":256,\"nonce\":\"AAECAwQFBgcICQoL\"};400;api_bad_request", "'';400;api_bad_request",
       "{\"version\":1,\"nonce\":\"AAEC\\n\"};400;api_bad_request"})
-  void aDecryptThatCannotBeIsRefusedInJson(String body, int status, String code) throws Exception {
+  void malformedDecryptRequestIsRejectedWithJsonBody(String body, int status, String code) throws Exception {
     assertAnswer(pilot.post(DECRYPT, body), status, "{\"plaintext\":null,\"err\":\"" + code + "\"}");
   }
 
   @Test
-  void modesAreToldApartByExactlyOneType() throws Exception {
+  void streamModeRequiresExactContentType() throws Exception {
     Answer parameter = pilot.octets(ENCRYPT, "x".getBytes(UTF_8));
     assertThat(parameter.status()).isEqualTo(200);
     String json = "{\"plaintext\":\"c3Bpa2U=\"}";
@@ -165,7 +165,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void whoHasNoRightIsToldSoAndDecryptsBodyIsNotEvenLookedAt(TestCluster cluster) throws Exception {
+  void unauthorizedDecryptIsDeniedBeforeParsingBody(TestCluster cluster) throws Exception {
     RawHttps stranger = cluster.client(cluster.follower(), TestCluster.STRANGER);
     String noEncrypt = "{\"version\":0,\"nonce\":null,\"ciphertext\":null,\"err\":\"access_unauthorized\"}";
     String noDecrypt = "{\"plaintext\":null,\"err\":\"access_unauthorized\"}";
@@ -181,7 +181,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void aPolicyMayAllowExecuteAndIsGoneEverywhereOnceItIsDeleted(TestCluster cluster) throws Exception {
+  void executePolicyAppliesOnAllNodesUntilDeleted(TestCluster cluster) throws Exception {
     allow("cipher-app", "^spiffe://spike\\\\.ist/workload/cipher-app$");
     byte[] blob = cluster.client(0, APP).octets(ENCRYPT, "x".getBytes(UTF_8)).bytes();
     assertAnswer(cluster.client(1, APP).octets(DECRYPT, blob), 200, "x");
@@ -198,7 +198,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void theKeyIsThatOfTheTenantThatTheCallersIdNames(TestCluster cluster) throws Exception {
+  void callerIdSelectsTenantKey(TestCluster cluster) throws Exception {
     allow("cipher-tenants", "^spiffe://spike\\\\.ist/tenant/.*$");
     RawHttps pepsi = cluster.client(cluster.follower(), PEPSI);
     RawHttps coke = cluster.client(cluster.follower(), COKE);
@@ -215,7 +215,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void anImportedKeyOpensWhatGoLeftAndIsWrittenOnce(TestCluster cluster) throws Exception {
+  void importedKeyDecryptsGoBlobsAndImportIsIdempotent(TestCluster cluster) throws Exception {
     byte[] key = Crypto.random(32);
     byte[] blob = new byte[1 + 12 + 5 + 16];
     try (SecretBytes theirs = SecretBytes.copyOf(key)) {
@@ -236,7 +236,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void anImportIsRefusedWhereTheKeyOrTheTenantOrTheCallerIsNotRight(TestCluster cluster) throws Exception {
+  void importRejectsBadKeyTenantOrCaller(TestCluster cluster) throws Exception {
     String key = base64(Crypto.random(32));
     String no = "{\"imported\":false,\"err\":\"";
     assertAnswer(cluster.client(0, LITE).post(IMPORT, "{\"key\":\"" + key + "\"}"), 401, no + "access_unauthorized\"}");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A tenant that is closed to operators shows them names, versions and counts, and a value only by a grant. */
+/** Operators see the names, versions and counts of a closed tenant, but need a grant to read a value. */
 @ExtendWith(SharedCluster.class)
 class ClosedTenantIT {
 
@@ -55,14 +55,14 @@ class ClosedTenantIT {
   }
 
   @Test
-  void aSuperuserSeesNamesAndVersionsAndHasNoWayToAValue(TestCluster cluster) throws Exception {
+  void superuserSeesMetadataButNoValues(TestCluster cluster) throws Exception {
     ok(superuser.post("/v1/store/secrets/metadata?action=get", DB));
     assertThat(ok(superuser.post(SECRETS + "?action=list", "{}")).body()).contains("tenants/vaulted/db");
     ok(superuser.post(TENANTS + "?action=get", NAME));
 
     String position = ok(pilot.post(GET, DB)).header("X-Spike-Position");
     assertThat(superuser.post(GET, DB).status()).isEqualTo(401);
-    assertThat(superuser.post(GET, DB, "X-Spike-As-Of: " + position).status()).as("nor as of an earlier moment")
+    assertThat(superuser.post(GET, DB, "X-Spike-As-Of: " + position).status()).as("an as-of read")
         .isEqualTo(401);
     for (var route : cluster.node(0).spike().routes()) {
       String target = route.path() + (route.action().isEmpty() ? "" : "?action=" + route.action());
@@ -73,24 +73,24 @@ class ClosedTenantIT {
         assertThat(answer.body()).as(target).doesNotContain("canary-vaulted");
       }
     }
-    assertThat(ok(pilot.post(GET, DB)).body()).as("nothing was changed either").contains("canary-vaulted");
+    assertThat(ok(pilot.post(GET, DB)).body()).as("the secret is unchanged").contains("canary-vaulted");
 
     ok(superuser.post("/v1/acl/policy", policy("vaulted by the operator")));
     RawHttps workload = cluster.client(2, WORKLOAD);
-    assertThat(workload.post(GET, DB).status()).as("nor by a policy that he writes").isEqualTo(401);
+    assertThat(workload.post(GET, DB).status()).as("through a policy that the operator wrote").isEqualTo(401);
     ok(pilot.post("/v1/acl/policy", policy("vaulted by its pilot")));
     ok(workload.post(GET, DB));
     ok(superuser.post("/v1/acl/policy?action=delete", "{\"id\":\"vaulted by the operator\"}"));
     ok(pilot.post("/v1/acl/policy?action=delete", "{\"id\":\"vaulted by its pilot\"}"));
 
-    assertThat(superuser.post(TENANTS + "?action=open", NAME).status()).as("nor by opening it").isEqualTo(400);
+    assertThat(superuser.post(TENANTS + "?action=open", NAME).status()).as("the operator cannot open the tenant").isEqualTo(400);
     assertThat(superuser.post(TENANTS + "?action=update", "{\"name\":\"vaulted\",\"closedToOperator\":false}").status())
         .isEqualTo(400);
     ok(pilot.post(TENANTS + "?action=open", NAME));
     ok(superuser.post(GET, DB));
   }
 
-  /** Who can read the secret, and by whose policies others could. */
+  /** The identities that can read the secret, and the policies that would let others read it. */
   private List<String> able(String... headers) throws Exception {
     WhoCanAnswer answer = AuditUseCodecs.WHO_CAN_ANSWER
         .decode(ok(superuser.post("/v1/audit/who-can", DB, headers)).body().getBytes(UTF_8));
@@ -104,7 +104,7 @@ class ClosedTenantIT {
   }
 
   @Test
-  void whoCanReadIsToldByWhetherTheTenantWasClosedAtThatMoment() throws Exception {
+  void whoCanReflectsClosureAtQueriedPosition() throws Exception {
     ok(superuser.post("/v1/acl/policy", policy("readers by the operator")));
     ok(pilot.post("/v1/acl/policy", policy("readers by its pilot")));
     String closed = written();
@@ -128,7 +128,7 @@ class ClosedTenantIT {
   }
 
   @Test
-  void aGrantHasAReasonAndAnEndAndShowsToTheTenantsAuditor(TestCluster cluster) throws Exception {
+  void grantRequiresReasonExpiresAndIsAudited(TestCluster cluster) throws Exception {
     assertThat(superuser.post(GRANTS, "{\"name\":\"vaulted\",\"seconds\":60}").header("X-Spike-Message"))
         .startsWith("reason is required");
     assertThat(superuser.post(GRANTS, "{\"name\":\"vaulted\",\"reason\":\"x\",\"seconds\":86401}").status())
@@ -152,7 +152,7 @@ class ClosedTenantIT {
     assertThat(superuser.post(GET, DB).status()).isEqualTo(401);
 
     grants(superuser.post(GRANTS, "{\"name\":\"vaulted\",\"reason\":\"again\",\"seconds\":1}"));
-    TestCluster.await("it ends by itself", () -> {
+    TestCluster.await("the grant expires", () -> {
       try {
         return superuser.post(GET, DB).status() == 401;
       } catch (java.io.IOException e) {
@@ -167,7 +167,7 @@ class ClosedTenantIT {
   }
 
   @Test
-  void anOperatorCannotCreateAClosedTenantWithPolicies() throws Exception {
+  void operatorCannotCreateClosedTenantWithPolicies() throws Exception {
     Answer refused = superuser.post(TENANTS, withPolicy("born-closed", ",\"closedToOperator\":true"));
 
     assertThat(refused.status()).isEqualTo(400);
@@ -177,7 +177,7 @@ class ClosedTenantIT {
   }
 
   @Test
-  void replayingTheCreationWithPoliciesAddsNoneToAClosedTenant(TestCluster cluster) throws Exception {
+  void replayedCreationAddsNoPoliciesToClosedTenant(TestCluster cluster) throws Exception {
     String id = "X-Spike-Request-Id: create-replayed";
     ok(superuser.post(TENANTS, "{\"name\":\"replayed\"}", id));
     ok(superuser.post(TENANTS + "?action=close", "{\"name\":\"replayed\"}"));
@@ -187,7 +187,7 @@ class ClosedTenantIT {
   }
 
   @Test
-  void onlyItsPilotClosesATenantThatHasAnOperatorsPoliciesAndLintNamesThem(TestCluster cluster) throws Exception {
+  void onlyPilotClosesTenantWithOperatorPolicies(TestCluster cluster) throws Exception {
     String name = "{\"name\":\"templated\"}";
     ok(superuser.post(TENANTS, withPolicy("templated", "")));
 

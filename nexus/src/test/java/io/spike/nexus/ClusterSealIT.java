@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The seal of a cluster: an operator's word, obeyed by all nodes until another is in the log. */
+/** An operator's seal applies to all nodes until an unseal is in the log. */
 @Tag("faults")
 class ClusterSealIT {
 
@@ -27,7 +27,7 @@ class ClusterSealIT {
   Path data;
 
   @Test
-  void a_sealed_cluster_stays_so_over_a_restart_of_all_nodes_and_replicates_until_somebody_unseals_it()
+  void sealedClusterSurvivesRestartAndKeepsReplicating()
       throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       int follower = cluster.follower();
@@ -76,16 +76,16 @@ class ClusterSealIT {
       assertThat(pilot(cluster, 0).post(UNSEAL, "{}").status()).isEqualTo(200);
       String log = pilot(cluster, 0).post("/v1/audit/log", "{\"kind\":\"Unsealed\"}").body();
       assertThat(log).containsOnlyOnce("\"kind\":\"Unsealed\"").contains("from the Keepers", TestCluster.SUPERUSER);
-      TestCluster.await("what was denied meanwhile is on record",
+      TestCluster.await("denials while sealed are recorded",
           () -> denials(cluster).split(nobody, -1).length == 4);
-      TestCluster.await("and what an earlier start denied", () -> denials(cluster).contains(early));
+      TestCluster.await("denials from before the restart are recorded", () -> denials(cluster).contains(early));
       assertThat(denials(cluster)).containsOnlyOnce(early).containsOnlyOnce("operator recover")
           .containsOnlyOnce("operator restore");
     }
   }
 
   @Test
-  void without_the_shards_of_the_Keepers_unseal_answers_503_and_records_nothing() throws Exception {
+  void unsealWithoutKeeperShardsReturns503() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       assertThat(pilot(cluster, 0).post(SEAL, "{}").status()).isEqualTo(200);
       for (int i = 0; i < 3; i++) {
@@ -122,7 +122,7 @@ class ClusterSealIT {
     });
   }
 
-  /** Whatever is asked for, known or not, of whoever: never 404. */
+  /** A sealed node never responds with 404, whether or not the path exists. */
   private static void assertSealed(TestCluster cluster, int node) throws Exception {
     for (String path : List.of("db/creds", "nowhere", "tenants/nobody/x")) {
       Answer answer = pilot(cluster, node).post(SECRETS + "?action=get", "{\"path\":\"" + path + "\"}");

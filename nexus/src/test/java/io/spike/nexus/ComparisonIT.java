@@ -37,7 +37,7 @@ class ComparisonIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aNodeCorruptedInMemoryFencesItselfThoughItLeadsAndComesBackWhileTheOthersGoOn(boolean leads) throws Exception {
+  void nodeWithCorruptMemoryFencesItselfAndRecovers(boolean leads) throws Exception {
     try (TestCluster cluster = TestCluster.comparing(directory, 3)) {
       put(cluster, cluster.leader(), "before");
       int corrupted = leads ? cluster.leader() : cluster.follower();
@@ -53,7 +53,7 @@ class ComparisonIT {
       for (int i = 0; i < 5; i++) {
         put(cluster, sound, "later-" + i);
       }
-      await("the others say so", () -> status(cluster, sound).contains("no response; its state at position 1."));
+      await("the other nodes report it", () -> status(cluster, sound).contains("no response; its state at position 1."));
       assertThat(status(cluster, sound)).contains("differs from the majority, so it will fence itself");
       assertThat(cluster.halts()).containsOnlyKeys(corrupted);
       assertThatItComesBack(cluster, corrupted, sound);
@@ -61,7 +61,7 @@ class ComparisonIT {
   }
 
   @Test
-  void aNodeCorruptedOnItsDiskFencesItselfAndComesBackWhileTheOthersGoOn() throws Exception {
+  void nodeWithCorruptDiskFencesItselfAndRecovers() throws Exception {
     try (TestCluster cluster = TestCluster.comparing(directory, 3)) {
       put(cluster, cluster.leader(), "before");
       int corrupted = cluster.follower();
@@ -78,7 +78,7 @@ class ComparisonIT {
         database.write(changes);
       }
       cluster.start(corrupted);
-      // Nobody writes: what lies there is compared all the same.
+      // Stored rows are compared even without new writes.
       await("the corrupted node fences itself", () -> cluster.halts().containsKey(corrupted));
       assertThat(cluster.halts().get(corrupted)).contains("is fenced: its rows of ", " differ, while 2 of 3 members");
       put(cluster, sound, "after");
@@ -90,7 +90,7 @@ class ComparisonIT {
 
   private static void assertThatItComesBack(TestCluster cluster, int corrupted, int sound) throws Exception {
     cluster.startAgain(corrupted);
-    await("it comes back with the same state", () -> cluster.node(corrupted).state().serves()
+    await("the node recovers with the same state", () -> cluster.node(corrupted).state().serves()
         && Arrays.equals(root(cluster, corrupted), root(cluster, sound)));
     put(cluster, corrupted, "again");
     assertThat(cluster.halts()).containsOnlyKeys(corrupted);
@@ -101,13 +101,14 @@ class ComparisonIT {
   }
 
   @Test
-  void whereNoMajorityAgreesNobodyFencesItselfAndTheStatusSaysSo() throws Exception {
+  void disagreementWithoutMajorityIsReportedWithoutFencing() throws Exception {
     try (TestCluster cluster = TestCluster.comparing(directory, 3)) {
       put(cluster, cluster.leader(), "before");
       int leader = cluster.leader();
       int follower = cluster.follower();
       int third = 3 - leader - follower;
-      // At one place of the log, for as of any in between there is a majority; and not where they are being compared.
+      // Corrupt both nodes at the same log position, since a majority would agree at any position in between, and not
+      // at a position that is being compared.
       AtomicBoolean flipped = new AtomicBoolean();
       while (!flipped.get()) {
         put(cluster, leader, "before");
@@ -134,7 +135,7 @@ class ComparisonIT {
     }
   }
 
-  /** It hears of a commit a little after the leader. */
+  /** A follower learns of a commit shortly after the leader. */
   private static boolean catchesUp(TestCluster cluster, int index, long applied) {
     long end = System.nanoTime() + CATCH_UP.toNanos();
     while (applied(cluster, index) < applied && System.nanoTime() < end) {

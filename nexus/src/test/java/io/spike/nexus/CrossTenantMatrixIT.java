@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Everybody who has nothing in a tenant asks for everything there, while another tenant has opened itself to the world. SPIKE's routes
- * and operations are the node's own lists: what is new is tried by itself. Vault's clients ask for the same secrets.
+ * Callers without permissions in a tenant send every request to it, while another tenant allows everyone. The routes
+ * come from the node itself, so new ones are covered automatically. The same secrets are also requested through the
+ * Vault API.
  */
 @ExtendWith(SharedCluster.class)
 class CrossTenantMatrixIT {
@@ -38,12 +39,15 @@ class CrossTenantMatrixIT {
   private static final String POLICIES = "/v1/acl/policy";
   private static final String IDS = "spiffe://spike.ist";
   private static final String SCOPES = IDS + "/spike/pilot/scope/tenants/";
-  /** In values, in names that no request has, and in names of policies: where it turns up there is a leak. */
+  /**
+   * Used in values, in secret names that no request contains, and in policy names. Any occurrence in a response is a
+   * leak.
+   */
   private static final String CANARY = "canary-5f1b";
   private static final String OPEN = "matrix-open";
-  /** Their secrets are closed to all who ask. The system tenant has no name. */
+  /** No caller may access these tenants' secrets. The empty name is the system tenant. */
   private static final List<String> CLOSED = List.of("matrix-closed", "");
-  /** Has all that a request of any route may have; what a route does not know it passes over, as Go does. */
+  /** Has the fields of every route; a route ignores unknown fields, as Go does. */
   private static final String ASKED = """
       {"path":"PATHdb","name":"NAME","id":"NAME","tenant":"NAME","prefix":"PATH","deep":true,"limit":100,"versions":[1],
        "version":1,"values":{"v":"taken"},"spiffeid":"spiffe://spike.ist/workload/any","action":"read","sequence":SEQUENCE,
@@ -52,7 +56,7 @@ class CrossTenantMatrixIT {
 
   private static final int AT_ONCE = 120;
 
-  /** What Vault's clients ask about one secret, and the list that it is in, in an order in which each finds what it needs. */
+  /** Vault requests for one secret and its folder, ordered so that each finds the state that it needs. */
   private static final List<Query> VAULT = List.of(vault(Operation.SECRET_GET, "GET data/FOLDERdb"),
       vault(Operation.SECRET_PUT, "POST data/FOLDERdb"), vault(Operation.SECRET_NAMES, "LIST metadata/FOLDER"),
       vault(Operation.SECRET_METADATA, "GET metadata/FOLDERdb"),
@@ -62,14 +66,14 @@ class CrossTenantMatrixIT {
 
   private RawHttps superuser;
 
-  /** What can be asked of each tenant. */
+  /** A request that can be sent to any tenant. */
   private record Query(Operation operation, String text, Asking asking) {
 
     private interface Asking {
       Answer ask(String tenant, String sequence, RawHttps client) throws IOException;
     }
 
-    /** What it gave away, if it did. */
+    /** The request's text, if its response leaks the canary. */
     private Optional<String> leak(String tenant, String sequence, RawHttps client) throws IOException {
       Answer answer = asking.ask(tenant, sequence, client);
       assertThat(answer.status()).as(text).isNotIn(0, 500);
@@ -122,16 +126,19 @@ class CrossTenantMatrixIT {
     ok(cluster.client(0, SCOPES + OPEN).post(POLICIES, policy("open", ".*")));
   }
 
-  /** Else all whom other tests ask as would see its secrets. */
+  /** Otherwise the identities of other tests would see its secrets. */
   @AfterEach
   void closeTheOpenTenant(TestCluster cluster) throws Exception {
     ok(cluster.client(0, SCOPES + OPEN).post(POLICIES + "?action=delete", "{\"id\":\"open\"}"));
   }
 
-  /** The nightly run tries them all, on all tenants. */
+  /** The nightly run tries every role on every tenant. */
   private static final boolean NIGHTLY = Boolean.getBoolean("spike.chaos.nightly");
 
-  /** Identities of the open tenant, such as look like the closed one's, one of nobody, and one of a role that has no secrets. */
+  /**
+   * Identities of the open tenant, lookalikes of the closed tenant's, a plain workload, and a role without secret
+   * access.
+   */
   private static final List<String> CALLERS = List.of(SCOPES + OPEN, IDS + "/workload/any",
       IDS + "/tenant/" + OPEN + "/admin", SCOPES + OPEN + "/role/auditor", SCOPES + OPEN + "/part",
       SCOPES + "matrix-closed-archive", IDS + Role.LITE.path());
@@ -162,7 +169,7 @@ class CrossTenantMatrixIT {
     return !isOwn(caller, operation) && (NIGHTLY || !tenant.isEmpty() || CALLERS.indexOf(caller) < 2);
   }
 
-  /** What these roles are there for. */
+  /** Whether the caller's role exists to perform this operation. */
   private static boolean isOwn(String caller, Operation operation) {
     return caller.endsWith(Role.RECOVER.path()) && operation == Operation.OPERATOR_RECOVER
         || caller.endsWith(Role.RESTORE.path()) && operation == Operation.OPERATOR_RESTORE
@@ -183,7 +190,7 @@ class CrossTenantMatrixIT {
   }
 
   @Test
-  void nobodyGetsAnythingOfATenantThatIsNotHis(TestCluster cluster) throws Exception {
+  void noCallerAccessesAnotherTenant(TestCluster cluster) throws Exception {
     String sequence = ok(superuser.post(SECRETS + "?action=get", "{\"path\":\"" + root("matrix-closed") + "db\"}"))
         .header("X-Spike-Position").substring(2);
     Map<String, String> before = state();
@@ -195,7 +202,7 @@ class CrossTenantMatrixIT {
       withTokens.put(token.getKey(), cluster.tokenClient(withTokens.size(), token.getValue()));
     }
     List<Future<Optional<String>>> cells = new ArrayList<>();
-    // All at once: of one caller's denials a node records ten a second by themselves, and the others together.
+    // Send concurrently: a node records ten denials per caller and second individually, and aggregates the rest.
     try (ExecutorService all = Executors.newFixedThreadPool(AT_ONCE)) {
       for (Query question : questions) {
         for (String tenant : question.operation == Operation.TOKEN_CHANGE ? List.<String>of() : CLOSED) {
@@ -222,13 +229,13 @@ class CrossTenantMatrixIT {
         "cross-tenant matrix: " + (callers().size() + withTokens.size()) + " callers, " + tried.size() + " operations, "
             + cells.size() + " cells tried, " + leaks.size() + " leaks");
     assertThat(leaks).isEmpty();
-    assertThat(state()).as("nothing changed there").isEqualTo(before);
+    assertThat(state()).as("the closed tenants are unchanged").isEqualTo(before);
     assertThat(cells).hasSizeGreaterThan(400);
   }
 
-  /** Else the matrix would show no leak whatever it asked. */
+  /** Control case: malformed requests would show no leak either. */
   @Test
-  void whatVaultsClientsAskIsAnsweredInATenantThatIsOpen(TestCluster cluster) throws Exception {
+  void vaultRequestsSucceedInOpenTenant(TestCluster cluster) throws Exception {
     for (Query question : VAULT) {
       assertThat(question.asking.ask(OPEN, "", cluster.client(0, IDS + "/workload/any")).status()).as(question.text)
           .isIn(200, 204);
@@ -236,7 +243,7 @@ class CrossTenantMatrixIT {
   }
 
   @Test
-  void whoFollowsChangesIsToldOfTheOpenTenantAlone(TestCluster cluster) throws Exception {
+  void watchReportsOnlyOpenTenant(TestCluster cluster) throws Exception {
     try (RawHttps.Lines changes = cluster.client(0, IDS + "/workload/any").lines("/v1/watch")) {
       for (String path : List.of(root("matrix-closed") + CANARY, root("") + CANARY, root(OPEN) + "marker")) {
         ok(superuser.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"x\"}}"));

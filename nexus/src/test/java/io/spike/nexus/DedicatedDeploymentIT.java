@@ -14,13 +14,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two deployments beside each other, whose identities one SPIRE server signs: paths alone keep them apart. */
+/** Two deployments whose identities one SPIRE server signs are isolated only by their SPIFFE ID paths. */
 @ExtendWith(SharedCluster.class)
 class DedicatedDeploymentIT {
 
   private static final String PEPSI = "spiffe://spike.ist/tenant/pepsi";
 
-  /** Of tenant pepsi's own deployment, in the spelling of {@code root}. */
+  /** The roles of tenant pepsi's dedicated deployment, with its trust root spelled as {@code root}. */
   private static Roles pepsi(String root) {
     Map<String, String> environment = new HashMap<>(Map.of("SPIKE_TRUST_ROOT", "spike.ist"));
     for (Role role : Role.values()) {
@@ -31,7 +31,7 @@ class DedicatedDeploymentIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"tenant/pepsi", "spike.ist/tenant/pepsi", "spiffe://spike.ist/tenant/pepsi"})
-  void eachSpellingOfATrustRootWithAPathMeansTheRegisteredIds(String root) {
+  void allTrustRootSpellingsYieldSameIds(String root) {
     Roles roles = pepsi(root);
     for (Role role : Role.values()) {
       assertThat(roles.has(SpiffeId.parse(PEPSI + role.path()), role)).isTrue();
@@ -44,7 +44,7 @@ class DedicatedDeploymentIT {
   @ValueSource(strings = {"/spike/pilot/role/superuser", "/spike/pilot/role/auditor",
       "/spike/pilot/scope/tenants/pepsi",
       "/spike/nexus"})
-  void aPilotOfAnotherDeploymentIsDenied(String path, TestCluster cluster) throws Exception {
+  void pilotOfAnotherDeploymentIsDenied(String path, TestCluster cluster) throws Exception {
     RawHttps foreign = cluster.client(0, PEPSI + path);
     assertThat(foreign.post("/v1/store/secrets?action=list", "{}").status()).isEqualTo(401);
     assertThat(foreign.post("/v1/store/secrets?action=get", "{\"path\":\"tenants/pepsi/db\"}").status()).isEqualTo(401);
@@ -53,14 +53,14 @@ class DedicatedDeploymentIT {
   }
 
   @Test
-  void aNodeOfAnotherDeploymentGetsNoShardAndNoClient(TestCluster cluster) {
+  void foreignDeploymentFailsTlsHandshake(TestCluster cluster) {
     RawHttps node = cluster.keeperClient(0, PEPSI + "/spike/nexus");
-    assertThatThrownBy(() -> node.post("/v1/store/shard", "{}")).as("a Keeper takes no such node")
+    assertThatThrownBy(() -> node.post("/v1/store/shard", "{}")).as("a Keeper rejects the foreign node")
         .isInstanceOf(IOException.class);
     RawHttps pilot = new RawHttps(cluster.identity(PEPSI + "/spike/pilot/role/superuser"),
         pepsi("tenant/pepsi")::isNexus,
         cluster.port(0));
-    assertThatThrownBy(() -> pilot.get("/health")).as("its pilot talks to no node of ours")
+    assertThatThrownBy(() -> pilot.get("/health")).as("the foreign pilot rejects this node")
         .isInstanceOf(IOException.class);
   }
 }

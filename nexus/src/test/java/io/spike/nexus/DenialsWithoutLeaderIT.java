@@ -31,7 +31,7 @@ class DenialsWithoutLeaderIT {
   private static final int RECORDED_SINGLY = 10;
 
   @Test
-  void aggregatedDenialsAreSavedToDiskWhileTheLogIsUnavailable(TestCluster cluster, @TempDir Path directory)
+  void aggregatedDenialsAreSavedWhileLogIsUnavailable(TestCluster cluster, @TempDir Path directory)
       throws Exception {
     EventStore store = cluster.shown();
     InstantSource clock = InstantSource.fixed(Instant.now().plusSeconds(60));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A version whose {@code delete_version_after} is over is gone, whichever way somebody asks for it. */
+/** A version past its {@code delete_version_after} counts as deleted on every route. */
 @ExtendWith(SharedCluster.class)
 class EndedVersionIT {
 
@@ -28,13 +28,13 @@ class EndedVersionIT {
         + "$\",\"pathPattern\":\"^ended/\",\"permissions\":[\"read\",\"write\"]}").status()).isEqualTo(200);
   }
 
-  /** Writes a version that has ended; the position at which it was there. */
+  /** Writes a version and waits for it to expire. Returns the position of the write. */
   private String ended(String path) throws IOException {
     assertThat(superuser.text("PUT", "/v1/secret/metadata/" + path, "{\"delete_version_after\":\"1ms\"}").status())
         .isEqualTo(204);
     Answer written = superuser.post(WRITE, "{\"path\":\"" + path + "\",\"values\":{\"old\":\"1\"}}");
     assertThat(written.status()).isEqualTo(200);
-    TestCluster.await("it has ended", () -> {
+    TestCluster.await("the version has expired", () -> {
       try {
         return reader.post(GET, "{\"path\":\"" + path + "\"}").status() == 404;
       } catch (IOException e) {
@@ -45,14 +45,14 @@ class EndedVersionIT {
   }
 
   @Test
-  void an_earlier_moment_gives_it_to_superusers_alone() throws Exception {
+  void onlySuperuserReadsExpiredVersionAsOf() throws Exception {
     String then = "X-Spike-As-Of: " + ended("ended/then");
     assertThat(reader.post(GET, "{\"path\":\"ended/then\"}", then).status()).isEqualTo(401);
     assertThat(superuser.post(GET, "{\"path\":\"ended/then\"}", then).body()).isEqualTo("{\"data\":{\"old\":\"1\"}}");
   }
 
   @Test
-  void a_patch_does_not_bring_its_values_back() throws Exception {
+  void patchDoesNotReviveExpiredValues() throws Exception {
     ended("ended/patched");
     for (String cas : new String[]{"", ",\"cas\":1"}) {
       Answer patched = reader.post(WRITE,
@@ -64,14 +64,14 @@ class EndedVersionIT {
   }
 
   @Test
-  void the_next_write_does_not_tell_its_keys() throws Exception {
+  void nextWriteDoesNotReportExpiredKeys() throws Exception {
     ended("ended/written");
     assertThat(reader.post(WRITE, "{\"path\":\"ended/written\",\"values\":{\"new\":\"2\"}}").body())
         .isEqualTo("{\"version\":2,\"lostKeys\":[],\"neighbours\":[]}");
   }
 
   @Test
-  void it_is_described_as_deleted_and_its_keys_are_not_told() throws Exception {
+  void expiredVersionIsDescribedAsDeleted() throws Exception {
     ended("ended/told/a");
     String body = "{\"path\":\"ended/told/a\"}";
     for (RawHttps caller : new RawHttps[]{superuser, reader}) {
@@ -84,11 +84,11 @@ class EndedVersionIT {
       assertThat(caller.post("/v1/store/secrets/metadata?action=get", body).status()).isEqualTo(404);
     }
     assertThat(reader.post(GET, "{\"path\":\"ended//told/a\"}").header("X-Spike-Neighbour"))
-        .as("nor is it suggested").isEmpty();
+        .as("it is not suggested as a neighbour").isEmpty();
   }
 
   @Test
-  void names_of_several_tenants_go_by_the_terms_of_each() throws Exception {
+  void listingAppliesEachTenantsLifetime() throws Exception {
     for (String tenant : new String[]{"ended-1", "ended-2", "ended-3"}) {
       String lifetime = tenant.equals("ended-2") ? "1h" : "1ms";
       assertThat(superuser.text("POST", "/v1/secret/config", "{\"delete_version_after\":\"" + lifetime + "\"}",
@@ -98,7 +98,7 @@ class EndedVersionIT {
             .isEqualTo(200);
       }
     }
-    TestCluster.await("those of two tenants have ended", () -> {
+    TestCluster.await("the secrets of two tenants have expired", () -> {
       try {
         return superuser.post("/v1/secrets/names", "{\"prefix\":\"tenants/ended-\",\"deep\":true}").body()
             .equals("{\"names\":[{\"path\":\"tenants/ended-2/a\"},{\"path\":\"tenants/ended-2/b\"}],\"next\":\"\"}");
@@ -109,7 +109,7 @@ class EndedVersionIT {
   }
 
   @Test
-  void who_deletes_another_version_is_not_told_that_readers_get_it() throws Exception {
+  void deleteDoesNotReportExpiredVersionAsCurrent() throws Exception {
     ended("ended/current");
     assertThat(superuser.post("/v1/secrets/delete", "{\"path\":\"ended/current\",\"versions\":[2]}").body())
         .isEqualTo("{\"currentVersion\":0}");

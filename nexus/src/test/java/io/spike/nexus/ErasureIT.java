@@ -33,7 +33,7 @@ class ErasureIT {
   private Path directory = Path.of("");
 
   @Test
-  void theCiphertextOfADestroyedValueIsInNoFileOfAnyNodeOnceAllHaveRecordedIt() throws Exception {
+  void destroyedCiphertextIsErasedFromAllNodes() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 3)) {
       RawHttps client = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
       assertThat(put(client, "gone", "first").status()).isEqualTo(200);
@@ -55,14 +55,14 @@ class ErasureIT {
           assertThat(isIn(directory.resolve("nexus-" + (i + 1)), destroyed)).as("node %d", i + 1).isFalse();
         }
       }
-      assertThat(isIn(directory.resolve("nexus-" + (away + 1)), destroyed)).as("the node that was away").isTrue();
+      assertThat(isIn(directory.resolve("nexus-" + (away + 1)), destroyed)).as("the node that was stopped").isTrue();
 
       cluster.start(away);
       NexusNode back = cluster.node(away);
-      // What filled the log for the others reaches it as it catches up; else the leader fills it again.
-      Awaitility.await("it serves").atMost(LIMIT).until(() -> {
+      // The node either replays the log padding that the others got, or the leader pads the log again.
+      Awaitility.await("the node serves requests").atMost(LIMIT).until(() -> {
         boolean serves = back.state().serves();
-        assertThat(serves && !hasErased(cluster, "nexus-" + (away + 1))).as("serves what it has not erased").isFalse();
+        assertThat(serves && !hasErased(cluster, "nexus-" + (away + 1))).as("serves requests before it has erased").isFalse();
         return serves;
       });
       awaitErased(cluster, 3);
@@ -78,7 +78,7 @@ class ErasureIT {
   }
 
   @Test
-  void aNodeThatGotItsFilesFromOneThatHasNotErasedTakesItsRecordBackAndErasesAgainBeforeItServes() throws Exception {
+  void nodeRebuiltFromUnerasedSnapshotErasesBeforeServing() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 3)) {
       int leader = cluster.leader();
       RawHttps client = cluster.client(leader, TestCluster.SUPERUSER);
@@ -86,12 +86,12 @@ class ErasureIT {
       put(client, "gone", "first");
       put(client, "gone", "second");
       put(client, "gone", "third");
-      // In a file of its own, which the destroy does not rewrite.
+      // The snapshot puts the value in a file of its own, which the destroy does not rewrite.
       cluster.node(leader).raft().files().triggerSnapshot().join();
       byte[] destroyed = stored(store, "gone", 2);
       client.post(SECRETS + "?action=destroy", "{\"path\":\"gone\",\"versions\":[1]}");
       awaitErased(cluster, 3);
-      // Nobody who has erased a moment ago does so again, but who starts.
+      // A node that has just erased does not erase again soon, unless it restarts.
       client.post(SECRETS + "?action=destroy", "{\"path\":\"gone\",\"versions\":[2]}");
       int rebuilt = cluster.follower();
       String name = "nexus-" + (rebuilt + 1);
@@ -109,7 +109,7 @@ class ErasureIT {
       Awaitility.await().atMost(LIMIT).until(() -> cluster.halts().containsKey(rebuilt));
       cluster.startAgain(rebuilt);
       Awaitility.await().atMost(LIMIT).until(() -> cluster.node(rebuilt).state().serves());
-      assertThat(isIn(files, destroyed)).as("it serves what it has not erased").isFalse();
+      assertThat(isIn(files, destroyed)).as("serves requests before it has erased").isFalse();
       assertThat(hasErased(cluster, name)).isTrue();
       assertThat(files.resolve("store.replaced")).as("kept, since it was erased before").isDirectory();
       assertThat(events(store)).contains(new NodeEvent.NodeErased(name, 0));
@@ -153,7 +153,7 @@ class ErasureIT {
         }
         return false;
       } catch (NoSuchFileException _) {
-        // Deleted or renamed while we looked: looked at anew.
+        // A file was deleted or renamed during the walk; start over.
       } catch (UncheckedIOException e) {
         if (!(e.getCause() instanceof NoSuchFileException)) {
           throw e;

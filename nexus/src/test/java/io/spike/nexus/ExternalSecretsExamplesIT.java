@@ -91,7 +91,7 @@ class ExternalSecretsExamplesIT {
   }
 
   @Test
-  void copies_follow_rotation_and_deletion_except_for_pinned_versions() throws Exception {
+  void copiesFollowRotationAndDeletionUnlessPinned() throws Exception {
     assertThat(operator.reconcile("db")).isEqualTo(Map.of("user", "app", "password", "one"));
     assertThat(operator.reconcile("api-keys")).isEqualTo(Map.of("api-maps", "{\"key\":\"m\"}"));
 
@@ -109,7 +109,7 @@ class ExternalSecretsExamplesIT {
   }
 
   @Test
-  void a_push_keeps_the_attributes_and_repeats_no_write() throws Exception {
+  void pushKeepsAttributesAndSkipsUnchangedValues() throws Exception {
     assertThat(operator.push("session", Map.of("key", "one"))).isTrue();
     attributes("pushed-session", "{\"type\":\"raw\",\"labels\":{\"team\":\"shop\"}}");
     assertThat(operator.push("session", Map.of("key", "one"))).isFalse();
@@ -120,7 +120,7 @@ class ExternalSecretsExamplesIT {
   }
 
   @Test
-  void another_namespace_is_denied_with_the_same_manifests() throws Exception {
+  void otherNamespaceIsDenied() throws Exception {
     operator = new ExternalSecretsReplay(listener, kubernetes,
         manifests().replace("namespace: web", "namespace: shop"));
     operator.reconcile("spike-token");
@@ -128,7 +128,7 @@ class ExternalSecretsExamplesIT {
   }
 
   @Test
-  void an_unavailable_tenant_or_a_revoked_policy_deletes_no_copy() throws Exception {
+  void unavailableTenantOrRevokedPolicyKeepsCopies() throws Exception {
     tenantAction("suspend");
     assertKeepsEveryCopy("503", "the tenant is suspended");
     tenantAction("resume");
@@ -142,7 +142,7 @@ class ExternalSecretsExamplesIT {
   }
 
   @Test
-  void an_invalid_or_bound_secret_deletes_no_copy_and_the_error_gives_the_reason() throws Exception {
+  void invalidOrBoundSecretKeepsCopies() throws Exception {
     for (Map.Entry<String, String> each : Map.of(
         "secret_expired", "{\"type\":\"raw\",\"expirationDate\":\"2001-01-01T00:00:00Z\"}",
         "secret_not_yet_valid", "{\"type\":\"raw\",\"notBefore\":\"2999-01-01T00:00:00Z\"}",

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The requests of External Secrets Operator 0.16.2, call by call: those of its Vault provider, and those of its webhook provider. */
+/** Replays the requests of External Secrets Operator 0.16.2, for its Vault provider and its webhook provider. */
 @ExtendWith(SharedCluster.class)
 class ExternalSecretsIT {
 
@@ -47,35 +47,34 @@ class ExternalSecretsIT {
     return value.text();
   }
 
-  // ---- the Vault provider
 
   @Test
-  void its_Vault_provider_pushes_reads_finds_and_deletes() throws Exception {
+  void vaultProviderPushesReadsFindsAndDeletes() throws Exception {
     String login = cluster.client(0, TestCluster.SUPERUSER).text("PUT", "/v1/auth/cert/login", "null").body();
     String[] as = {"X-Vault-Token", text(login, "auth", "client_token"), "X-Vault-Request", "true"};
     for (String name : List.of("app/tls", "app/with%20space/100%25")) {
       String data = "/v1/secret/data/eso/" + name;
       String metadata = "/v1/secret/metadata/eso/" + name;
 
-      // PushSecret: first a mark that it is the operator's, which makes a secret without a version, then the values.
+      // PushSecret writes its ownership marker first, which creates a secret without versions, and then the values.
       assertThat(call(404, "GET", data, "", as)).isEqualTo("{\"errors\":[]}");
       call(204, "PUT", metadata, "{\"custom_metadata\":{\"managed-by\":\"external-secrets\"}}", as);
       call(200, "PUT", data, "{\"data\":{\"tls.crt\":\"C\",\"n\":\"1\"}}", as);
-      // Again, with another value of one key: it writes over nothing that lacks the mark.
+      // A second push changes one key. The operator overwrites only secrets that have the marker.
       assertThat(text(call(200, "GET", data, "", as), "data", "data", "tls.crt")).isEqualTo("C");
       assertThat(text(call(200, "GET", metadata, "", as), "data", "custom_metadata", "managed-by"))
           .isEqualTo("external-secrets");
       call(204, "PUT", metadata, "{\"custom_metadata\":{\"managed-by\":\"external-secrets\"}}", as);
       call(200, "PUT", data, "{\"data\":{\"n\":\"2\",\"tls.crt\":\"C\"}}", as);
 
-      // A version that an ExternalSecret names; the newest one deleted is gone, with its reason.
+      // An ExternalSecret can pin a version. A deleted latest version is a 404 with null data.
       assertThat(text(call(200, "GET", data + "?version=1", "", as), "data", "data", "n")).isEqualTo("1");
       call(204, "DELETE", data, "", as);
       assertThat(text(call(404, "GET", data, "", as), "data", "data")).isEqualTo("null");
       call(200, "PUT", data, "{\"data\":{\"n\":\"3\"}}", as);
     }
 
-    // dataFrom.find goes through all folders.
+    // dataFrom.find recurses into all folders.
     assertThat(found("eso/", as)).containsExactly("eso/app/tls", "eso/app/with space/100%");
 
     // DeleteSecret, then the end of a reconciliation.
@@ -101,7 +100,6 @@ class ExternalSecretsIT {
     return names;
   }
 
-  // ---- the webhook provider
 
   /** The URL of examples/external-secrets/webhook.yaml, without {@code unwrap=false}. */
   private String hook(int status, String key, String property, String... headers) throws Exception {
@@ -117,7 +115,7 @@ class ExternalSecretsIT {
   }
 
   @Test
-  void its_webhook_provider_gets_a_secret_by_cluster_and_namespace_as_strings() throws Exception {
+  void webhookProviderReadsByClusterAndNamespace() throws Exception {
     put("clusters/prod/namespaces/web/secrets/db/a%20b%2Bc",
         "{\"user\":\"u\",\"n\":1234567890123456789,\"o\":{\"a\":1}}");
     put("clusters/prod/global_secrets/ca", "{\"value\":\"PEM\"}");
@@ -130,10 +128,10 @@ class ExternalSecretsIT {
     assertThat(hook(200, "db/a b+c", "n", web)).isEqualTo("{\"value\":\"1234567890123456789\"}");
     assertThat(hook(200, "db/a b+c", "", web))
         .isEqualTo("{\"value\":{\"user\":\"u\",\"n\":\"1234567890123456789\",\"o\":\"{\\\"a\\\":1}\"}}");
-    assertThat(hook(200, "ca", "", global)).as("a secret that is a value").isEqualTo("{\"value\":\"PEM\"}");
+    assertThat(hook(200, "ca", "", global)).as("a secret whose only key is 'value'").isEqualTo("{\"value\":\"PEM\"}");
     assertThat(hook(200, "clusters/prod/global_secrets/ca", "value", "X-Vault-Token", svid)).contains("PEM");
 
-    assertThat(hook(400, "db/a b+c", "none", web)).as("no reason to delete a copy")
+    assertThat(hook(400, "db/a b+c", "none", web)).as("a 404 would delete the copy")
         .contains("does not contain the key");
     hook(400, "ca", "", "X-Vault-Token", svid, "X-Tenant", "No Name");
     hook(400, "ca", "", "X-Vault-Token", svid, "X-Namespace", "web");

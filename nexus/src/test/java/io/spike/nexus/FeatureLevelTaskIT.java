@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The log goes on to the next feature level once every member can read it, and not before. */
+/** The log moves to the next feature level only when every member supports it. */
 @Tag("faults")
 class FeatureLevelTaskIT {
 
@@ -17,7 +17,7 @@ class FeatureLevelTaskIT {
   private Path directory = Path.of("");
 
   @Test
-  void theLevelRisesOnceEveryMemberIsThereToSayThatItKnowsIt() throws Exception {
+  void levelRisesOnlyWhenAllMembersSupportIt() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(directory, 3)) {
       int away = cluster.follower();
       cluster.stop(away);

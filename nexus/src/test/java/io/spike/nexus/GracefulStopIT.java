@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GracefulStopIT {
 
   @Test
-  void aRequestWhoseBodyIsCutOffByTheShutdownCanBeRetried(@TempDir Path data) throws Exception {
+  void requestInterruptedByShutdownReturns503(@TempDir Path data) throws Exception {
     byte[] head = "POST /v1/store/secrets HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\nExpect: 100-continue\r\n\r\n"
         .getBytes(UTF_8);
     try (TestCluster cluster = TestCluster.ready(data, 1);

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 class HeapWatchTest {
 
   @Test
-  void aHeapThatACollectionLeavesFullerThanTheLimitIsToldOnce() throws Exception {
+  void nearlyFullHeapIsReportedOnce() throws Exception {
     BlockingQueue<String> told = new LinkedBlockingQueue<>();
-    // What the classes of this test hold is more than that.
+    // The loaded classes alone exceed this fraction.
     HeapWatch.start(0.000_01, told::add);
     System.gc();
     assertThat(told.poll(20, TimeUnit.SECONDS))

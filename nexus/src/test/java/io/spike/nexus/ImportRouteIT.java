@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Versions of another deployment on their way into the log, asked of a node that follows. */
+/** Imports secret versions from another deployment through a follower. */
 @ExtendWith(SharedCluster.class)
 class ImportRouteIT {
 
@@ -47,7 +47,7 @@ class ImportRouteIT {
   }
 
   @Test
-  void versionsKeepTheirNumbersValuesAndTimesAndWritesGoOnBehindThem() throws Exception {
+  void importPreservesVersionNumbersValuesAndTimes() throws Exception {
     for (int number : new int[]{2, 5, 6}) {
       assertAnswer(follower.post(IMPORT, version("imported/a", number, "")), 200, IMPORTED);
     }
@@ -63,12 +63,12 @@ class ImportRouteIT {
             + "\"updatedTime\":\"2026-01-06T08:00:00.123456789Z\",\"maxVersions\":3}}");
     assertAnswer(follower.post(PUT, "{\"path\":\"imported/a\",\"values\":{\"v\":\"ours\"}}"), 200, "{}");
     assertAnswer(follower.post(GET, "{\"path\":\"imported/a\",\"version\":7}"), 200, "{\"data\":{\"v\":\"ours\"}}");
-    assertThat(follower.post(GET, "{\"path\":\"imported/a\",\"version\":2}").status()).as("the oldest went out")
+    assertThat(follower.post(GET, "{\"path\":\"imported/a\",\"version\":2}").status()).as("the oldest version was pruned")
         .isEqualTo(404);
   }
 
   @Test
-  void aMomentBeforeTheImportKnowsNothingOfItWhateverTheTimesOfItsVersionsSay() throws Exception {
+  void asOfReadBeforeImportIgnoresImportedVersions() throws Exception {
     Answer before = follower.post(PUT, "{\"path\":\"imported/before\",\"values\":{}}");
     assertAnswer(follower.post(IMPORT, version("imported/b", 1, "")), 200, IMPORTED);
     String asOf = "X-Spike-As-Of: " + before.header("X-Spike-Position");
@@ -79,7 +79,7 @@ class ImportRouteIT {
   }
 
   @Test
-  void aVersionThatIsThereChangesNothingHoweverOftenItComesAndStaysDeletedWhereItWasDeletedHere() throws Exception {
+  void repeatedImportChangesNothing() throws Exception {
     assertAnswer(follower.post(IMPORT, version("imported/c", 1, "")), 200, IMPORTED);
     assertAnswer(follower.post(IMPORT, version("imported/c", 2, "")), 200, IMPORTED);
     String state = follower.post(METADATA, "{\"path\":\"imported/c\"}").body();
@@ -98,7 +98,7 @@ class ImportRouteIT {
   }
 
   @Test
-  void aVersionThatWasDestroyedThereCountsAndHidesOlderOnesAndTouchesNoValueThatIsHere() throws Exception {
+  void destroyedVersionImportsAsTombstone() throws Exception {
     assertAnswer(follower.post(IMPORT, version("imported/g", 1, "")), 200, IMPORTED);
     assertAnswer(follower.post(IMPORT, destroyed("imported/g", 3, ",\"dryRun\":true")), 200, IMPORTED);
     assertAnswer(follower.post(GET, "{\"path\":\"imported/g\",\"version\":0}"), 200, "{\"data\":{\"v\":\"1\"}}");
@@ -106,7 +106,7 @@ class ImportRouteIT {
     assertAnswer(follower.post(IMPORT, destroyed("imported/g", 3, "")), 200, THERE);
     assertAnswer(follower.post(IMPORT, destroyed("imported/g", 1, "")), 200, THERE);
     assertAnswer(follower.post(GET, "{\"path\":\"imported/g\",\"version\":1}"), 200, "{\"data\":{\"v\":\"1\"}}");
-    assertThat(leader.get("/v1/secret/data/imported/g").status()).as("Vault's readers").isEqualTo(404);
+    assertThat(leader.get("/v1/secret/data/imported/g").status()).as("through the Vault API").isEqualTo(404);
     assertAnswer(follower.post(PUT, "{\"path\":\"imported/g\",\"values\":{\"v\":\"ours\"}}"), 200, "{}");
     assertAnswer(follower.post(GET, "{\"path\":\"imported/g\",\"version\":4}"), 200, "{\"data\":{\"v\":\"ours\"}}");
     refused(follower.post(IMPORT, version("imported/g", 5, ",\"destroyed\":true")), 400, "api_bad_request",
@@ -114,7 +114,7 @@ class ImportRouteIT {
   }
 
   @Test
-  void nothingIsImportedOverOtherValuesBelowTheNewestNumberOrOnTopOfWhatWasWrittenHere() throws Exception {
+  void conflictingImportIsRejected() throws Exception {
     assertAnswer(follower.post(IMPORT, version("imported/d", 3, "")), 200, IMPORTED);
     refused(follower.post(IMPORT, version("imported/d", 3, ",\"values\":{\"v\":\"other\"}")), 409, "entity_exists",
         "version 3 already exists with different values");
@@ -128,7 +128,7 @@ class ImportRouteIT {
   }
 
   @Test
-  void aRehearsalSaysTheSameAndChangesNothing() throws Exception {
+  void dryRunReportsOutcomeWithoutWriting() throws Exception {
     String path = "tenants/imported-dry/db";
     for (int round = 0; round < 2; round++) {
       assertAnswer(follower.post(IMPORT, version(path, 1, ",\"dryRun\":true")), 200, IMPORTED);
@@ -142,7 +142,7 @@ class ImportRouteIT {
   }
 
   @Test
-  void anImportIsRefusedWhereTheCallerOrAFieldIsNotRight(TestCluster cluster) throws Exception {
+  void importRejectsBadCallerOrFields(TestCluster cluster) throws Exception {
     assertAnswer(cluster.client(0, TestCluster.STRANGER).post(IMPORT, version("imported/e", 1, "")), 401,
         REFUSED + "access_unauthorized\"}");
     refused(follower.post(IMPORT, version("imported/e", 1, ",\"version\":0")), 400, "api_bad_request",
@@ -159,7 +159,7 @@ class ImportRouteIT {
   }
 
   @Test
-  void theLogSaysThatAVersionCameFromElsewhereAndNothingOfItsValues() throws Exception {
+  void importIsLoggedWithoutValues() throws Exception {
     assertAnswer(follower.post(IMPORT, version("imported/f", 4, "")), 200, IMPORTED);
     assertThat(follower.post("/v1/audit/log", "{\"kind\":\"SecretImported\"}").body())
         .contains("\"version\":4")

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster gets one root key, through whatever bootstraps there are. One node, real Keepers. */
+/** A cluster gets exactly one root key, however many bootstraps run. Uses one node and real Keepers. */
 @Tag("faults")
 class InitializationIT {
 
@@ -71,7 +71,7 @@ class InitializationIT {
   }
 
   @Test
-  void before_bootstrap_every_path_is_503_and_health_says_why() throws Exception {
+  void uninitializedNodeReturns503() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1)) {
       cluster.leader();
       RawHttps client = cluster.client(0, TestCluster.STRANGER);
@@ -91,7 +91,7 @@ class InitializationIT {
   }
 
   @Test
-  void a_second_bootstrap_changes_nothing_and_says_so() throws Exception {
+  void secondBootstrapChangesNothing() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       List<EntryKind> entries = entriesOfCallers(cluster);
 
@@ -101,7 +101,7 @@ class InitializationIT {
     }
   }
 
-  /** Entries but those that nodes write by themselves: about the log, what was answered, and what they all can read. */
+  /** Excludes the entries that nodes write on their own: log maintenance, access records and feature levels. */
   private static List<EntryKind> entriesOfCallers(TestCluster cluster) {
     EventStore store = cluster.node(0).store();
     return LongStream.rangeClosed(1, store.state().sequence())
@@ -112,7 +112,7 @@ class InitializationIT {
   }
 
   @Test
-  void what_a_half_finished_bootstrap_left_is_refused_until_it_is_replaced_by_force() throws Exception {
+  void partialBootstrapRequiresForce() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1); SecretBytes lost = Shamir.newKey(RANDOM)) {
       cluster.leader();
       contribute(cluster, lost, 1);
@@ -127,7 +127,7 @@ class InitializationIT {
   }
 
   @Test
-  void of_two_interleaved_bootstraps_the_one_whose_shards_suffice_wins_and_the_other_is_told() throws Exception {
+  void interleavedBootstrapWithEnoughShardsWins() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1);
         SecretBytes beaten = Shamir.newKey(RANDOM);
         SecretBytes winner = Shamir.newKey(RANDOM)) {
@@ -152,7 +152,7 @@ class InitializationIT {
   }
 
   @Test
-  void verify_is_not_answered_before_all_Keepers_hold_their_shard() throws Exception {
+  void verifyWaitsForAllKeepers() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1); SecretBytes key = Shamir.newKey(RANDOM)) {
       cluster.leader();
       contribute(cluster, key, 1, 2, 3);
@@ -171,7 +171,7 @@ class InitializationIT {
   }
 
   @Test
-  void a_node_that_died_while_it_was_initializing_goes_on_from_the_shards_of_bootstrap() throws Exception {
+  void initializationResumesAfterRestart() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1); SecretBytes key = Shamir.newKey(RANDOM)) {
       cluster.leader();
       contribute(cluster, key, 1, 2, 3);
@@ -188,7 +188,7 @@ class InitializationIT {
   }
 
   @Test
-  void bad_fields_of_verify_are_400() throws Exception {
+  void verifyRejectsBadFields() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1)) {
       cluster.leader();
       Answer answer = cluster.client(0, TestCluster.BOOTSTRAP).post("/v1/bootstrap/verify",

@@ -28,7 +28,7 @@ class Invariant02SealedReplicaIT {
   private Path directory = Path.of("");
 
   @Test
-  void aNodeSealedFromBirthEndsWithTheSameStateRootAndLearnsAllNamesAtOnceWhenUnsealed() throws Exception {
+  void sealedNodeReplicatesStateAndIndexesOnUnseal() throws Exception {
     try (TestCluster cluster = TestCluster.withSealed(directory, 3, SEALED)) {
       for (int i = 0; i < 50; i++) {
         put(cluster, "tenants/pepsi/p" + i % 20, i);
@@ -37,13 +37,13 @@ class Invariant02SealedReplicaIT {
       post(cluster, "destroy", "tenants/pepsi/p2");
 
       cluster.node(cluster.leader()).raft().transferLeadership("nexus-3", TRANSFER).join();
-      TestCluster.await("a node that is unsealed leads again", () -> cluster.leader() != SEALED);
+      TestCluster.await("an unsealed node leads again", () -> cluster.leader() != SEALED);
       assertThat(cluster.node(SEALED).raft().status().role()).isNotEqualTo(Role.LEADER);
       put(cluster, "after/transfer", 1);
       assertThat(cluster.node(SEALED).raft().files().triggerSnapshot().join()).isPositive();
 
       EventStore sealed = cluster.node(SEALED).store();
-      TestCluster.await("all nodes stand at one root", () -> sameRoots(cluster));
+      TestCluster.await("all nodes have the same state root", () -> sameRoots(cluster));
       assertThat(sealed.isUnsealed()).isFalse();
       RawHttps.Answer refused = cluster.client(SEALED, TestCluster.SUPERUSER).post(SECRETS + "?action=get",
           "{\"path\":\"after/transfer\"}");
@@ -70,19 +70,19 @@ class Invariant02SealedReplicaIT {
   }
 
   @Test
-  void aSealedNodeThatLostItsFilesInstallsASnapshotAndStaysSealed() throws Exception {
+  void sealedNodeInstallsSnapshotAndStaysSealed() throws Exception {
     try (TestCluster cluster = TestCluster.withSealed(directory, 3, SEALED)) {
       put(cluster, "gone", 1);
       post(cluster, "destroy", "gone");
-      // Erasure takes the begin out of the Raft log, so that nobody can be brought up by entries alone.
-      TestCluster.await("whoever may lead has erased",
+      // Erasure truncates the Raft log, so a node cannot catch up from entries alone.
+      TestCluster.await("both unsealed nodes have erased",
           () -> hasErased(cluster, "nexus-1") && hasErased(cluster, "nexus-2"));
       cluster.node(SEALED).raft().fence("a test wants it replaced");
-      TestCluster.await("it ends", () -> cluster.halts().containsKey(SEALED));
+      TestCluster.await("the node halts", () -> cluster.halts().containsKey(SEALED));
       cluster.startAgain(SEALED);
-      TestCluster.await("it has what the others have", () -> sameRoots(cluster));
+      TestCluster.await("the node has caught up", () -> sameRoots(cluster));
       put(cluster, "after/replacement", 1);
-      TestCluster.await("it follows", () -> sameRoots(cluster));
+      TestCluster.await("the node replicates new entries", () -> sameRoots(cluster));
       assertThat(cluster.node(SEALED).store().isUnsealed()).isFalse();
       File[] groups = Objects.requireNonNull(directory.resolve("nexus-3/raft").toFile().listFiles());
       assertThat(Stream.of(groups).flatMap(group -> Stream.ofNullable(new File(group, "current").list()))

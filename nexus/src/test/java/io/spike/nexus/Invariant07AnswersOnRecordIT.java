@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each answer of the cipher and each read of a secret is in the log, once, whatever became of the node that gave it. */
+/** Every cipher call and secret read is in the log exactly once, even if the node that served it restarts. */
 @Tag("faults")
 class Invariant07AnswersOnRecordIT {
 
@@ -66,13 +66,13 @@ class Invariant07AnswersOnRecordIT {
   private static void awaitAllRecorded(TestCluster cluster) {
     for (int i = 0; i < 3; i++) {
       int node = i;
-      TestCluster.await("all that node " + i + " answered is in the log",
+      TestCluster.await("the access records of node " + i + " answered is in the log",
           () -> cluster.node(node).unrecorded().bytes() == 0);
     }
   }
 
   @Test
-  void reads_and_calls_of_the_cipher_through_every_node_are_all_in_the_log_exactly_once() throws Exception {
+  void readsAndCipherCallsAreLoggedExactlyOnce() throws Exception {
     try (
         TestCluster cluster = TestCluster.ready(data, 3, Map.of("SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE", "1000000"))) {
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/store/secrets",
@@ -80,7 +80,7 @@ class Invariant07AnswersOnRecordIT {
       for (int i = 0; i < 3; i++) {
         use(cluster, i);
       }
-      // Closed at once, and again without a majority, so that what it answered waits for the next start.
+      // Stop the node right after use, and then again without a quorum, so that its records wait for the next start.
       int node = cluster.follower();
       use(cluster, node);
       cluster.stop(node);
@@ -121,7 +121,7 @@ class Invariant07AnswersOnRecordIT {
           entry -> entry.facts().replaceFirst("access records \\d+ to \\d+ of ", ""),
           Collectors.flatMapping(entry -> entry.accesses().stream().map(LogEntry.Access::number),
               Collectors.toList())));
-      assertThat(numbers).as("of three nodes, one of which started twice").hasSize(4);
+      assertThat(numbers).as("three nodes, one of which started twice").hasSize(4);
       assertThat(numbers.values()).allSatisfy(
           ofStart -> assertThat(ofStart).startsWith(1L).isSorted().endsWith((long) ofStart.size()));
     }

@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Who may not gets SPIKE's 401 and leaves an entry in the log. */
+/** An unauthorized caller gets SPIKE's 401, and the denial is recorded in the log. */
 @ExtendWith(SharedCluster.class)
 class Invariant07DenialsOnRecordIT {
 
@@ -45,7 +45,7 @@ class Invariant07DenialsOnRecordIT {
   }
 
   @Test
-  void a_denied_call_is_401_with_the_zero_body_and_on_record_before_it_is_answered(TestCluster cluster)
+  void denialIsRecordedBeforeResponding401(TestCluster cluster)
       throws Exception {
     RawHttps stranger = cluster.client(cluster.leader(), TestCluster.STRANGER + "/one");
     EventStore store = cluster.shown();
@@ -69,13 +69,13 @@ class Invariant07DenialsOnRecordIT {
   }
 
   @Test
-  void every_route_there_is_denies_and_records(TestCluster cluster) throws Exception {
+  void everyRouteDeniesAndRecords(TestCluster cluster) throws Exception {
     EventStore store = cluster.shown();
     List<SpikeRoute<?>> routes = cluster.node(cluster.leader()).spike().routes().stream()
         .filter(route -> !OPEN_TO_ALL.contains(route.operation())).toList();
     assertThat(routes).hasSizeGreaterThan(6);
     for (SpikeRoute<?> route : routes) {
-      // A caller each, since those of one are folded after the first ten in a second.
+      // Use one caller per route, since a caller's denials beyond ten per second are aggregated.
       String id = TestCluster.STRANGER + "/all/" + routes.indexOf(route);
       RawHttps stranger = cluster.client(cluster.leader(), id);
       long before = store.state().sequence();
@@ -93,11 +93,11 @@ class Invariant07DenialsOnRecordIT {
       assertThat(told.getFirst().operation()).as(target).isEqualTo(route.operation().word());
       assertThat(told.getFirst().policy()).as(target).matches("no policy allows [a-z]+|not of role /spike/[a-z/]+");
     }
-    assertThat(routes).as("a body that is no JSON as well").anyMatch(route -> route.octets());
+    assertThat(routes).as("includes a route with a binary body").anyMatch(route -> route.octets());
   }
 
   @Test
-  void rights_come_before_fields_and_JSON_before_rights(TestCluster cluster) throws Exception {
+  void checksRunInOrderJsonPermissionsFields(TestCluster cluster) throws Exception {
     RawHttps stranger = cluster.client(cluster.leader(), TestCluster.STRANGER + "/two");
 
     assertThat(stranger.post("/v1/store/secrets", "{\"path\":\"no such path\"}").status()).isEqualTo(401);
@@ -106,7 +106,7 @@ class Invariant07DenialsOnRecordIT {
   }
 
   @Test
-  void a_flood_of_denials_is_folded_and_none_is_lost(TestCluster cluster) throws Exception {
+  void denialFloodIsAggregatedWithoutLoss(TestCluster cluster) throws Exception {
     RawHttps stranger = cluster.client(cluster.leader(), TestCluster.STRANGER + "/flood");
     EventStore store = cluster.shown();
     long before = store.state().sequence();
@@ -125,14 +125,14 @@ class Invariant07DenialsOnRecordIT {
       caller.join();
     }
 
-    TestCluster.await("all are on record",
+    TestCluster.await("all denials are recorded",
         () -> denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/flood").stream()
             .mapToInt(AuditEvent.AccessDenied::count).sum() == calls);
     assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/flood")).hasSizeLessThan(calls);
   }
 
   @Test
-  void a_follower_records_what_it_denies(TestCluster cluster) throws Exception {
+  void followerRecordsDenials(TestCluster cluster) throws Exception {
     RawHttps stranger = cluster.client(cluster.follower(), TestCluster.STRANGER + "/three");
     EventStore store = cluster.shown();
     long before = store.state().sequence();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two tenants with the same paths on a live cluster; nothing asked in the one shows anything of the other. */
+/** Two tenants have the same paths; no request in one reveals anything of the other. */
 @ExtendWith(SharedCluster.class)
 class Invariant08TenantBoundaryIT {
 
@@ -42,14 +42,14 @@ class Invariant08TenantBoundaryIT {
   }
 
   @Test
-  void the_same_path_is_another_secret_in_each_tenant() throws Exception {
+  void samePathIsSeparateSecretPerTenant() throws Exception {
     assertThat(pilot.post(GET, "{\"path\":\"tenants/salt/db\"}").body()).contains("of salt");
     assertThat(pilot.post(GET, "{\"path\":\"tenants/pepper/db\"}").body()).contains("of pepper");
     assertThat(pilot.post(GET, "{\"path\":\"db\"}").status()).isEqualTo(404);
   }
 
   @Test
-  void a_policy_of_one_tenants_paths_opens_that_tenant(TestCluster cluster) throws Exception {
+  void policyGrantsAccessToItsTenant(TestCluster cluster) throws Exception {
     assertThat(cluster.client(0, APP).post(GET, "{\"path\":\"tenants/salt/db\"}").body()).contains("of salt");
   }
 
@@ -59,7 +59,7 @@ class Invariant08TenantBoundaryIT {
       "tenants/pepper/db/../../salt/db", "TENANTS/pepper/db", "tenants/pepper%2fdb", "tenants/%70epper/db",
       "tenants%2fpepper%2fdb", "tenants/salt/%2e%2e/pepper/db", "tenants/PEPPER/db", "tenants/pepper-archive/db",
       "tenants/salt-archive/db", "tenants/\u0440epper/db", "tenants/pepper\u200b/db", "\uff54enants/pepper/db"})
-  void no_spelling_of_a_path_leads_out_of_it(String path, TestCluster cluster) throws Exception {
+  void noPathSpellingEscapesTenant(String path, TestCluster cluster) throws Exception {
     for (int node = 0; node < 3; node++) {
       Answer answer = cluster.client(node, APP).post(GET, "{\"path\":\"" + path + "\"}");
       assertThat(answer.status()).isIn(400, 401, 404);
@@ -68,7 +68,7 @@ class Invariant08TenantBoundaryIT {
   }
 
   @Test
-  void what_one_tenant_encrypted_opens_for_no_other(TestCluster cluster) throws Exception {
+  void ciphertextDecryptsOnlyInItsTenant(TestCluster cluster) throws Exception {
     policy("boundary-salt", "^" + OF_SALT + "$", "^spike/system/cipher/exec$", "execute");
     policy("boundary-pepper", "^" + OF_PEPPER + "$", "^spike/system/cipher/exec$", "execute");
     byte[] blob = cluster.client(0, OF_SALT).octets("/v1/cipher/encrypt", "a text".getBytes(
@@ -76,6 +76,6 @@ class Invariant08TenantBoundaryIT {
 
     assertThat(cluster.client(1, OF_SALT).octets("/v1/cipher/decrypt", blob).body()).isEqualTo("a text");
     assertThat(cluster.client(1, OF_PEPPER).octets("/v1/cipher/decrypt", blob).status()).isEqualTo(400);
-    assertThat(pilot.octets("/v1/cipher/decrypt", blob).status()).as("nor for the system tenant").isEqualTo(400);
+    assertThat(pilot.octets("/v1/cipher/decrypt", blob).status()).as("the system tenant").isEqualTo(400);
   }
 }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Policies come and go on one node while a workload reads and writes through the others. */
-@DisplayName("Invariant 10: no write slips in behind a revocation, and no read shows what was written behind it")
+/** Policies are granted and revoked on one node while a workload reads and writes through the others. */
+@DisplayName("Invariant 10: a revoked caller neither writes nor reads later writes")
 @ExtendWith(SharedCluster.class)
 class Invariant10PoliciesIT {
 
@@ -51,7 +51,7 @@ class Invariant10PoliciesIT {
     void run() throws Exception;
   }
 
-  /** Calls as Bob on every node until the rounds are over. */
+  /** Sends requests as Bob to every node until the rounds are over. */
   private static void beside(TestCluster cluster, Calls calls, Rounds rounds) throws Exception {
     AtomicBoolean over = new AtomicBoolean();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -77,7 +77,7 @@ class Invariant10PoliciesIT {
   }
 
   @Test
-  void whatIsWrittenBehindARevocationIsNeverShownToTheRevokedCaller(TestCluster cluster) throws Exception {
+  void revokedCallerNeverReadsLaterWrites(TestCluster cluster) throws Exception {
     AtomicLong shown = new AtomicLong();
     AtomicLong denied = new AtomicLong();
     put(cluster.client(0, TestCluster.SUPERUSER), "begin");
@@ -105,7 +105,7 @@ class Invariant10PoliciesIT {
   }
 
   @Test
-  void noWriteLandsWhereItsPolicyIsNotInForce(TestCluster cluster) throws Exception {
+  void writeCommitsOnlyWhilePolicyIsInForce(TestCluster cluster) throws Exception {
     AtomicLong written = new AtomicLong();
     EventStore store = cluster.node(cluster.leader()).store();
     long begin = store.state().sequence();

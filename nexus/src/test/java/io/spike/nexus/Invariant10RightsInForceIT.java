@@ -39,10 +39,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The rights in a tenant change after a request was judged and before it lands: between the two the test has the tenant
- * created, which is what can change them so far. On the leader and on a follower.
+ * A tenant's permissions change between a request's authorization and its commit, on the leader and on a follower. The
+ * test changes them by creating the tenant.
  */
-@DisplayName("Invariant 10: a write is judged by the rights in force where it lands, a read on one view of them")
+@DisplayName("Invariant 10: a write is authorized as of its commit, and a read on one view")
 @ExtendWith(SharedCluster.class)
 class Invariant10RightsInForceIT {
 
@@ -77,7 +77,9 @@ class Invariant10RightsInForceIT {
         "{}".getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Says yes on what it is shown first, while the tenant begins behind its back; what it says later is {@code then}. */
+  /**
+   * Allows the first attempt while the tenant is created concurrently, and delegates later attempts to {@code then}.
+   */
   private Writer.Judge overtaken(NexusNode node, String tenant, Writer.Judge then) {
     return view -> {
       authorizedOn.add(view);
@@ -92,7 +94,7 @@ class Invariant10RightsInForceIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aWriteWhoseRightsChangedOnItsWayIsJudgedAgainAndLandsUnderTheNewOnes(boolean leads, TestCluster cluster)
+  void writeIsReauthorizedAfterPermissionChange(boolean leads, TestCluster cluster)
       throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "overtaken-" + leads;
@@ -110,7 +112,7 @@ class Invariant10RightsInForceIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aWriteThatTheNewRightsForbidIsRefusedAndLeavesNoEntry(boolean leads, TestCluster cluster) throws Exception {
+  void writeDeniedOnReauthorizationLeavesNoEntry(boolean leads, TestCluster cluster) throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "revoked-" + leads;
     assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), soon(), overtaken(node, name, _ -> {
@@ -122,7 +124,7 @@ class Invariant10RightsInForceIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aWriteIsJudgedAgainUntilItsDeadlineAndNotBeyond(boolean leads, TestCluster cluster) throws Exception {
+  void reauthorizationStopsAtDeadline(boolean leads, TestCluster cluster) throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "late-" + leads;
     assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), soon(), view -> {
@@ -151,20 +153,20 @@ class Invariant10RightsInForceIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aReadDuringWhichRightsChangeIsJudgedAndAnsweredAgainOnTheNewView(boolean leads, TestCluster cluster)
+  void readIsRepeatedAfterPermissionChange(boolean leads, TestCluster cluster)
       throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "read-" + leads;
     LogState answeredOn = readWhile(node, cluster, "tenants/" + name + "/" + PATH, name);
     int tenant = node.store().tenant(name).orElseThrow();
-    assertThat(authorizedOn.getFirst().authorization(tenant)).as("what was read under old rights is thrown away")
+    assertThat(authorizedOn.getFirst().authorization(tenant)).as("the result under the old permissions is discarded")
         .isZero();
     assertThat(answeredOn.authorization(tenant)).isPositive();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {PATH, "tenants/somebody-else/" + PATH})
-  void aReadDuringWhichRightsOfAnotherTenantChangeIsAnsweredAtOnce(String path, TestCluster cluster) throws Exception {
+  void readIgnoresPermissionChangeInOtherTenant(String path, TestCluster cluster) throws Exception {
     NexusNode node = node(cluster, true);
     if (node.store().tenant("somebody-else").isEmpty()) {
       create(node, "somebody-else");
@@ -174,7 +176,7 @@ class Invariant10RightsInForceIT {
   }
 
   @Test
-  void anAnswerThatBeginsAnewIsNotOnRecordWithWhatAllowedTheFirstOne(TestCluster cluster) throws Exception {
+  void repeatedReadForgetsFirstAllowingPolicy(TestCluster cluster) throws Exception {
     NexusNode node = node(cluster, true);
     Call call = call(cluster, "tenants/given-anew/" + PATH, "given-anew");
     reader(node).read(call, view -> {
@@ -198,7 +200,7 @@ class Invariant10RightsInForceIT {
     return new Call(permissions, request, ReadMode.DEFAULT, soon());
   }
 
-  /** Reads at {@code path} while a tenant begins; what the answer was judged on. */
+  /** Reads {@code path} while a tenant is created. Returns the state on which the result was authorized. */
   private LogState readWhile(NexusNode node, TestCluster cluster, String path, String begins) throws Exception {
     return reader(node).read(call(cluster, path, begins), view -> {
       authorizedOn.add(view.state());
@@ -210,7 +212,7 @@ class Invariant10RightsInForceIT {
   }
 
   @Test
-  void firstWritesFromAllSidesLandUnderTheRightsOfTheTenantTheyMeet(TestCluster cluster) throws Exception {
+  void concurrentFirstWritesUseNewTenantsPermissions(TestCluster cluster) throws Exception {
     String name = "crowd";
     List<Thread> callers = new ArrayList<>();
     List<Integer> statuses = Collections.synchronizedList(new ArrayList<>());

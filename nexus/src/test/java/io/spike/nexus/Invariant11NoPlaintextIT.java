@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 
-/** What was sent in confidence, well or badly, is in nothing that is said about it, at the finest log level. */
+/** Secrets in valid or invalid requests appear in no log, audit line or error message, even at TRACE level. */
 @ExtendWith(SharedCluster.class)
 class Invariant11NoPlaintextIT {
 
@@ -33,7 +33,7 @@ class Invariant11NoPlaintextIT {
   private final List<String> said = new CopyOnWriteArrayList<>();
   private final List<String> messages = new ArrayList<>();
 
-  /** Keeps every log line with the stack that belongs to it. */
+  /** Collects every log line with its stack trace. */
   private final class Listener extends AppenderBase<ILoggingEvent> {
     @Override
     protected void append(ILoggingEvent event) {
@@ -55,7 +55,7 @@ class Invariant11NoPlaintextIT {
   }
 
   @Test
-  void no_value_key_or_shard_is_in_logs_audit_lines_or_messages(TestCluster cluster) throws Exception {
+  void secretsNeverAppearInLogsOrMessages(TestCluster cluster) throws Exception {
     Logger logger = (Logger) LoggerFactory.getLogger("io.spike");
     Level before = logger.getLevel();
     Listener listener = new Listener();

@@ -94,7 +94,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void one_token_works_on_both_apis_until_its_issuer_is_deleted() throws Exception {
+  void tokenWorksOnBothApisUntilIssuerIsDeleted() throws Exception {
     RawHttps pilot = tenant("login-both");
     String definition = issuer.definition("", "k8s/prod", workloads("login-both"));
     expect(200, pilot.post(Routes.ISSUERS, definition));
@@ -132,7 +132,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void the_native_api_takes_tokens_only_on_the_token_listener() throws Exception {
+  void nativeApiAcceptsTokensOnlyOnTokenListener() throws Exception {
     String token = text(call(admin, 200, "POST", "auth/cert/login", ""), "auth", "client_token");
 
     expect(200, with(token).get(Routes.CLUSTER));
@@ -145,7 +145,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void a_token_cannot_fetch_recovery_shards() throws Exception {
+  void tokenCannotFetchRecoveryShards() throws Exception {
     RawHttps recover = cluster.client(0, "spiffe://spike.ist/spike/pilot/role/recover");
     String token = text(call(recover, 200, "POST", "auth/cert/login", ""), "auth", "client_token");
 
@@ -153,7 +153,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void each_invalid_jwt_is_rejected_and_recorded() throws Exception {
+  void invalidJwtsAreRejectedAndRecorded() throws Exception {
     tenant("login-bad");
     expect(200, admin.post(Routes.ISSUERS, issuer.definition("login-bad", "ci", workloads("login-bad"))));
     Map<String, String> jwts = new LinkedHashMap<>();
@@ -178,7 +178,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void a_login_is_recorded_without_an_entry_of_its_own() throws Exception {
+  void loginWritesOnlyAccessRecord() throws Exception {
     tenant("login-quiet");
     expect(200, admin.post(Routes.ISSUERS, issuer.definition("login-quiet", "ci", workloads("login-quiet"))));
     long before = cluster.shown().state().sequence();
@@ -194,7 +194,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void tokens_outlive_a_key_change_but_not_a_change_of_their_role() throws Exception {
+  void tokensSurviveKeyChangeButNotRoleChange() throws Exception {
     tenant("login-roles");
     String other = ",{\"name\":\"other\",\"spiffeId\":\"/tenant/login-roles/workload/%s/{sub}\"}";
     expect(200, admin.post(Routes.ISSUERS,
@@ -213,7 +213,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void a_periodic_token_has_no_maximum_ttl_but_its_children_do() throws Exception {
+  void periodicTokenHasNoMaxTtlButChildrenDo() throws Exception {
     expect(200, admin.post(Routes.ISSUERS, issuer.definition("", "login-periodic",
         "{\"name\":\"agent\",\"spiffeId\":\"/login-periodic/{sub}\",\"tokenType\":\"periodic\",\"ttlSeconds\":120}")));
     // A namespace without such an issuer falls back to the system's.
@@ -230,7 +230,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void only_a_superuser_sets_urls_and_grants_built_in_roles() throws Exception {
+  void onlySuperuserSetsUrlsAndGrantsBuiltInRoles() throws Exception {
     RawHttps pilot = tenant("login-pilot");
     String admins = "{\"name\":\"admins\",\"spiffeId\":\"/spike/pilot/scope/tenants/login-pilot\","
         + "\"boundClaims\":{\"groups\":[\"ops\"]}}";
@@ -253,7 +253,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void a_put_is_checked_and_can_be_repeated() throws Exception {
+  void issuerPutIsValidatedAndIdempotent() throws Exception {
     String create = issuer.definition("", "login-cas", "").replaceFirst("}$", ",\"cas\":0}");
     String first = expect(200, admin.post(Routes.ISSUERS, create)).body();
 
@@ -267,7 +267,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void an_operator_cannot_enter_a_closed_tenant_through_an_issuer() throws Exception {
+  void operatorCannotEnterClosedTenantThroughIssuer() throws Exception {
     RawHttps pilot = tenant("login-closed");
     expect(200, admin.post(Routes.ISSUERS, issuer.definition("", "login-closed", workloads("login-closed"))));
     expect(200, pilot.post(Routes.ISSUERS, issuer.definition("", "own", workloads("login-closed"))));
@@ -285,7 +285,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void a_sealed_tenant_suspends_its_logins_and_an_erased_one_ends_them() throws Exception {
+  void sealSuspendsAndErasureRevokesTenantLogins() throws Exception {
     RawHttps pilot = tenant("login-sealed");
     expect(200, pilot.post(Routes.ISSUERS, issuer.definition("", "ci", workloads("login-sealed"))));
     RawHttps app = with(token(anonymous, "login-sealed", "ci", "", issuer.jwt("app")));
@@ -303,7 +303,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void keys_are_discovered_and_outlast_an_outage() throws Exception {
+  void discoveredKeysSurviveProviderOutage() throws Exception {
     HttpServer provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     String url = "http://127.0.0.1:" + provider.getAddress().getPort();
     provider.createContext("/", exchange -> {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The limits of what a cluster trusts an issuer, its provider and its tokens with. */
+/** The limits of a cluster's trust in an issuer, its provider and its tokens. */
 @ExtendWith(SharedCluster.class)
 class IssuerTrustIT {
 
@@ -199,7 +199,7 @@ class IssuerTrustIT {
   }
 
   @Test
-  void childrenAndRenewalsKeepTheRolesTtl() throws Exception {
+  void childrenAndRenewalsKeepRoleTtl() throws Exception {
     putRole("trust-ttl", "\"ttlSeconds\":120");
     String token = loggedIn("trust-ttl");
 
@@ -233,7 +233,7 @@ class IssuerTrustIT {
   }
 
   @Test
-  void vaultAuthListShowsTheIssuersThatTheCallerMaySee() throws Exception {
+  void vaultAuthListShowsOnlyVisibleIssuers() throws Exception {
     RawHttps pilot = pilotOf("trust-list");
     expect(200, admin.post(Routes.ISSUERS, signer.definition("", "trust-listed", ANY_SUBJECT)));
     expect(200, admin.post(Routes.ISSUERS, signer.definition("", "trust-hidden", ANY_SUBJECT)));

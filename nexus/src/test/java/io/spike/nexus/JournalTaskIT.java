@@ -33,15 +33,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What cannot be recorded is not answered. What of one tenant cannot be brought into the log holds up nobody else's records, and the log
- * tells of what it lacks.
+ * A request that cannot be recorded is not served. One tenant's stuck records do not block those of others, and lost
+ * records are logged as gaps.
  */
 @Tag("faults")
 class JournalTaskIT {
 
   private static final String NODE = "another-node";
   private static final int SYSTEM = 0;
-  /** No such tenant has keys; looked at before all others. */
+  /** A tenant ID without keys, which is drained before all others. */
   private static final int CLOSED = -1;
   private static final int CLOSED_BYTES = 31;
 
@@ -66,7 +66,7 @@ class JournalTaskIT {
   }
 
   @Test
-  void each_tenants_records_go_on_by_themselves_and_a_gap_is_told() throws Exception {
+  void tenantsDrainIndependentlyAndGapsAreLogged() throws Exception {
     AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
     InstantSource clock = () -> Instant.now().plus(ahead.get());
     AtomicBoolean refuses = new AtomicBoolean();
@@ -85,7 +85,7 @@ class JournalTaskIT {
         journal.append(CLOSED, new byte[]{1, 2, 3});
         journal.append(SYSTEM, encrypted(store, "", "first"));
         awaitNumber(store, SYSTEM, 1);
-        TestCluster.await("only what lacks keys waits", () -> journal.backlog().bytes() == CLOSED_BYTES);
+        TestCluster.await("only the record without keys is pending", () -> journal.backlog().bytes() == CLOSED_BYTES);
 
         refuses.set(true);
         journal.append(acme, encrypted(store, "acme", "refused"));
@@ -95,7 +95,7 @@ class JournalTaskIT {
 
         ahead.set(Duration.ofHours(2));
         awaitNumber(store, SYSTEM, 3);
-        TestCluster.await("nothing waits", () -> journal.backlog().equals(Journal.Backlog.NONE));
+        TestCluster.await("the backlog is empty", () -> journal.backlog().equals(Journal.Backlog.NONE));
       }
 
       List<AccessRecord> records = recorded(store);
@@ -112,7 +112,7 @@ class JournalTaskIT {
   }
 
   @Test
-  void the_end_of_a_file_that_was_torn_is_told_although_a_record_before_it_still_waits() throws Exception {
+  void tornTailIsLoggedWhileEarlierRecordIsPending() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1)) {
       EventStore store = cluster.shown();
       Path left = data.resolve("journal");
@@ -127,7 +127,7 @@ class JournalTaskIT {
       try (Journal journal = Journal.open(left, Instant::now, _ -> 0);
           JournalTask _ = new JournalTask(journal, store, writer, Instant::now, NODE,
               "spiffe://spike.ist/spike/nexus/9", _ -> RecordingMode.FULL)) {
-        TestCluster.await("only what lacks keys waits", () -> journal.backlog().bytes() == CLOSED_BYTES);
+        TestCluster.await("only the record without keys is pending", () -> journal.backlog().bytes() == CLOSED_BYTES);
       }
       assertThat(recorded(store)).filteredOn(record -> record.operation().equals("record answers"))
           .extracting(AccessRecord::path)
@@ -136,7 +136,7 @@ class JournalTaskIT {
   }
 
   @Test
-  void a_node_that_cannot_write_its_journal_answers_503_and_loses_no_record() throws Exception {
+  void unwritableJournalReturns503WithoutLosingRecords() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1)) {
       RawHttps client = cluster.client(0, TestCluster.SUPERUSER);
       assertThat(
@@ -149,7 +149,7 @@ class JournalTaskIT {
       Files.createFile(journal);
       List<String> answered = new ArrayList<>();
       RawHttps.Answer answer = read(client, answered);
-      // A file that was open goes on taking records for a moment.
+      // The open file accepts records a little longer.
       while (answer.status() == 200) {
         answer = read(client, answered);
       }
@@ -162,13 +162,13 @@ class JournalTaskIT {
       Files.delete(journal);
       Files.move(away, journal);
       assertThat(read(client, answered).status()).isEqualTo(200);
-      TestCluster.await("nothing waits", () -> cluster.node(0).unrecorded().equals(Journal.Backlog.NONE));
+      TestCluster.await("the backlog is empty", () -> cluster.node(0).unrecorded().equals(Journal.Backlog.NONE));
       assertThat(recorded(cluster.shown())).filteredOn(record -> record.path().equals("tenants/full/a"))
           .extracting(AccessRecord::request).containsExactlyElementsOf(answered);
     }
   }
 
-  /** Adds its id to those that were answered, if it was. */
+  /** Adds the request ID to the list if the read succeeds. */
   private static RawHttps.Answer read(RawHttps client, List<String> answered) throws IOException {
     String request = "read-" + answered.size();
     RawHttps.Answer answer = client.post("/v1/store/secrets?action=get", "{\"path\":\"tenants/full/a\"}",

@@ -30,8 +30,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * A small face as unlike SPIKE's as can be: the method says what to do, the path on what, a header in which tenant, another who
- * calls; what is not there is 404 with an empty list of errors.
+ * A minimal API that differs from SPIKE's as much as possible: the method selects the operation, the path the secret,
+ * and headers the tenant and the caller. A missing secret is a 404 with an empty error list.
  */
 final class KvApi implements Api {
 
@@ -40,7 +40,7 @@ final class KvApi implements Api {
 
   private static final String ROOT = "/v1/kv/";
   private static final String JSON = "application/json";
-  /** Rendered as a status that none of our codes has. */
+  /** Rendered as a status that no error code maps to. */
   private static final Failure UNSUPPORTED = Failure.badRequest("unsupported operation");
 
   private final Map<String, SpiffeId> tokens;

@@ -30,17 +30,17 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** A superuser who works on a node's secrets by the rules of KV version 2, where tests see to what happens meanwhile. */
+/** Calls a node's secret service as the superuser with KV version 2 semantics, with hooks for injecting races. */
 final class KvCaller {
 
   private final SecretService secrets;
   private final Authorizer authorizer;
 
   /**
-   * Of a node.
+   * Creates a caller on one node.
    *
-   * @param submission has a proposal decided
-   * @param looked runs whenever the state of a secret was looked up, before anything follows from it
+   * @param submission submits a proposal
+   * @param looked runs after each lookup of a secret's state, before the state is used
    */
   KvCaller(TestCluster cluster, NexusNode node, BiFunction<byte[], Instant, CompletableFuture<byte[]>> submission,
       Runnable looked) {
@@ -78,13 +78,13 @@ final class KvCaller {
         failure -> assertThat(failure.currentVersion()).isPresent());
   }
 
-  /** The number of the version that it made. */
+  /** Returns the number of the new version. */
   long write(String path, String value, OptionalLong cas) throws Exception {
     return secrets.write(call(Operation.SECRET_PUT, path), TenantPath.parse(path), VersionSelection.NEWEST,
         ("{\"v\":\"" + value + "\"}").getBytes(UTF_8), cas).value().version().number();
   }
 
-  /** The number of the version that it made, or of the one that is not there. */
+  /** Returns the number of the new version, or of the deleted version that could not be patched. */
   long patch(String path, Patch patch, OptionalLong cas) throws Exception {
     return secrets.patch(call(Operation.SECRET_PUT, path), TenantPath.parse(path), VersionSelection.NEWEST, patch, cas)
         .value().version()

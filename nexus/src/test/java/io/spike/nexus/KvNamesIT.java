@@ -14,14 +14,14 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Names by the rules of KV version 2, where one answer looks at few secrets. */
+/** KV version 2 listing with a low limit on the secrets that one request scans. */
 @ExtendWith(SharedCluster.class)
 class KvNamesIT {
 
   private static final String FOLDER = "kv-names/";
 
   @Test
-  void pages_reach_every_name_however_many_come_before(TestCluster cluster) throws Exception {
+  void paginationReachesEveryNameDespiteScanLimit(TestCluster cluster) throws Exception {
     NexusNode node = cluster.node(cluster.leader());
     KvCaller caller = new KvCaller(cluster, node, node.raft()::submit, () -> {});
     for (String name : List.of("a", "b", "b/below", "c/one", "c/two", "d", "e")) {

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What somebody does to a secret between what another looked up and what he then writes, by the rules of KV version 2. */
+/** Changes a secret between another caller's lookup and write, with KV version 2 semantics. */
 @ExtendWith(SharedCluster.class)
 class KvRacesIT {
 
   private static final OptionalLong ANY = OptionalLong.empty();
 
-  /** Done once, as soon as the state of a secret was looked up. */
+  /** Runs once, right after the next lookup of a secret's state. */
   private final AtomicReference<Step> meanwhile = new AtomicReference<>(() -> {});
   private KvCaller slow;
   private KvCaller other;
@@ -64,7 +64,7 @@ class KvRacesIT {
         .value().secret().metadata();
   }
 
-  /** The version that a patch answers with while which {@code step} happened. */
+  /** Runs {@code step} in the middle of a patch, and returns the version that the patch reports. */
   private long patched(String path, OptionalLong cas, Step step) throws Exception {
     other.write(path, "old", ANY);
     return other.patch(path, json -> {
@@ -74,11 +74,11 @@ class KvRacesIT {
   }
 
   @Test
-  void a_patch_does_not_bring_back_what_is_deleted_destroyed_or_removed_meanwhile() throws Exception {
+  void patchDoesNotReviveConcurrentlyDeletedSecret() throws Exception {
     for (OptionalLong cas : List.of(ANY, OptionalLong.of(1))) {
       String deleted = "races/deleted" + cas.isPresent();
       assertThat(patched(deleted, cas, () -> other.change(deleted, Action.DELETE, List.of())))
-          .as("the one that is not there").isEqualTo(1);
+          .as("the deleted version").isEqualTo(1);
       String destroyed = "races/destroyed" + cas.isPresent();
       assertThat(patched(destroyed, cas, () -> other.change(destroyed, Action.DESTROY, List.of(1L)))).isEqualTo(1);
       String removed = "races/removed" + cas.isPresent();
@@ -90,7 +90,7 @@ class KvRacesIT {
   }
 
   @Test
-  void a_write_that_took_effect_is_answered_so_whatever_others_do_before_the_answer(TestCluster cluster)
+  void committedWriteSucceedsDespiteLaterChanges(TestCluster cluster)
       throws Exception {
     NexusNode node = cluster.node(cluster.leader());
     AtomicReference<Step> decided = new AtomicReference<>(() -> {});
@@ -127,13 +127,13 @@ class KvRacesIT {
   }
 
   @Test
-  void a_patch_that_expects_a_version_before_it_is_there_does_not_undo_it() {
+  void patchWithFutureCasConflicts() {
     assertThatThrownBy(() -> patched("races/ahead", OptionalLong.of(2), () -> other.write("races/ahead", "new", ANY)))
         .satisfies(KvCaller::isConflict);
   }
 
   @Test
-  void to_remove_a_secret_again_names_only_the_versions_since(TestCluster cluster) throws Exception {
+  void secondRemovalCoversOnlyNewVersions(TestCluster cluster) throws Exception {
     NexusNode node = cluster.node(cluster.leader());
     AtomicInteger size = new AtomicInteger();
     KvCaller remover = new KvCaller(cluster, node, (proposal, deadline) -> {
@@ -152,11 +152,11 @@ class KvRacesIT {
 
     change(path, old -> old.withMaxVersions(7));
     remove(path);
-    assertThatThrownBy(() -> metadata(path)).as("also where there are terms alone").isInstanceOf(Failure.class);
+    assertThatThrownBy(() -> metadata(path)).as("a secret that has only metadata").isInstanceOf(Failure.class);
   }
 
   @Test
-  void who_expects_a_version_that_was_removed_does_not_create_the_secret_anew() throws Exception {
+  void casOnRemovedVersionConflicts() throws Exception {
     for (String how : List.of("before", "meanwhile")) {
       String path = "races/stale-" + how;
       other.write(path, "old", ANY);
@@ -171,14 +171,14 @@ class KvRacesIT {
   }
 
   @Test
-  void who_expects_nothing_where_all_was_removed_a_moment_ago_may_write() throws Exception {
+  void casZeroSucceedsAfterConcurrentRemoval() throws Exception {
     other.write("races/anew", "old", ANY);
     meanwhile.set(() -> remove("races/anew"));
     assertThat(slow.write("races/anew", "new", OptionalLong.of(0))).isEqualTo(2);
   }
 
   @Test
-  void a_rule_for_writes_that_was_lifted_a_moment_ago_refuses_nobody() throws Exception {
+  void concurrentlyClearedCasRequiredAllowsWrite() throws Exception {
     change("races/rule", old -> old.withCasRequired(true));
     assertThatThrownBy(() -> slow.write("races/rule", "a", ANY)).isSameAs(SecretService.CAS_REQUIRED);
     meanwhile.set(() -> change("races/rule", old -> old.withCasRequired(false)));
@@ -186,7 +186,7 @@ class KvRacesIT {
   }
 
   @Test
-  void of_two_who_change_the_terms_of_a_secret_neither_undoes_what_the_other_said() throws Exception {
+  void concurrentMetadataUpdatesAreBothKept() throws Exception {
     String path = "races/terms";
     Step label = () -> change(path, old -> old.withCustomMetadata(Map.of("owner", "a")));
     AtomicReference<Step> once = new AtomicReference<>(label);
@@ -210,7 +210,7 @@ class KvRacesIT {
   }
 
   @Test
-  void what_a_secret_has_dropped_is_destroyed_too(TestCluster cluster) throws Exception {
+  void destroyErasesPrunedVersions(TestCluster cluster) throws Exception {
     RawHttps superuser = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
     for (String path : List.of("races/dropped/destroy", "races/dropped/remove")) {
       change(path, old -> old.withMaxVersions(1));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The cipher's stream mode above what is held whole. */
+/** The cipher's stream mode for payloads too large to buffer in memory. */
 @Tag("faults")
 class LargeBlobsIT {
 
@@ -54,7 +54,7 @@ class LargeBlobsIT {
   }
 
   @Test
-  void anyLengthUpToTheLimitComesBackAndNoFileIsLeft() throws Exception {
+  void blobUpToLimitRoundTripsWithoutLeavingFiles() throws Exception {
     for (int length : new int[]{65_536, 65_565, 65_566, 1_000_000, LIMIT}) {
       byte[] plain = bytes(length);
       Answer blob = pilot.octets(ENCRYPT, plain);
@@ -68,9 +68,9 @@ class LargeBlobsIT {
     assertThat(data.resolve("nexus-1").resolve("spool")).isEmptyDirectory();
   }
 
-  /** More times than there are places at once, so that a place that is not given back is seen. */
+  /** Sends more requests than there are spool slots, to detect a leaked slot. */
   @Test
-  void whatWasChangedAnywhereIsRefusedWithoutAByteOfPlaintext() throws Exception {
+  void tamperedBlobIsRejectedWithoutPlaintext() throws Exception {
     byte[] blob = pilot.octets(ENCRYPT, bytes(300_000)).bytes();
     for (int at : new int[]{1, 12, 13, 150_000, 300_012, 300_013, blob.length - 1}) {
       byte[] changed = blob.clone();
@@ -84,7 +84,7 @@ class LargeBlobsIT {
   }
 
   @Test
-  void moreThanTheLimitIsOneClearNo() throws Exception {
+  void oversizedBlobIsRejected() throws Exception {
     for (int i = 0; i < 5; i++) {
       Answer answer = pilot.octets(ENCRYPT, new byte[LIMIT + 1]);
       assertThat(answer.status()).isEqualTo(400);
@@ -100,7 +100,7 @@ class LargeBlobsIT {
   }
 
   @Test
-  void moreThanTheLimitIsOneClearNoAlsoWithoutALengthAnnounced() throws Exception {
+  void oversizedChunkedBlobIsRejected() throws Exception {
     byte[] head = ("POST " + ENCRYPT + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/octet-stream\r\n"
         + "Connection: close\r\nTransfer-Encoding: chunked\r\n\r\n").getBytes(UTF_8);
     for (int length : new int[]{LIMIT, LIMIT + 1, LIMIT + 2_000_000}) {
@@ -115,7 +115,7 @@ class LargeBlobsIT {
   }
 
   @Test
-  void jsonIsHeldWholeAndHasItsOwnLimit() throws Exception {
+  void jsonModeHasLowerLimit() throws Exception {
     String large = "A".repeat(1_400_000);
     Answer answer = pilot.post(ENCRYPT, "{\"plaintext\":\"" + large + "\"}");
     assertThat(answer.status()).isEqualTo(400);
@@ -123,7 +123,7 @@ class LargeBlobsIT {
   }
 
   @Test
-  void whoHasNoRightIsToldSoWithoutHavingSentTheBody() throws Exception {
+  void rejectionDoesNotWaitForBody() throws Exception {
     byte[] head = ("POST " + ENCRYPT + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/octet-stream\r\n"
         + "Connection: close\r\nExpect: 100-continue\r\nContent-Length: 10000000\r\n\r\n").getBytes(UTF_8);
     String answer = new String(cluster.client(0, TestCluster.STRANGER).raw(head), UTF_8);
@@ -134,17 +134,17 @@ class LargeBlobsIT {
   }
 
   @Test
-  void aClientThatGoesAwayHalfwayLeavesItsPlaceToOthers() throws Exception {
+  void abortedUploadReleasesSpoolSlot() throws Exception {
     byte[] head = ("POST " + ENCRYPT + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/octet-stream\r\n"
         + "Connection: close\r\nContent-Length: 2000000\r\n\r\n").getBytes(UTF_8);
     for (int i = 0; i < 5; i++) {
       pilot.hangUpAfter(head, bytes(200_000));
     }
-    TestCluster.await("a place is free again", () -> status(pilot) == 200);
+    TestCluster.await("a spool slot is free again", () -> status(pilot) == 200);
   }
 
   @Test
-  void whatTheNodesOwnDiskRefusesIsNoFaultOfTheClient() throws Exception {
+  void spoolFailureReturns503() throws Exception {
     Path spool = data.resolve("nexus-1").resolve("spool");
     Path aside = Files.move(spool, data.resolve("aside"));
     Answer answer = pilot.octets(ENCRYPT, bytes(100_000));
@@ -156,7 +156,7 @@ class LargeBlobsIT {
   }
 
   @Test
-  void whoLosesTheRightWhileTheBodyArrivesGetsNothing() throws Exception {
+  void revocationDuringUploadDeniesRequest() throws Exception {
     String app = "spiffe://spike.ist/workload/uploader";
     assertThat(pilot.post("/v1/acl/policy", "{\"name\":\"uploader\",\"spiffeidPattern\":\"^" + app
         + "$\",\"pathPattern\":\"^spike/system/cipher/exec$\",\"permissions\":[\"execute\"]}").status()).isEqualTo(200);
@@ -166,13 +166,13 @@ class LargeBlobsIT {
     assertThat(new String(uploader.raw(head, bytes(400_000)), UTF_8)).startsWith("HTTP/1.1 200 ");
     Set<String> before = spooling();
     String answer = new String(uploader.rawBetween(() -> {
-      TestCluster.await("its beginning is kept", () -> !before.containsAll(spooling()));
+      TestCluster.await("the upload is being spooled", () -> !before.containsAll(spooling()));
       assertThat(pilot.post("/v1/acl/policy?action=delete", "{\"id\":\"uploader\"}").status()).isEqualTo(200);
     }, head, bytes(200_000), bytes(200_000)), UTF_8);
     assertThat(answer).startsWith("HTTP/1.1 401 ");
   }
 
-  /** Nodes run in this process, and what is kept has no name, only an open file. */
+  /** Spool files are unlinked, but visible as open descriptors because nodes run in this process. */
   private static Set<String> spooling() {
     File[] open = new File("/proc/self/fd").listFiles();
     return Arrays.stream(Objects.requireNonNull(open)).map(LargeBlobsIT::target).filter(t -> t.contains("/spool/"))

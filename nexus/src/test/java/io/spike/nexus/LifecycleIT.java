@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes go and come back, Keepers forget, certificates end: what was acknowledged stays, and nobody is needed. */
+/** Acknowledged writes survive node restarts, Keeper restarts and certificate expiry without operator action. */
 @Tag("faults")
 class LifecycleIT {
 
@@ -46,7 +46,7 @@ class LifecycleIT {
   }
 
   @Test
-  void after_a_restart_of_all_nodes_everything_is_there_and_nobody_unsealed_them() throws Exception {
+  void fullRestartKeepsDataAndUnsealsAutomatically() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       put(cluster, 0, CANARY_PATH, CANARY_VALUE);
       put(cluster, 1, "tenants/canary-tenant/" + CANARY_PATH, CANARY_VALUE);
@@ -63,7 +63,7 @@ class LifecycleIT {
         assertThat(get(cluster, i, CANARY_PATH).body()).isEqualTo("{\"data\":{\"v\":\"" + CANARY_VALUE + "\"}}");
         assertThat(get(cluster, i, "tenants/canary-tenant/" + CANARY_PATH).status()).isEqualTo(200);
       }
-      // The Keeper that forgot is given its shard again, so that another may now go.
+      // The restarted Keeper gets its shard back, so the cluster tolerates another loss.
       TestCluster.await("all Keepers hold their shard", () -> cluster.node(cluster.leader()).state().facts().keepers()
           .stream().allMatch(state -> state == io.spike.api.KeeperState.HOLDS_SHARD));
     }
@@ -85,7 +85,7 @@ class LifecycleIT {
   }
 
   @Test
-  void a_sealed_node_answers_503_and_never_404_and_gives_leadership_away() throws Exception {
+  void sealedNodeReturns503AndYieldsLeadership() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       put(cluster, 0, "there", "x");
       int sealed = cluster.follower();
@@ -116,7 +116,7 @@ class LifecycleIT {
   }
 
   @Test
-  void a_minority_serves_nothing_and_says_503_no_leader() throws Exception {
+  void minorityReturns503NoLeader() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       put(cluster, 0, "there", "x");
       int left = cluster.leader();
@@ -143,7 +143,7 @@ class LifecycleIT {
   }
 
   @Test
-  void certificates_that_end_every_few_seconds_cost_no_request() throws Exception {
+  void frequentCertificateRotationFailsNoRequest() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 3, Duration.ofSeconds(6))) {
       cluster.bootstrap(false).run();
       cluster.awaitServing();
@@ -159,7 +159,7 @@ class LifecycleIT {
   }
 
   @Test
-  void a_node_that_waits_for_its_repair_responds_to_probes() throws Exception {
+  void nodeAwaitingRepairRespondsToProbes() throws Exception {
     try (HeldPorts ports = new HeldPorts(); HttpClient plain = HttpClient.newHttpClient()) {
       String health = "127.0.0.1:" + ports.next();
       try (TestCluster cluster = TestCluster.uninitialized(data, 1, Map.of("SPIKE_NEXUS_HEALTH_PORT", health))) {
@@ -184,7 +184,7 @@ class LifecycleIT {
   }
 
   @Test
-  void a_node_that_cannot_start_says_why_and_leaves_nothing_behind() throws Exception {
+  void failedStartReportsCauseAndReleasesResources() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       assertThatThrownBy(() -> cluster.start(0)).isInstanceOf(IOException.class)
           .hasMessage("cannot listen on 127.0.0.1:" + cluster.port(0) + ": the port is already in use");

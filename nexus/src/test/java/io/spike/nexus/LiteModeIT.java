@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SPIKE's lite mode keeps what the cipher needs; {@code exchanges-lite.txt} has its routes. */
+/** Lite mode persists the cipher's keys. Its routes are in {@code exchanges-lite.txt}. */
 @Tag("faults")
 class LiteModeIT {
 
@@ -17,7 +17,7 @@ class LiteModeIT {
   private static final String PEPSI = "spiffe://spike.ist/tenant/pepsi/spike/workload/role/lite";
 
   @Test
-  void what_a_lite_node_encrypted_it_decrypts_after_a_restart(@TempDir Path data) throws Exception {
+  void liteNodeDecryptsAfterRestart(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.lite(data, 1)) {
       RawHttps workload = cluster.client(0, LITE);
       RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
@@ -31,15 +31,15 @@ class LiteModeIT {
     }
   }
 
-  /** Nobody can write a secret there, which would create it. */
+  /** Lite mode has no secret writes, which would otherwise create the tenant. */
   @Test
-  void the_first_encryption_creates_the_tenant_of_the_callers_ID(@TempDir Path data) throws Exception {
+  void firstEncryptionCreatesCallersTenant(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_BACKEND_STORE", "lite",
         "SPIKE_TRUST_ROOT_LITE_WORKLOAD", "spike.ist,spike.ist/tenant/pepsi"))) {
       RawHttps pepsi = cluster.client(0, PEPSI);
       byte[] blob = pepsi.octets("/v1/cipher/encrypt", "spike".getBytes(UTF_8)).bytes();
       assertThat(pepsi.octets("/v1/cipher/decrypt", blob).body()).isEqualTo("spike");
-      assertThat(cluster.client(0, LITE).octets("/v1/cipher/decrypt", blob).status()).as("under a key of its own")
+      assertThat(cluster.client(0, LITE).octets("/v1/cipher/decrypt", blob).status()).as("the tenant has its own key")
           .isEqualTo(400);
     }
   }

@@ -13,7 +13,7 @@ import ch.qos.logback.core.ConsoleAppender;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a node's lines look like in the two formats of its operational log. */
+/** The text and JSON formats of a node's operational log. */
 class LogFormatTest {
 
   private static String line(String format) throws Exception {
@@ -29,7 +29,7 @@ class LogFormatTest {
   }
 
   @Test
-  void a_line_is_text_or_an_object_that_names_the_request() throws Exception {
+  void formatsLineAsTextOrJson() throws Exception {
     assertThat(line("text")).endsWith("Z WARN  ROOT: a quoted \"message\"\n").hasLineCount(1);
     assertThat(line("json")).startsWith("{").endsWith("}\n").hasLineCount(1)
         .contains("\"level\":\"WARN\"", "\"request\":\"r-1\"", "\"formattedMessage\":\"a quoted \\\"message\\\"\"");

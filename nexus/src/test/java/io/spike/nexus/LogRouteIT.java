@@ -47,7 +47,7 @@ class LogRouteIT {
   private static void awaitRecorded(TestCluster cluster) {
     for (int i = 0; i < 3; i++) {
       int each = i;
-      TestCluster.await("all answers are in the log", () -> cluster.node(each).unrecorded().bytes() == 0);
+      TestCluster.await("all access records are in the log", () -> cluster.node(each).unrecorded().bytes() == 0);
     }
   }
 
@@ -59,7 +59,7 @@ class LogRouteIT {
   }
 
   @Test
-  void an_entry_is_shown_with_all_that_is_known_but_its_value(TestCluster cluster) throws Exception {
+  void entryShowsMetadataButNoValue(TestCluster cluster) throws Exception {
     long written = write(SECRETS, "{\"path\":\"tenants/logged/a\",\"values\":{\"v\":\"canary-value\"}}");
     long destroyed = write(SECRETS + "?action=destroy", "{\"path\":\"tenants/logged/a\",\"versions\":[1]}");
 
@@ -86,7 +86,7 @@ class LogRouteIT {
   }
 
   @Test
-  void what_another_node_has_just_written_is_destroyed_by_its_entry(TestCluster cluster) throws Exception {
+  void destroyReferencesEntryJustWrittenOnAnotherNode(TestCluster cluster) throws Exception {
     RawHttps leader = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
     for (int version = 1; version <= 20; version++) {
       String position = leader.post(SECRETS, "{\"path\":\"just\",\"values\":{}}").header("X-Spike-Position");
@@ -97,7 +97,7 @@ class LogRouteIT {
   }
 
   @Test
-  void pages_hold_every_entry_once_from_the_first_to_the_newest() throws Exception {
+  void paginationReturnsEveryEntryOnce() throws Exception {
     long newest = write(SECRETS, "{\"path\":\"paged\",\"values\":{}}");
     List<Long> seen = new ArrayList<>();
     for (long next = 1; next <= newest;) {
@@ -112,7 +112,7 @@ class LogRouteIT {
   }
 
   @Test
-  void who_used_the_cipher_of_a_tenant_is_shown_to_that_tenant_and_no_other(TestCluster cluster) throws Exception {
+  void cipherUseIsVisibleOnlyToItsTenant(TestCluster cluster) throws Exception {
     write(SECRETS, "{\"path\":\"tenants/ciphered/a\",\"values\":{}}");
     write("/v1/acl/policy",
         "{\"name\":\"ciphered\",\"spiffeidPattern\":\"^spiffe://spike\\\\.ist/tenant/ciphered/app$\","
@@ -138,7 +138,7 @@ class LogRouteIT {
   }
 
   @Test
-  void what_administrators_read_of_policies_and_of_the_log_is_on_record(TestCluster cluster) throws Exception {
+  void policyAndLogReadsAreRecorded(TestCluster cluster) throws Exception {
     // Otherwise this read of the log could be aggregated with those of the previous test.
     awaitRecorded(cluster);
     long written = write("/v1/acl/policy", "{\"name\":\"looked-at\",\"spiffeidPattern\":\"^spiffe://a/b$\","
@@ -165,7 +165,7 @@ class LogRouteIT {
   }
 
   @Test
-  void who_follows_the_log_is_not_recorded_for_reading_of_his_own_reading(TestCluster cluster) throws Exception {
+  void tailingLogDoesNotRecordReadsOfOwnRecords(TestCluster cluster) throws Exception {
     awaitRecorded(cluster);
     long written = write(SECRETS, "{\"path\":\"followed\",\"values\":{}}");
     node.post(LOG, "{\"from\":" + written + "}", "X-Spike-Request-Id: follows-news");
@@ -181,7 +181,7 @@ class LogRouteIT {
   }
 
   @Test
-  void only_the_superuser_sees_the_log_and_an_unknown_kind_is_named(TestCluster cluster) throws Exception {
+  void logRejectsOutsidersAndBadFilters(TestCluster cluster) throws Exception {
     assertThat(cluster.client(cluster.follower(), TestCluster.STRANGER).post(LOG, "{}").status()).isEqualTo(401);
     Answer unknown = node.post(LOG, "{\"kind\":\"SecretRead\"}");
     assertThat(unknown.status()).isEqualTo(400);

@@ -41,7 +41,7 @@ class LoginAuditIT {
   }
 
   @Test
-  void a_write_a_read_and_a_denial_show_the_login_in_queries_the_log_the_stream_and_a_proof(TestCluster cluster)
+  void loginAppearsInQueriesLogStreamAndProof(TestCluster cluster)
       throws Exception {
     AuditCaller admin = new AuditCaller(cluster, cluster.client(cluster.leader(), TestCluster.SUPERUSER));
     admin.put(PATH, "{'a':'1'}");

@@ -45,7 +45,7 @@ class LostDisksIT {
   }
 
   @Test
-  void emptyNodesGiveWayAndStatusNeverAdvisesBootstrap() throws Exception {
+  void emptyNodesYieldAndStatusNeverAdvisesBootstrap() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(directory, 3)) {
       await("a new cluster advises bootstrap", () -> status(cluster, 0).contains(ADVICE));
       cluster.bootstrap(false).run();
@@ -82,7 +82,7 @@ class LostDisksIT {
   }
 
   @Test
-  void crashedNodeWithAnUnflushedStoreIsNotUninitialized() throws Exception {
+  void crashedNodeWithUnflushedStoreStaysInitialized() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 3)) {
       cluster.running().forEach(cluster::stop);
       // As after a crash before the first snapshot: only the Raft log has the data.
