@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An operator makes a cluster of one node one of three, and takes the first one out, without a pause for anybody. */
+/** An operator grows a cluster from one node to three and removes the first, without downtime. */
 @Tag("faults")
 class MembershipIT {
 
@@ -65,11 +65,11 @@ class MembershipIT {
   }
 
   @Test
-  void nodesJoinServeAndLeaveByAnOperatorsWordWhichIsOnRecord(@TempDir Path data) throws Exception {
+  void nodesJoinAndLeaveWithAuditTrail(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.founded(data, 3)) {
       put(cluster, 0, "before");
       assertThat(change(cluster, 0, "add", "nexus-2").status()).isEqualTo(409);
-      await("a metric tells that the Keepers are not spread",
+      await("a metric reports that the Keepers share a zone",
           () -> metrics(cluster, 0).contains("\nspike_zone_indispensable 1.0\n"));
 
       for (int i = 1; i < 3; i++) {
@@ -83,12 +83,12 @@ class MembershipIT {
       }
       assertThat(states(cluster, 2)).containsExactlyInAnyOrder("nexus-1 voter", "nexus-2 voter", "nexus-3 voter");
 
-      await("its zone leads", () -> cluster.leader() == 2);
-      // The first one goes, though all others' settings begin with it.
+      await("the preferred zone leads", () -> cluster.leader() == 2);
+      // Remove the first node, although it is the seed in the configuration of the others.
       RawHttps.Answer removed = change(cluster, 1, "remove", "nexus-1");
       assertThat(removed.status()).isEqualTo(200);
       assertThat(removed.body()).doesNotContain("warning");
-      await("nexus-1 has ended", () -> cluster.halts().containsKey(0));
+      await("nexus-1 has exited", () -> cluster.halts().containsKey(0));
       put(cluster, 2, "after");
       assertThat(states(cluster, 1)).containsExactlyInAnyOrder("nexus-2 voter", "nexus-3 voter");
       assertThat(change(cluster, 1, "remove", "nexus-9").status()).isEqualTo(409);
@@ -99,7 +99,7 @@ class MembershipIT {
 
   @ParameterizedTest
   @CsvSource({"true,true", "false,false"})
-  void aRemovedNodeLosesNoAccessRecords(boolean leader, boolean throughItself, @TempDir Path data) throws Exception {
+  void removedNodeLosesNoAccessRecords(boolean leader, boolean throughItself, @TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       int removed = (cluster.leader() + (leader ? 0 : 1)) % 3;
       int other = (removed + 1) % 3;
@@ -128,7 +128,7 @@ class MembershipIT {
   }
 
   @Test
-  void removingAStoppedNodeWarnsAndMarksAuditResultsIncomplete(@TempDir Path data) throws Exception {
+  void removingStoppedNodeWarnsAndReportsAuditGap(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       int leader = cluster.leader();
       int stopped = cluster.follower();

@@ -41,7 +41,7 @@ class MetadataQuotaIT {
   }
 
   @Test
-  void a_path_with_metadata_counts_as_one_secret_with_or_without_a_value() throws Exception {
+  void metadataOnlyPathCountsAsOneSecret() throws Exception {
     tenant("", "meta-count", "\"secrets\":2");
     call(leader, 204, "POST", "meta-count/secret/metadata/a", SMALL);
     call(follower, 200, "POST", "meta-count/secret/data/b", DATA);
@@ -60,7 +60,7 @@ class MetadataQuotaIT {
   }
 
   @Test
-  void metadata_and_values_share_the_limit_on_bytes_and_only_growth_is_refused() throws Exception {
+  void metadataAndValuesShareByteLimit() throws Exception {
     tenant("", "meta-bytes", "");
     call(leader, 204, "POST", "meta-bytes/secret/metadata/a", LARGE);
     long used = tenant("?action=get", "meta-bytes", "").getOrDefault("bytes", 0L);
@@ -79,7 +79,7 @@ class MetadataQuotaIT {
   }
 
   @Test
-  void the_limits_of_a_part_hold_too() throws Exception {
+  void scopeLimitsApplyToMetadata() throws Exception {
     tenant("", "meta-part", "");
     call(leader, 204, "POST", "meta-part/secret/metadata/team/a", SMALL);
     Answer limited = leader.post(Routes.TENANT_PARTS + "?action=update",
@@ -91,7 +91,7 @@ class MetadataQuotaIT {
   }
 
   @Test
-  void a_retry_of_the_write_that_filled_the_tenant_succeeds() throws Exception {
+  void retryOfWriteThatFilledTenantSucceeds() throws Exception {
     tenant("", "meta-retry", "");
     call(leader, 204, "POST", "meta-retry/secret/metadata/a", SMALL);
     String put = "{\"path\":\"tenants/meta-retry/a\",\"values\":{}}";
@@ -103,7 +103,7 @@ class MetadataQuotaIT {
   }
 
   @Test
-  void concurrent_writes_through_one_node_do_not_pass_the_same_gap() throws Exception {
+  void concurrentWritesOnOneNodeRespectLimit() throws Exception {
     tenant("", "meta-race", "\"secrets\":3");
     List<Callable<Integer>> writes = IntStream.range(0, 12).<Callable<Integer>>mapToObj(
         i -> () -> leader.text("POST", "/v1/meta-race/secret/metadata/" + i, SMALL).status()).toList();

@@ -68,7 +68,7 @@ class MountAliasIT {
   }
 
   @Test
-  void everyKvRouteWorksRelativeToTheFolder() throws Exception {
+  void kvRoutesAreRelativeToAliasFolder() throws Exception {
     admin.put("tenants/alias-kv/outside", "{}");
     admin.ok(MOUNTS, alias("alias-kv", "team/kv", "apps/prod"));
     String header = NAMESPACE + "alias-kv";
@@ -104,7 +104,7 @@ class MountAliasIT {
   }
 
   @Test
-  void onlyAnAliasOfTheWholeTenantCanChangeItsSettings() throws Exception {
+  void onlyWholeTenantAliasChangesConfig() throws Exception {
     admin.ok(MOUNTS, alias("alias-config", "part", "part"));
     admin.ok(MOUNTS, alias("alias-config", "all", "/"));
     call(follower, 204, "POST", "alias-config/all/config", "{\"max_versions\":3}");
@@ -114,7 +114,7 @@ class MountAliasIT {
   }
 
   @Test
-  void aFollowerUsesEveryAcknowledgedChange() throws Exception {
+  void followerSeesEveryAcknowledgedAliasChange() throws Exception {
     for (int i = 0; i < 5; i++) {
       admin.ok(MOUNTS, alias("alias-moving", "kv", "folder-" + i));
       call(follower, 200, "POST", "alias-moving/kv/data/x", DATA);
@@ -125,7 +125,7 @@ class MountAliasIT {
   }
 
   @Test
-  void policiesAndAuditRecordsUseTheRealPath() throws Exception {
+  void policiesAndAuditRecordsUseRealPath() throws Exception {
     String id = TestCluster.STRANGER + "/alias";
     String header = NAMESPACE + "alias-real";
     admin.put("tenants/alias-real/apps/db", "{}");
@@ -170,7 +170,7 @@ class MountAliasIT {
   }
 
   @Test
-  void aTenantCannotCaptureASystemAliasAndASystemAliasStaysOutOfTenants() throws Exception {
+  void systemAndTenantAliasesAreIsolated() throws Exception {
     admin.ok(MOUNTS, alias("", "alias-late/kv", "alias-system"));
     admin.ok(MOUNTS, alias("alias-late", "kv", ""));
     call(follower, 200, "POST", "alias-late/kv/data/x", DATA);
@@ -189,7 +189,7 @@ class MountAliasIT {
   }
 
   @Test
-  void aRestrictedCredentialUsesOnlyTheAliasesOfItsTenant() throws Exception {
+  void restrictedCredentialUsesOnlyOwnTenantsAliases() throws Exception {
     admin.ok(MOUNTS, alias(TestCluster.JWT_TENANT, "kv", "aliased"));
     admin.ok(MOUNTS, alias("alias-foreign", "foreign", ""));
     admin.put("tenants/alias-foreign/db", "{}");
@@ -204,7 +204,7 @@ class MountAliasIT {
   }
 
   @Test
-  void anUnauthenticatedCallerCannotTellAnAliasFromAnUnknownMount() throws Exception {
+  void anonymousCallerCannotDetectAlias() throws Exception {
     admin.ok(MOUNTS, alias("", "alias-known", "alias-known"));
     try (HttpClient anonymous = cluster.plainClient()) {
       for (String path : List.of("%s/data/x", "%s/config", "%s/invalid", "sys/internal/ui/mounts/%s")) {
@@ -221,7 +221,7 @@ class MountAliasIT {
   }
 
   @Test
-  void aPilotManagesOnlyItsOwnTenant() throws Exception {
+  void pilotManagesOnlyOwnTenant() throws Exception {
     AuditCaller pilot = new AuditCaller(cluster, AuditCaller.SCOPED + "alias-own");
     pilot.ok(MOUNTS, alias("", "kv", "kv"));
     assertThat(list(new AuditCaller(cluster, AuditCaller.SCOPED + "alias-own/role/auditor"), ""))
@@ -270,7 +270,7 @@ class MountAliasIT {
   }
 
   @Test
-  void concurrentChangesAreAllKeptAndARetriedDeletionSucceeds() throws Exception {
+  void concurrentChangesAreKeptAndRetriedDeleteSucceeds() throws Exception {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<Answer> put : threads.invokeAll(IntStream.range(0, 6)
           .<Callable<Answer>>mapToObj(i -> () -> new AuditCaller(cluster, cluster.client(i % 3, TestCluster.SUPERUSER))
@@ -290,7 +290,7 @@ class MountAliasIT {
   }
 
   @Test
-  void aSuspendedOrSealedTenantIsUnavailableNotMissing() throws Exception {
+  void suspendedOrSealedTenantReturns503Not404() throws Exception {
     String path = "alias-life/kv/data/db";
     admin.ok(MOUNTS, alias("alias-life", "kv", "apps"));
     call(follower, 200, "POST", path, DATA);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A team's pilot has a part of what its tenant's pilot has, and hands on no more than that. */
+/** A team's pilot administers one scope within a tenant and cannot grant access beyond it. */
 @ExtendWith(SharedCluster.class)
 class NestedScopeIT {
 
@@ -62,7 +62,7 @@ class NestedScopeIT {
       "tenants/nested/team-a", "tenants/nested/team-b/../team-a/db", "tenants/nested/team%2da/db",
       "tenants/other/team-a/db",
       "team-a/db", "tenants/nested/./team-a/db"})
-  void aTeamsPilotHasItsOwnPathsAlone(String path) throws Exception {
+  void teamPilotIsConfinedToItsScope(String path) throws Exception {
     denied(team.post(GET, "{\"path\":\"" + path + "\"}"));
     denied(team.post(SECRETS, "{\"path\":\"" + path + "\"" + VALUES));
     denied(auditor.post("/v1/store/secrets/metadata?action=get", "{\"path\":\"" + path + "\"}"));
@@ -70,7 +70,7 @@ class NestedScopeIT {
         .doesNotContain("team-b");
   }
 
-  /** The example in each refusal is a path that the pattern would have reached. */
+  /** Each error names an example path outside the scope that the pattern matches. */
   @ParameterizedTest
   @CsvSource({".*, tenants/nested/x", "^team-a.*$, tenants/nested/team-a",
       "^team-a-archive/, tenants/nested/team-a-archive/",
@@ -79,7 +79,7 @@ class NestedScopeIT {
       "^tenants/nested/team-a/a$|^tenants/other/a$, tenants/other/a",
       "^team-a/\\\\.\\\\./b|^b$, tenants/nested/b", "team-a/db, tenants/nested/xteam-a/db",
       "(?i)^team-a/.*$, tenants/nested/team-A/"})
-  void aPatternThatLeavesTheScopeIsRefusedWithAPathThatItWouldMatch(String pattern, String example) throws Exception {
+  void patternOutsideScopeIsRejectedWithExample(String pattern, String example) throws Exception {
     Answer refused = team.post(POLICIES, policy("leaving", pattern));
     assertThat(refused.status()).isEqualTo(400);
     assertThat(refused.header("X-Spike-Message"))
@@ -87,7 +87,7 @@ class NestedScopeIT {
   }
 
   @Test
-  void aTenantsPilotNamesNoOtherTenantInAPattern() throws Exception {
+  void tenantPilotPatternCannotMatchOtherTenant() throws Exception {
     Answer refused = tenant.post(POLICIES, policy("leaving", "^tenants/(nested|coca)/.*$"));
     assertThat(refused.header("X-Spike-Message"))
         .isEqualTo("pathPattern can match tenants/coca/x, which is outside tenants/nested");
@@ -98,7 +98,7 @@ class NestedScopeIT {
   }
 
   @Test
-  void aTeamsPilotSeesAndChangesThePoliciesThatLieInItsScope(TestCluster cluster) throws Exception {
+  void teamPilotManagesOnlyPoliciesInItsScope(TestCluster cluster) throws Exception {
     allowed(tenant.post(POLICIES, policy("whole", ".*")));
     allowed(tenant.post(POLICIES, policy("given", "^tenants/nested/team-a/.*$")));
     allowed(team.post(POLICIES, policy("own", "^team-a/db$")));
@@ -127,7 +127,7 @@ class NestedScopeIT {
   }
 
   @Test
-  void aTeamsAuditorSeesItsSecretsEntriesAlone() throws Exception {
+  void teamAuditorSeesOnlyEntriesInItsScope() throws Exception {
     long own = sequence(allowed(team.post(SECRETS, "{\"path\":\"tenants/nested/team-a/audited\"" + VALUES)));
     long other = sequence(allowed(tenant.post(SECRETS, "{\"path\":\"tenants/nested/team-b/audited\"" + VALUES)));
     for (RawHttps who : new RawHttps[]{team, auditor}) {

@@ -56,7 +56,7 @@ class NewSecretPathsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"padded//y", "/padded", "%20padded/y", "padded/y%20"})
-  void newSecretIsRejectedOnTheVaultApi(String path) throws Exception {
+  void newSecretIsRejectedOnVaultApi(String path) throws Exception {
     for (String route : List.of("data", "metadata")) {
       Answer answer = admin.post("/v1/secret/" + route + "/" + path, "{\"data\":{\"k\":\"1\"},\"max_versions\":3}");
       assertThat(answer.status()).isEqualTo(400);
@@ -84,7 +84,7 @@ class NewSecretPathsIT {
   }
 
   @Test
-  void leadingOrTrailingSlashIsAcceptedWithAWarning() throws Exception {
+  void leadingOrTrailingSlashIsAcceptedWithWarning() throws Exception {
     assertThat(post(PUT, "/slashed/go", ",'values':{}").status()).isEqualTo(200);
     for (String path : List.of("/slashed/a", "slashed/a/")) {
       assertThat(post(WRITE, path, ",'values':{}").body()).contains("Vault clients cannot");

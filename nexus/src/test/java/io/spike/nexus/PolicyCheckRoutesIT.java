@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What policies decide and what is wrong with them, asked of a node that follows. */
+/** The policy explain and lint routes, through a follower. */
 @ExtendWith(SharedCluster.class)
 class PolicyCheckRoutesIT {
 
@@ -37,7 +37,7 @@ class PolicyCheckRoutesIT {
   }
 
   @Test
-  void theDecidingPolicyIsNamedWithItsVersionAndPositionAndSoIsWhatNearlyAllows() throws Exception {
+  void explainNamesDecidingPolicyAndNearMisses() throws Exception {
     put("explained", "^spiffe://spike\\\\.ist/explained/app$", "^explained/.*$", "list");
     String position = put("explained", "^spiffe://spike\\\\.ist/explained/app$", "^explained/.*$", "read");
     Answer allowed = pilot.post(EXPLAIN, question(APP, "explained/db", "read"));
@@ -56,7 +56,7 @@ class PolicyCheckRoutesIT {
   }
 
   @Test
-  void whoCouldDoWhatAtAnEarlierMomentIsExplainedByThePoliciesOfThatMoment() throws Exception {
+  void explainAsOfUsesPoliciesOfThatPosition() throws Exception {
     String before = put("then", "^spiffe://spike\\\\.ist/explained/then$", "^then$", "read");
     put("then", "^spiffe://spike\\\\.ist/explained/other$", "^then$", "read");
     String question = question("spiffe://spike.ist/explained/then", "then", "read");
@@ -69,14 +69,14 @@ class PolicyCheckRoutesIT {
   @CsvSource(delimiter = ';', quoteCharacter = '\'', value = {"spiffe://a/b;'';read;path must not be empty",
       "spiffe://a/b;db;delete;action must be one of read, write, list, execute, super, put",
       "alice;db;read;spiffeid is not a SPIFFE ID"})
-  void aBadQuestionIsRefusedWithTheField(String id, String path, String action, String message) throws Exception {
+  void invalidExplainRequestNamesField(String id, String path, String action, String message) throws Exception {
     Answer answer = pilot.post(EXPLAIN, question(id, path, action));
     assertThat(answer.status()).isEqualTo(400);
     assertThat(answer.header("X-Spike-Message")).startsWith(message);
   }
 
   @Test
-  void policiesInForceAndPoliciesNotYetInForceAreLookedAt() throws Exception {
+  void lintChecksStoredAndProposedPolicies() throws Exception {
     assertThat(pilot.post("/v1/store/secrets", "{\"path\":\"linted/db\",\"values\":{\"a\":\"b\"}}").status())
         .isEqualTo(200);
     put("linted wide", "^spiffe://spike\\\\.ist/linted/.*$", "^linted/.*$", "read");
@@ -102,13 +102,13 @@ class PolicyCheckRoutesIT {
   }
 
   @Test
-  void whoMayNotReadPoliciesGetsNoAnswer(TestCluster cluster) throws Exception {
+  void explainAndLintRequirePermission(TestCluster cluster) throws Exception {
     RawHttps app = cluster.client(cluster.follower(), APP);
     assertThat(app.post(EXPLAIN, question(APP, "explained/db", "read")).status()).isEqualTo(401);
     assertThat(app.post(LINT, "{}").status()).isEqualTo(401);
     put("reader", "^spiffe://spike\\\\.ist/explained/reader$", "^spike/system/acl$", "super");
     RawHttps reader = cluster.client(cluster.follower(), "spiffe://spike.ist/explained/reader");
     assertThat(reader.post(EXPLAIN, question(APP, "none", "read")).status()).isEqualTo(200);
-    assertThat(reader.post(LINT, "{}").status()).as("findings tell of secrets").isEqualTo(401);
+    assertThat(reader.post(LINT, "{}").status()).as("findings reveal which secrets exist").isEqualTo(401);
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What happened to a policy and what its versions said, asked of a node that follows. */
+/** The policy history route and reads of older policy versions, through a follower. */
 @ExtendWith(SharedCluster.class)
 class PolicyHistoryRouteIT {
 
@@ -31,7 +31,7 @@ class PolicyHistoryRouteIT {
     pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
   }
 
-  /** Its position. */
+  /** Asserts success and returns the response's position. */
   private static String done(Answer answer) {
     assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
     return answer.header("X-Spike-Position");
@@ -54,7 +54,7 @@ class PolicyHistoryRouteIT {
   }
 
   @Test
-  void eachVersionHasWhoWroteItAndWhoDeletedItAndWhatItSaid(TestCluster cluster) throws Exception {
+  void historyShowsAuthorsDeletionsAndOldVersions(TestCluster cluster) throws Exception {
     String admin = "spiffe://spike.ist/history/admin";
     done(pilot.post(PUT, "{\"name\":\"history admin\",\"spiffeidPattern\":\"^" + admin
         + "$\",\"pathPattern\":\"^spike/system/acl$\",\"permissions\":[\"write\"]}"));
@@ -75,12 +75,12 @@ class PolicyHistoryRouteIT {
     assertThat(one.body()).contains("\"pathPattern\":\"^a9$\"", "\"version\":1");
     assertThat(one.body()).isEqualTo(pilot.post(GET, "{\"id\":\"history\"}", "X-Spike-As-Of: " + first).body());
 
-    assertThat(writer.post(HISTORY, "{\"name\":\"history\"}").status()).as("who may write may not read").isEqualTo(401);
+    assertThat(writer.post(HISTORY, "{\"name\":\"history\"}").status()).as("write permission does not include read").isEqualTo(401);
     done(pilot.post(DELETE, "{\"id\":\"history admin\"}"));
   }
 
   @Test
-  void aLongHistoryComesInPages() throws Exception {
+  void longHistoryIsPaginated() throws Exception {
     List<Long> versions = new ArrayList<>();
     for (long version = Limits.MAX_POLICY_CHANGES + 1; version > 0; version--) {
       put(pilot, "long history", "^a9$");
@@ -97,7 +97,7 @@ class PolicyHistoryRouteIT {
   }
 
   @Test
-  void aTenantsHistoryIsItsPilotsAndNoEntryLeadsIntoAnothers(TestCluster cluster) throws Exception {
+  void historyIsConfinedToTenant(TestCluster cluster) throws Exception {
     RawHttps own = cluster.client(cluster.follower(), SCOPED + "historic");
     RawHttps other = cluster.client(cluster.follower(), SCOPED + "historic-2");
     String written = put(own, "of a tenant", "^a9$");

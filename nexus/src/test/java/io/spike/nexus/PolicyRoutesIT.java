@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** SPIKE's policy routes in exact bytes, asked of a node that follows, and what policies allow on every node. */
+/** The exact bytes of SPIKE's policy routes on a follower, and policy enforcement on every node. */
 @ExtendWith(SharedCluster.class)
 class PolicyRoutesIT {
 
@@ -45,7 +45,7 @@ class PolicyRoutesIT {
   }
 
   @Test
-  void aPolicyIsPutReadReplacedAndDeleted() throws Exception {
+  void putGetReplaceAndDeletePolicy() throws Exception {
     put("p 1", "^spiffe://spike\\\\.ist/workload/app$", "^db/.*$", "\"read\",\"list\"");
     Answer read = pilot.post(GET, "{\"id\":\"p 1\"}");
     assertThat(read.body()).matches("\\{\"id\":\"p 1\",\"name\":\"p 1\","
@@ -62,7 +62,7 @@ class PolicyRoutesIT {
   }
 
   @Test
-  void aListIsFilteredByPatternsThatAreEqualAndTheIdPatternWins() throws Exception {
+  void listFiltersByExactPatternAndPrefersIdPattern() throws Exception {
     put("list-b", "^spiffe://spike\\\\.ist/b$", "^one$", "\"read\"");
     put("list-a", "^spiffe://spike\\\\.ist/a$", "^one$", "\"read\"");
     assertThat(names("{}")).containsSubsequence("list-a", "list-b");
@@ -78,7 +78,7 @@ class PolicyRoutesIT {
   }
 
   @Test
-  void aPolicyIsChangedOnlyFromTheVersionThatTheCallerSaw() throws Exception {
+  void putAndDeleteHonorCas() throws Exception {
     String text = "\"name\":\"cas\",\"spiffeidPattern\":\"^spiffe://a$\",\"pathPattern\":\"^x9$\",\"permissions\":[\"read\"]}";
     assertAnswer(pilot.post(PUT, "{\"cas\":1," + text), 409, "{\"err\":\"entity_exists\"}");
     assertAnswer(pilot.post(PUT, "{\"cas\":0," + text), 200, "{}");
@@ -105,7 +105,7 @@ class PolicyRoutesIT {
       "p;^spiffe://a$;(x{1000}){1000};\"read\";pathPattern must have at most 1000 repetitions",
       "p;^spiffe://a$;acl;\"read\";pathPattern matches a substring of the reserved path spike/system/acl",
       "p;spiffe://a;^spike/system/.*$;\"read\";spiffeidPattern must start with ^ and end with $ when pathPattern matches the reserved path"})
-  void aBadPolicyIsRefusedWithTheFieldAndTheLimit(String name, String id, String path, String permissions,
+  void invalidPolicyErrorNamesFieldAndLimit(String name, String id, String path, String permissions,
       String message) throws Exception {
     Answer answer = pilot.post(PUT, policy(name, id.replace("\\", "\\\\"), path, permissions));
     assertAnswer(answer, 400, "{\"err\":\"api_bad_request\"}");
@@ -131,7 +131,7 @@ class PolicyRoutesIT {
   }
 
   @Test
-  void aWorkloadMayDoWhatAPolicySaysOnEveryNodeAndNothingElse(TestCluster cluster) throws Exception {
+  void policyIsEnforcedOnEveryNode(TestCluster cluster) throws Exception {
     assertThat(pilot.post(SECRETS, "{\"path\":\"shop/db\",\"values\":{\"v\":\"1\"}}").status()).isEqualTo(200);
     put("app", "^spiffe://spike\\\\.ist/workload/app$", "^shop/.*$", "\"read\"");
     for (int i = 0; i < 3; i++) {
@@ -156,7 +156,7 @@ class PolicyRoutesIT {
   }
 
   @Test
-  void aPolicyOnReservedPathsMakesOneWhoListsSecretsAndOneWhoWritesPolicies(TestCluster cluster) throws Exception {
+  void reservedPathPolicyGrantsListAndPolicyAdmin(TestCluster cluster) throws Exception {
     RawHttps admin = cluster.client(cluster.follower(), "spiffe://spike.ist/workload/admin");
     assertThat(admin.post(SECRETS + "?action=list", "{}").status()).isEqualTo(401);
     put("admins", "^spiffe://spike\\\\.ist/workload/admin$", "^spike/system/.*$", "\"list\",\"write\",\"read\"");
@@ -169,7 +169,7 @@ class PolicyRoutesIT {
   }
 
   @Test
-  void aValueThatWasTakenFromItsReadersNeedsSuperRightsAsOfThenToo(TestCluster cluster) throws Exception {
+  void asOfReadOfDeletedVersionRequiresSuper(TestCluster cluster) throws Exception {
     put("past", "^spiffe://spike\\\\.ist/workload/app$", "^past/.*$", "\"read\"");
     assertThat(pilot.post(SECRETS, "{\"path\":\"past/db\",\"values\":{\"v\":\"old\"}}").status()).isEqualTo(200);
     Answer written = pilot.post(SECRETS, "{\"path\":\"past/db\",\"values\":{\"v\":\"new\"}}");
@@ -186,8 +186,8 @@ class PolicyRoutesIT {
         "{\"data\":{\"v\":\"old\"}}");
     assertAnswer(pilot.post(DELETE, "{\"id\":\"past\"}"), 200, "{}");
     assertThat(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\"}", asOf).status())
-        .as("policies of then do not grant").isEqualTo(401);
+        .as("a past policy grants nothing").isEqualTo(401);
     assertThat(pilot.post(GET, "{\"id\":\"past\"}", asOf).body())
-        .as("they explain").contains("\"permissions\":[\"read\"]");
+        .as("a past policy can still be read").contains("\"permissions\":[\"read\"]");
   }
 }

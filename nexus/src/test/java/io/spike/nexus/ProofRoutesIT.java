@@ -43,7 +43,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void every_node_serves_the_same_checkpoints_to_any_identity_in_plain_text(TestCluster cluster) throws Exception {
+  void everyNodeServesSignedCheckpointsToAnyIdentity(TestCluster cluster) throws Exception {
     long sequence = put(cluster, "proof/a");
     for (int node : new int[]{cluster.leader(), cluster.follower()}) {
       EventStore store = cluster.node(node).store();
@@ -62,7 +62,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void checkpoints_follow_the_log_and_stop_with_it(TestCluster cluster) throws Exception {
+  void checkpointsFollowLogAtMostOncePerSecond(TestCluster cluster) throws Exception {
     EventStore store = cluster.node(cluster.leader()).store();
     for (int i = 0; i < 5; i++) {
       long sequence = put(cluster, "proof/rate");
@@ -81,7 +81,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void an_entry_is_proven_with_its_names_and_without_its_value(TestCluster cluster) throws Exception {
+  void proofIncludesNamesButNoValue(TestCluster cluster) throws Exception {
     long sequence = put(cluster, "tenants/proof/db/creds");
     EventStore store = cluster.node(cluster.leader()).store();
     Answer answer = cluster.client(cluster.follower(), TestCluster.SUPERUSER).post(PROVE,
@@ -105,7 +105,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void a_tenant_s_auditor_gets_a_span_of_that_tenant_s_entries_only(TestCluster cluster) throws Exception {
+  void tenantAuditorSpanIsConfinedToTenant(TestCluster cluster) throws Exception {
     long own = put(cluster, "tenants/proof/span");
     long foreign = put(cluster, "tenants/otherproof/span");
     RawHttps auditor = cluster.client(cluster.follower(), TENANT_AUDITOR);
@@ -119,7 +119,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void a_sealed_tenant_s_names_stay_closed_and_a_span_over_its_entries_says_so(TestCluster cluster) throws Exception {
+  void proofsOfSealedTenantRevealNoNames(TestCluster cluster) throws Exception {
     long sequence = put(cluster, "tenants/closedproof/db");
     RawHttps superuser = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
     String tenant = "{\"name\":\"closedproof\"}";
@@ -147,7 +147,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void who_kept_a_head_of_the_log_has_it_proven_that_the_log_only_grew(TestCluster cluster) throws Exception {
+  void consistencyProofExtendsOlderCheckpoint(TestCluster cluster) throws Exception {
     EventStore store = cluster.node(cluster.follower()).store();
     long kept = put(cluster, "proof/kept");
     TestCluster.await("the log is signed", () -> store.log().head().size() >= kept);
@@ -169,7 +169,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void a_head_of_more_entries_than_there_are_gets_the_newest_without_a_proof(TestCluster cluster) throws Exception {
+  void consistencyBeyondLogReturnsNewestCheckpointWithoutProof(TestCluster cluster) throws Exception {
     long sequence = put(cluster, "proof/cut");
     EventStore store = cluster.node(cluster.follower()).store();
     TestCluster.await("the log is signed", () -> store.log().head().size() >= sequence);
@@ -187,7 +187,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void what_cannot_be_proven_is_said_so(TestCluster cluster) throws Exception {
+  void proveRejectsUnknownOrMissingSequence(TestCluster cluster) throws Exception {
     RawHttps superuser = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
 
     Answer unknown = superuser.post(PROVE, "{\"sequence\":123456789}");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The leader has values pruned that no reader was given for thirty days, and records that are older than their tenant keeps them. */
+/** The leader prunes values that have been unreadable for thirty days, and records past their tenant's retention. */
 @Tag("faults")
 class PruningIT {
 
@@ -25,7 +25,7 @@ class PruningIT {
   private Path directory = Path.of("");
 
   @Test
-  void theLeaderPrunesAVersionThatWasHiddenForThirtyDaysAndRecordsOfThatAgeAndNoneBefore() throws Exception {
+  void leaderPrunesVersionsAndRecordsAfterThirtyDays() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 1, Map.of("SPIKE_NEXUS_PRUNING_DELAY", "1s"))) {
       RawHttps client = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
       long old = put(cluster, client, "tenants/acme/db");
@@ -44,7 +44,7 @@ class PruningIT {
       put(cluster, client, "other");
       EventStore store = cluster.node(0).store();
       TestCluster.await("the old value is gone", () -> !store.log().holds(old, Part.VALUE));
-      TestCluster.await("the old answers are gone", () -> !store.log().holds(answered, Part.VALUE));
+      TestCluster.await("the old access records are gone", () -> !store.log().holds(answered, Part.VALUE));
       assertThat(store.log().holds(answeredLater, Part.VALUE)).isTrue();
       assertThat(client.post("/v1/audit/retention", "{\"tenant\":\"\",\"denials\":-1}").header("X-Spike-Message"))
           .isEqualTo("the retention periods 'answers' and 'denials' must be a number of days from 0 to 36500");
@@ -53,7 +53,7 @@ class PruningIT {
     }
   }
 
-  /** Has a read recorded; the sequence of its entry, which is behind {@code after}. */
+  /** Performs a read and returns the sequence of the first access record entry after {@code after}. */
   private static long answered(TestCluster cluster, RawHttps client, long after) throws Exception {
     assertThat(client.post(SECRETS + "?action=get", "{\"path\":\"tenants/acme/db\",\"version\":2}").status())
         .isEqualTo(200);

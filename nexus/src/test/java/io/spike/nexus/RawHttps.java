@@ -33,7 +33,7 @@ final class RawHttps {
   /** Null for a new connection for each request. */
   private @Nullable ConnectionPool pool;
 
-  /** Of servers whose ID satisfies {@code server}. */
+  /** A client that accepts servers whose SPIFFE ID satisfies {@code server}. */
   RawHttps(SvidSource identity, Predicate<SpiffeId> server, int port) {
     this(() -> Tls.client(identity, server), port, "");
   }
@@ -51,7 +51,7 @@ final class RawHttps {
     return this;
   }
 
-  /** An answer: status, headers by lower-case name, body as text and as it came. */
+  /** An HTTP response, with headers by lower-case name and the body both as text and as bytes. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Answer(int status, Map<String, String> headers, String body, byte[] bytes) {
 
@@ -64,7 +64,7 @@ final class RawHttps {
     return text("POST", target, body, headers);
   }
 
-  /** The body as JSON, unless a header says what it is. */
+  /** Sends the body as JSON, unless a header gives another content type. */
   Answer text(String method, String target, String body, String... headers) throws IOException {
     byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
     boolean typed = Arrays.stream(headers).anyMatch(header -> header.startsWith("Content-Type"));
@@ -74,14 +74,14 @@ final class RawHttps {
     return exchange(head, bytes, headers);
   }
 
-  /** The body as {@code application/octet-stream}. */
+  /** Sends the body as {@code application/octet-stream}. */
   Answer octets(String target, byte[] body, String... headers) throws IOException {
     StringBuilder head = new StringBuilder("POST ").append(target).append(" HTTP/1.1\r\nHost: localhost\r\n")
         .append("Content-Type: application/octet-stream\r\nContent-Length: ").append(body.length).append("\r\n");
     return exchange(head, body, headers);
   }
 
-  /** A body of this type in chunks, the last of which is none, so that it cannot be read to its end. */
+  /** Sends a chunked body whose last chunk is malformed, so that it cannot be read to its end. */
   Answer broken(String target, String type, byte[] body) throws IOException {
     StringBuilder head = new StringBuilder("POST ").append(target).append(" HTTP/1.1\r\nHost: localhost\r\n")
         .append("Content-Type: ").append(type).append("\r\nTransfer-Encoding: chunked\r\n\r\n")
@@ -94,7 +94,7 @@ final class RawHttps {
     return empty("GET", target);
   }
 
-  /** Without a body. */
+  /** Sends a request without a body. */
   Answer empty(String method, String target) throws IOException {
     return exchange(new StringBuilder(method).append(' ').append(target).append(" HTTP/1.1\r\nHost: localhost\r\n"),
         new byte[0]);
@@ -187,12 +187,11 @@ final class RawHttps {
     }
   }
 
-  /** Something that may fail. */
   interface Doing {
     void run() throws Exception;
   }
 
-  /** As {@link #raw}, with something done before the last part is sent. */
+  /** Like {@link #raw}, but runs {@code between} before it sends the last part. */
   byte[] rawBetween(Doing between, byte[]... parts) throws Exception {
     try (SSLSocket socket = sent(Arrays.copyOf(parts, parts.length - 1))) {
       between.run();
@@ -202,10 +201,10 @@ final class RawHttps {
     }
   }
 
-  /** An answer that goes on: its lines of JSON, without heads and sizes of chunks. */
+  /** The JSON lines of a streaming response, without headers and chunk sizes. */
   record Lines(SSLSocket socket, BufferedReader reader) implements AutoCloseable {
 
-    /** The next one; null at the end. */
+    /** The next line, or null at the end of the stream. */
     @Nullable
     String next() throws IOException {
       String line = reader.readLine();
@@ -225,7 +224,7 @@ final class RawHttps {
     }
   }
 
-  /** Asks for an answer that goes on. */
+  /** Opens a streaming response. */
   Lines lines(String target) throws IOException {
     SSLSocket socket = sent(
         ("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n" + credential + "\r\n").getBytes(StandardCharsets.UTF_8));
@@ -235,7 +234,7 @@ final class RawHttps {
     return new Lines(socket, reader);
   }
 
-  /** Sends exactly these bytes and is gone. */
+  /** Sends exactly these bytes and closes the connection. */
   void hangUpAfter(byte[]... parts) throws IOException {
     sent(parts).close();
   }
@@ -253,7 +252,7 @@ final class RawHttps {
     return socket;
   }
 
-  /** Heads are ASCII, bodies perhaps not even text. */
+  /** Headers are ASCII, but the body may be binary. */
   private static int endOfHead(byte[] bytes) {
     return new String(bytes, StandardCharsets.ISO_8859_1).indexOf("\r\n\r\n") + 4;
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Reads as of earlier moments, and reads that ask to be less current, over the wire. */
+/** As-of reads and weaker consistency levels, over HTTP. */
 @ExtendWith(SharedCluster.class)
 class ReadModesIT {
 
@@ -63,7 +63,7 @@ class ReadModesIT {
   }
 
   @Test
-  void what_was_readable_at_a_position_is_read_again() throws Exception {
+  void readAsOfPositionReturnsPastState() throws Exception {
     String path = "{\"path\":\"tenants/time/a\"}";
     String before = put("past/other", "x");
     String one = put("tenants/time/a", "one");
@@ -82,7 +82,7 @@ class ReadModesIT {
   }
 
   @Test
-  void what_was_read_in_vain_since_rights_changed_is_wiped(TestCluster cluster) throws Exception {
+  void discardedReadResultIsWiped(TestCluster cluster) throws Exception {
     NexusNode node = cluster.node(cluster.leader());
     Reader reader = new Reader(node.store(), node.raft()::confirmRead, InstantSource.system());
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), node.store()::allowing, node.store()::tenant);
@@ -107,7 +107,7 @@ class ReadModesIT {
   }
 
   @Test
-  void an_instant_means_the_newest_entry_that_is_not_later() throws Exception {
+  void readAsOfTimeUsesLastEntryNotAfterIt() throws Exception {
     String path = "{\"path\":\"at/an/instant\"}";
     String one = put("at/an/instant", "one");
     String two = put("at/an/instant", "two");
@@ -123,7 +123,7 @@ class ReadModesIT {
   }
 
   @Test
-  void an_erased_value_is_gone_and_a_pruned_one_is_not() throws Exception {
+  void asOfReadReturnsPrunedButNotErasedValue() throws Exception {
     String one = put("erased", "v1");
     String two = put("erased", "v2");
     for (int i = 3; i <= 12; i++) {
@@ -151,7 +151,7 @@ class ReadModesIT {
   }
 
   @Test
-  void a_moment_outside_the_log_is_400_and_a_position_of_another_log_is_lost() throws Exception {
+  void asOfOutsideLogOrEpochIsRejected() throws Exception {
     String newest = put("outside", "x");
     Answer future = asOf("1.99999999", LIST, "{}");
     assertThat(future.status()).isEqualTo(400);
@@ -173,7 +173,7 @@ class ReadModesIT {
   }
 
   @Test
-  void a_read_at_least_at_a_write_reflects_it_on_every_node_without_asking_the_others() throws Exception {
+  void atLeastReadSeesWriteOnFollower() throws Exception {
     for (int i = 0; i < 15; i++) {
       String written = put("at/least", "v" + i);
       Answer answer = follower.post(GET, "{\"path\":\"at/least\"}", "X-Spike-Consistency: at-least=" + written);
@@ -185,7 +185,7 @@ class ReadModesIT {
   }
 
   @Test
-  void a_read_at_least_at_a_position_that_never_comes_is_503_lagging_at_the_deadline() throws Exception {
+  void atLeastUnreachablePositionReturns503Lagging() throws Exception {
     String beyond = put("never/comes", "x").replace("1.", "1.9000000");
     Answer answer = follower.post(LIST, "{}", "X-Spike-Consistency: at-least=" + beyond);
     assertThat(answer.status()).isEqualTo(503);

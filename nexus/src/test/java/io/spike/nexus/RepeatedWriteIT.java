@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Vault's clients send a write again that was answered 503, although it may have taken effect. */
+/** Vault clients retry a write after a 503, although it may have taken effect. */
 @ExtendWith(SharedCluster.class)
 class RepeatedWriteIT {
 
@@ -60,29 +60,29 @@ class RepeatedWriteIT {
   }
 
   @Test
-  void a_write_that_nobody_knew_the_outcome_of_makes_one_version_when_it_is_repeated() throws Exception {
+  void retryAfterUnknownOutcomeCreatesOneVersion() throws Exception {
     unanswered(Network.LOSES_ANSWERS, () -> write("repeated/one", "a"));
-    assertThat(write("repeated/one", "a")).as("the same").isEqualTo(1);
+    assertThat(write("repeated/one", "a")).as("the retry").isEqualTo(1);
     assertThat(write("repeated/one", "a")).as("another request with the same value").isEqualTo(2);
     assertThat(write("repeated/one", "b")).isEqualTo(3);
   }
 
   @Test
-  void a_repetition_that_fails_may_be_repeated_too() throws Exception {
+  void failedRetryCanBeRetried() throws Exception {
     unanswered(Network.LOSES_ANSWERS, () -> write("repeated/twice", "a"));
     unanswered(Network.FINDS_NO_LEADER, () -> write("repeated/twice", "a"));
     assertThat(write("repeated/twice", "a")).isEqualTo(1);
   }
 
   @Test
-  void who_wants_an_old_value_back_is_not_taken_for_who_repeats_its_write() throws Exception {
+  void rewriteOfOldValueIsNotTreatedAsRetry() throws Exception {
     unanswered(Network.LOSES_ANSWERS, () -> write("repeated/back", "a"));
     assertThat(write("repeated/back", "b")).isEqualTo(2);
     assertThat(write("repeated/back", "a")).isEqualTo(3);
   }
 
   @Test
-  void a_write_whose_version_is_not_there_any_more_is_written_anew() throws Exception {
+  void retryOfPrunedOrRemovedVersionWritesAgain() throws Exception {
     unanswered(Network.LOSES_ANSWERS, () -> write("repeated/dropped", "a"));
     for (int i = 0; i < 10; i++) {
       write("repeated/dropped", "b");
@@ -98,7 +98,7 @@ class RepeatedWriteIT {
   }
 
   @Test
-  void a_write_that_expects_a_version_is_known_again_when_newer_ones_have_pushed_it_out() throws Exception {
+  void casRetryIsRecognizedAfterVersionIsPruned() throws Exception {
     OptionalLong none = OptionalLong.of(0);
     unanswered(Network.LOSES_ANSWERS, () -> caller.write("repeated/pushed", "a", none));
     for (int i = 0; i < 10; i++) {
@@ -110,7 +110,7 @@ class RepeatedWriteIT {
   }
 
   @Test
-  void a_write_whose_version_was_deleted_since_is_written_anew_unless_it_expects_none() throws Exception {
+  void retryOfDeletedVersionWritesAgainUnlessCas() throws Exception {
     for (OptionalLong cas : new OptionalLong[]{ANY, OptionalLong.of(0)}) {
       String path = "repeated/deleted" + cas.isPresent();
       unanswered(Network.LOSES_ANSWERS, () -> caller.write(path, "a", cas));
@@ -124,7 +124,7 @@ class RepeatedWriteIT {
   }
 
   @Test
-  void a_patch_that_is_repeated_makes_one_version_whether_it_names_the_version_or_not() throws Exception {
+  void retriedPatchCreatesOneVersion() throws Exception {
     Patch patch = _ -> "{\"v\":\"patched\"}".getBytes(UTF_8);
     for (OptionalLong cas : new OptionalLong[]{ANY, OptionalLong.of(1)}) {
       String path = "repeated/patch" + cas.isPresent();

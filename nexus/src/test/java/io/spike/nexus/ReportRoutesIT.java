@@ -15,7 +15,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What the log answers when somebody asks for more than entries. */
+/** The reports that are derived from the log: diff, why and simulate. */
 @ExtendWith(SharedCluster.class)
 class ReportRoutesIT {
 
@@ -24,7 +24,7 @@ class ReportRoutesIT {
   private static final String WHY = "/v1/audit/why";
   private static final String DIFF = "/v1/audit/diff";
 
-  /** The position that it reached. */
+  /** Returns the position of the write. */
   private static String write(TestCluster cluster, String target, String body) throws Exception {
     Answer answer = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post(target, body);
     assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
@@ -51,7 +51,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void whatChangedIsToldWithWhatWasThereAndWithWhoDidIt(TestCluster cluster) throws Exception {
+  void diffShowsOldAndNewStateAndActors(TestCluster cluster) throws Exception {
     put(cluster, "tenants/diffed/kept");
     put(cluster, "tenants/diffed/gone");
     String begin = allow(cluster, "diffed", TestCluster.STRANGER, "a");
@@ -79,7 +79,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void limitsOfATenantsPartAndTermsOfASecretAreAmongWhatChanged(TestCluster cluster) throws Exception {
+  void diffIncludesScopeLimitsAndSecretMetadata(TestCluster cluster) throws Exception {
     String begin = put(cluster, "tenants/termed/team/x");
     put(cluster, "termed/x");
     write(cluster, "/v1/tenants/parts?action=update",
@@ -100,7 +100,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void aClosedTenantsChangesAreToldWithoutWhatWasThereAndHideNoOther(TestCluster cluster) throws Exception {
+  void diffOfSealedOrErasedTenantOmitsDetails(TestCluster cluster) throws Exception {
     String begin = put(cluster, "tenants/hidden/a");
     put(cluster, "tenants/hidden/a");
     put(cluster, "tenants/hidden/b");
@@ -122,7 +122,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void aDenialLeadsToTheChangeThatTookTheAccessAwayAndToThePolicyThatIsNearest(TestCluster cluster) throws Exception {
+  void whyNamesRevokingChangeAndNearestPolicies(TestCluster cluster) throws Exception {
     String id = TestCluster.STRANGER + "/why";
     put(cluster, "why/secret");
     allow(cluster, "why-gave", id, "why/.*");
@@ -133,7 +133,7 @@ class ReportRoutesIT {
     String taken = allow(cluster, "why-gave", id, "why/else");
     Answer denied = caller.post(SECRETS + "?action=get", get);
     assertThat(denied.status()).isEqualTo(401);
-    assertThat(denied.header("X-Spike-Message")).as("no more than before").isEqualTo("permission denied");
+    assertThat(denied.header("X-Spike-Message")).as("the caller gets no details").isEqualTo("permission denied");
 
     WhyAnswer answer = why(cluster, TestCluster.SUPERUSER, denied.header("X-Spike-Request-Id"));
     assertThat(answer.actor()).isEqualTo(id);
@@ -150,7 +150,7 @@ class ReportRoutesIT {
     assertThat(lost.position()).hasToString(taken);
     assertThat(answer.allowedNow()).isFalse();
 
-    // Who was denied, and who has another tenant, learns nothing.
+    // Neither the denied caller nor another tenant's pilot may see the explanation.
     String ask = "{\"reference\":\"" + denied.header("X-Spike-Request-Id") + "\"}";
     assertThat(caller.post(WHY, ask).status()).isEqualTo(401);
     put(cluster, "tenants/why/x");
@@ -159,7 +159,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void aDenialLeadsToTheClosingOfTheTenantAndNotToWhatBecameOfTheOperatorsPolicyLater(TestCluster cluster)
+  void whyAttributesDenialToTenantClosure(TestCluster cluster)
       throws Exception {
     String id = TestCluster.STRANGER + "/shut-out";
     put(cluster, "tenants/shut/a");
@@ -183,7 +183,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void accessesOnRecordTellWhoWouldLoseAndWhoWouldGain(TestCluster cluster) throws Exception {
+  void simulateReportsLostAndGainedAccess(TestCluster cluster) throws Exception {
     String reader = TestCluster.STRANGER + "/reads";
     String refused = TestCluster.STRANGER + "/refused";
     put(cluster, "simulated/a");
@@ -196,7 +196,7 @@ class ReportRoutesIT {
 
     String change = "{\"since\":\"2026-01-01T00:00:00Z\",\"policies\":[{\"name\":\"simulated\",\"spiffeidPattern\":\"^"
         + refused + "$\",\"pathPattern\":\"^simulated/.*$\",\"permissions\":[\"read\"]}]}";
-    TestCluster.await("reads are on record", () -> effects(cluster, change).stream()
+    TestCluster.await("the reads are recorded", () -> effects(cluster, change).stream()
         .anyMatch(effect -> !effect.gains() && effect.count() == 3));
     assertThat(effects(cluster, change))
         .extracting(SimulateAnswer.Effect::gains, SimulateAnswer.Effect::actor, SimulateAnswer.Effect::operation,
@@ -209,17 +209,17 @@ class ReportRoutesIT {
     assertThat(effects(cluster, "{\"since\":\"2026-01-01T00:00:00Z\"}")).isEmpty();
     Answer typo = cluster.client(0, TestCluster.SUPERUSER).post("/v1/acl/simulate",
         "{\"since\":\"2026-01-01T00:00:00Z\",\"deleted\":[\"simulatd\"]}");
-    assertThat(typo.status()).as("no comfort for who mistypes a name").isEqualTo(400);
+    assertThat(typo.status()).as("a mistyped policy name is an error").isEqualTo(400);
   }
 
   @Test
-  void whoAdministersPoliciesWouldLoseThatWithThePolicyThatAllowsIt(TestCluster cluster) throws Exception {
+  void simulateReportsLostPolicyAdministration(TestCluster cluster) throws Exception {
     String id = TestCluster.STRANGER + "/administers";
     allow(cluster, "simulated-acl", id, "spike/system/acl");
     assertThat(cluster.client(0, id).post(POLICIES + "?action=get", "{\"id\":\"simulated-acl\"}").status())
         .isEqualTo(200);
     String change = "{\"since\":\"2026-01-01T00:00:00Z\",\"deleted\":[\"simulated-acl\"]}";
-    TestCluster.await("the answer is on record", () -> !effects(cluster, change).isEmpty());
+    TestCluster.await("the read is recorded", () -> !effects(cluster, change).isEmpty());
     assertThat(effects(cluster, change))
         .extracting(SimulateAnswer.Effect::gains, SimulateAnswer.Effect::actor, SimulateAnswer.Effect::operation,
             SimulateAnswer.Effect::path, SimulateAnswer.Effect::rule)
@@ -228,7 +228,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void aPolicyOfOperatorsWouldGiveNothingInATenantThatIsClosedToThem(TestCluster cluster) throws Exception {
+  void simulatedOperatorPolicyGrantsNothingInClosedTenant(TestCluster cluster) throws Exception {
     String refused = TestCluster.STRANGER + "/closed-out";
     List<String> paths = List.of("tenants/simulated-closed/a", "simulated-open/a");
     for (String path : paths) {
@@ -242,7 +242,7 @@ class ReportRoutesIT {
     }
     String change = "{\"since\":\"2026-01-01T00:00:00Z\",\"policies\":[{\"name\":\"simulated-closed\",\"spiffeidPattern\":\"^"
         + refused + "$\",\"pathPattern\":\"^.*/a$\",\"permissions\":[\"read\"]}]}";
-    TestCluster.await("denials are on record", () -> !effects(cluster, change).isEmpty());
+    TestCluster.await("the denials are recorded", () -> !effects(cluster, change).isEmpty());
     assertThat(effects(cluster, change)).extracting(SimulateAnswer.Effect::path).containsExactly("simulated-open/a");
   }
 

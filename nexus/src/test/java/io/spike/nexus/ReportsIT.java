@@ -23,14 +23,14 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What nodes tell about themselves and each other. */
+/** The status, health and metrics that nodes report about themselves and each other. */
 @ExtendWith(SharedCluster.class)
 class ReportsIT {
 
   @Test
-  void every_node_reports_the_whole_cluster(TestCluster cluster) throws Exception {
+  void everyNodeReportsWholeCluster(TestCluster cluster) throws Exception {
     for (int node : new int[]{cluster.leader(), cluster.follower()}) {
-      TestCluster.await("the leader has looked at all Keepers", () -> keepersHold(cluster, node));
+      TestCluster.await("the leader has checked all Keepers", () -> keepersHold(cluster, node));
       ClusterAnswer answer = report(cluster, node);
 
       assertThat(answer.initialized()).isTrue();
@@ -61,7 +61,7 @@ class ReportsIT {
   }
 
   @Test
-  void health_tells_leader_from_follower_to_any_identity(TestCluster cluster) throws Exception {
+  void healthDistinguishesLeaderFromFollower(TestCluster cluster) throws Exception {
     Answer leader = cluster.client(cluster.leader(), TestCluster.STRANGER).get("/health");
     Answer follower = cluster.client(cluster.follower(), TestCluster.STRANGER).get("/health");
 
@@ -72,7 +72,7 @@ class ReportsIT {
   }
 
   @Test
-  void probes_ask_the_plain_connector(TestCluster cluster) throws Exception {
+  void plainPortServesOnlyProbes(TestCluster cluster) throws Exception {
     int port = cluster.node(cluster.follower()).healthPort().orElseThrow();
 
     assertThat(plain(port, "/ready")).isEqualTo(200);
@@ -81,9 +81,9 @@ class ReportsIT {
   }
 
   @Test
-  void a_node_tells_its_state_and_what_it_knows_of_the_keepers_as_metrics(TestCluster cluster) throws Exception {
+  void metricsReportNodeAndKeeperState(TestCluster cluster) throws Exception {
     int leader = cluster.leader();
-    TestCluster.await("the leader has looked at all Keepers", () -> keepersHold(cluster, leader));
+    TestCluster.await("the leader has checked all Keepers", () -> keepersHold(cluster, leader));
     int port = cluster.node(leader).healthPort().orElseThrow();
     HttpURLConnection connection = open(port, "/metrics");
     String text = new String(connection.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -112,11 +112,11 @@ class ReportsIT {
   }
 
   @Test
-  void a_node_tells_how_full_a_tenant_is_as_metrics(TestCluster cluster) throws Exception {
+  void metricsReportTenantUsage(TestCluster cluster) throws Exception {
     RawHttps pilot = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
     pilot.post("/v1/tenants", "{\"name\":\"filling\",\"limits\":{\"bytes\":100}}");
     pilot.post("/v1/store/secrets", "{\"path\":\"tenants/filling/a\",\"values\":{\"v\":\"x\"}}");
-    // The leader answers a write before its store has it, and a read behind that.
+    // The leader may acknowledge a write before its store shows it, but a read waits for that.
     assertThat(pilot.post("/v1/tenants?action=get", "{\"name\":\"filling\"}").status()).isEqualTo(200);
     int port = cluster.node(cluster.leader()).healthPort().orElseThrow();
     String text = new String(open(port, "/metrics").getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -127,9 +127,9 @@ class ReportsIT {
   }
 
   @Test
-  void alert_rules_and_dashboard_ask_for_metrics_that_are_there(TestCluster cluster) throws Exception {
+  void alertsAndDashboardUseOnlyExistingMetrics(TestCluster cluster) throws Exception {
     RawHttps pilot = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
-    // A limit has its metric where a tenant has that limit.
+    // A limit's metric exists only if a tenant has that limit.
     pilot.post("/v1/tenants", "{\"name\":\"monitored\",\"limits\":{\"bytes\":1000,\"secrets\":10}}");
     assertThat(pilot.post("/v1/tenants?action=get", "{\"name\":\"monitored\"}").status()).isEqualTo(200);
     int port = cluster.node(cluster.leader()).healthPort().orElseThrow();

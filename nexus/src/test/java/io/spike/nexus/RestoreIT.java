@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Recovery shards: who gets them, and what they bring back when all Keepers have forgotten theirs. */
+/** Who may export recovery shards, and restoring from them after all Keepers have lost their shards. */
 @Tag("faults")
 class RestoreIT {
 
@@ -37,7 +37,7 @@ class RestoreIT {
   Path data;
 
   @Test
-  void when_all_nodes_and_Keepers_were_down_k_shards_bring_everything_back() throws Exception {
+  void thresholdOfShardsRestoresAfterTotalOutage() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       assertThat(cluster.client(0, TestCluster.SUPERUSER)
           .post(SECRETS, "{\"path\":\"db/creds\",\"values\":{\"v\":\"x\"}}").status()).isEqualTo(200);
@@ -83,7 +83,7 @@ class RestoreIT {
   }
 
   @Test
-  void a_cluster_that_an_operator_sealed_is_opened_by_shards_without_any_Keeper() throws Exception {
+  void shardsUnsealSealedClusterWithoutKeepers() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       List<byte[]> shards = recover(cluster, 0);
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/seal", "{}").status()).isEqualTo(200);
@@ -101,8 +101,8 @@ class RestoreIT {
       assertThat(last.body()).isEqualTo("{\"collected\":2,\"remaining\":0,\"restored\":true}");
       cluster.awaitServing();
       assertThat(restore(cluster, 0, 2, shards.get(1)).body())
-          .as("once it is back every later call says so, and does nothing").isEqualTo(last.body());
-      TestCluster.await("who gave a shard is in the log, for whatever became of it", () -> cluster.node(0).unrecorded()
+          .as("later calls report success and do nothing").isEqualTo(last.body());
+      TestCluster.await("every shard submission is in the log", () -> cluster.node(0).unrecorded()
           .bytes() == 0);
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/audit/log", "{\"kind\":\"AccessRecorded\"}").body()
           .split("\"operation\":\"operator restore\"", -1)).hasSize(1 + 4);
@@ -110,7 +110,7 @@ class RestoreIT {
   }
 
   @Test
-  void only_the_roles_recover_and_restore_may_and_every_bad_request_is_told_as_SPIKE_does() throws Exception {
+  void recoverAndRestoreRejectOtherRolesAndBadRequests() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_SHAMIR_MAX_SHARE_COUNT", "5"))) {
       for (String id : List.of(TestCluster.SUPERUSER, TestCluster.STRANGER, RESTORER)) {
         assertAnswer(cluster.client(0, id).post(RECOVER, "{}"), 401,
@@ -131,14 +131,14 @@ class RestoreIT {
   }
 
   @Test
-  void a_Keeper_that_returned_a_wrong_shard_is_given_its_own_and_named_in_status() throws Exception {
+  void wrongKeeperShardIsRepairedAndReported() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1);
         KeeperClient keepers = new KeeperClient(cluster.identity("spiffe://spike.ist/spike/nexus/1"), cluster.roles,
             cluster.keeperUrls());
         SecretBytes other = SecretBytes.take(new byte[]{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17,
             18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31})) {
       keepers.contribute(2, other, false);
-      TestCluster.await("it is named", () -> status(cluster).contains(
+      TestCluster.await("the status names the Keeper", () -> status(cluster).contains(
           "Keeper 2 at " + keepers.address(2) + " returned a wrong shard once"));
       assertThat(status(cluster)).contains("\"name\":\"keeper-2\"").doesNotContain("wrong-shard");
       URI metrics = URI.create("http://127.0.0.1:" + cluster.node(0).healthPort().orElseThrow() + "/metrics");
@@ -173,7 +173,7 @@ class RestoreIT {
     return List.copyOf(Objects.requireNonNull(recovered.shards()).values());
   }
 
-  /** Each shard has an owner of its own. */
+  /** Submits each shard under a different identity. */
   private static Answer restore(TestCluster cluster, int node, int id, byte[] shard) throws IOException {
     return cluster.client(node, RESTORER + "/" + id).post(RESTORE,
         new String(OperatorCodecs.RESTORE_REQUEST.encode(new RestoreRequest(id, shard)), UTF_8));

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rotation of the root key on a whole cluster: nobody is refused, nobody is needed, old recovery shards end. */
+/** Root key rotation needs no downtime or manual unseal, and invalidates the old recovery shards. */
 @Tag("faults")
 class RootRotationIT {
 
@@ -40,7 +40,7 @@ class RootRotationIT {
   Path data;
 
   @Test
-  void whatever_step_all_nodes_and_a_Keeper_are_lost_at_the_cluster_unseals_itself_and_goes_on() throws Exception {
+  void rotationSurvivesOutageAtEveryStep() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3);
         KeeperClient keepers = new KeeperClient(cluster.identity("spiffe://spike.ist/spike/nexus/1"), cluster.roles,
             cluster.keeperUrls())) {
@@ -55,12 +55,12 @@ class RootRotationIT {
       assertThat(second.status()).isEqualTo(409);
       assertThat(second.header("X-Spike-Message")).contains("rotation to epoch 2 is already in progress");
       assertThat(rotate(cluster, true).header("X-Spike-Message")).contains("has not finished yet");
-      TestCluster.await("two Keepers hold a shard of both", () -> holds(keepers, 1, 1) && holds(keepers, 1, 2)
+      TestCluster.await("two Keepers hold shards of both epochs", () -> holds(keepers, 1, 1) && holds(keepers, 1, 2)
           && holds(keepers, 2, 1) && holds(keepers, 2, 2));
       loseNodesAndKeeper(cluster, 2);
       assertThat(get(cluster, "tenants/pepsi/db")).isEqualTo("{\"data\":{\"v\":\"1\"}}");
 
-      TestCluster.await("it waits for recovery shards",
+      TestCluster.await("the rotation waits for recovery shards",
           () -> status(cluster).contains("\"rotation\":\"waiting for 'spike operator recover'"));
       assertThat(holds(keepers, 3, 1)).as("the old shard stays until the rotation is closed").isTrue();
       loseNodesAndKeeper(cluster, 0);
@@ -68,7 +68,7 @@ class RootRotationIT {
       put(cluster, "tenants/coke/db", 2);
 
       List<byte[]> fresh = recover(cluster);
-      TestCluster.await("it is closed", () -> !status(cluster).contains("rotation"));
+      TestCluster.await("the rotation is closed", () -> !status(cluster).contains("rotation"));
       TestCluster.await("no Keeper holds an old shard",
           () -> !holds(keepers, 1, 1) && !holds(keepers, 2, 1) && !holds(keepers, 3, 1));
       assertThat(status(cluster)).contains("\"rootKey\":{\"epoch\":2,\"recovery\":2}");
@@ -92,24 +92,24 @@ class RootRotationIT {
   }
 
   @Test
-  void old_recovery_shards_open_the_cluster_until_the_rotation_is_closed() throws Exception {
+  void oldRecoveryShardsWorkUntilRotationCloses() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       put(cluster, "db", 1);
       List<byte[]> old = recover(cluster);
       assertThat(rotate(cluster, false).status()).isEqualTo(200);
-      TestCluster.await("it waits", () -> status(cluster).contains("waiting for 'spike operator recover'"));
+      TestCluster.await("the rotation waits for recovery shards", () -> status(cluster).contains("waiting for 'spike operator recover'"));
       assertThat(post(cluster, "/v1/operator/seal", "{}").status()).isEqualTo(200);
       assertThat(restore(cluster, 1, old.get(0)).status()).isEqualTo(200);
       assertThat(restore(cluster, 2, old.get(1)).body()).contains("\"restored\":true");
       cluster.awaitServing();
       assertThat(get(cluster, "db")).isEqualTo("{\"data\":{\"v\":\"1\"}}");
-      assertThat(rotate(cluster, true).body()).as("an operator drops the old ones").isEqualTo("{\"epoch\":2}");
+      assertThat(rotate(cluster, true).body()).as("an operator drops the old recovery shards").isEqualTo("{\"epoch\":2}");
       assertThat(restore(cluster, 1, old.get(0)).header("X-Spike-Message")).contains("closed root epoch 1");
     }
   }
 
   @Test
-  void rotations_under_load_cost_no_request() throws Exception {
+  void rotationUnderLoadFailsNoRequest() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       AtomicBoolean over = new AtomicBoolean();
       Tally tally = new Tally();
@@ -132,7 +132,7 @@ class RootRotationIT {
       }
       for (int epoch = 2; epoch <= 4; epoch++) {
         assertThat(rotate(cluster, true).body()).contains("\"epoch\":" + epoch);
-        TestCluster.await("it is closed", () -> !status(cluster).contains("rotation"));
+        TestCluster.await("the rotation is closed", () -> !status(cluster).contains("rotation"));
       }
       over.set(true);
       for (Future<?> worker : running) {
@@ -143,19 +143,19 @@ class RootRotationIT {
   }
 
   @Test
-  void a_root_key_that_is_too_old_is_rotated_by_the_leader_and_waits_for_its_recovery_shards() throws Exception {
+  void leaderRotatesExpiredRootKey() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_ROOT_ROTATION_INTERVAL", "1s"))) {
-      TestCluster.await("it waits", () -> status(cluster).contains("waiting for 'spike operator recover'"));
+      TestCluster.await("the rotation waits for recovery shards", () -> status(cluster).contains("waiting for 'spike operator recover'"));
       assertThat(status(cluster)).contains("\"epoch\":2,\"recovery\":0");
     }
   }
 
   @Test
-  void a_request_that_is_repeated_because_its_answer_was_lost_rotates_once() throws Exception {
+  void retriedRequestRotatesOnce() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       String root = "{\"key\":\"root\"}";
       assertThat(repeated(cluster, "r1", root)).contains("{\"epoch\":2,");
-      TestCluster.await("it waits", () -> status(cluster).contains("waiting for 'spike operator recover'"));
+      TestCluster.await("the rotation waits for recovery shards", () -> status(cluster).contains("waiting for 'spike operator recover'"));
       assertThat(repeated(cluster, "r1", root)).contains("{\"epoch\":2,");
       Answer another = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE,
           "{\"key\":\"root\",\"dropOldRecovery\":true}", "X-Spike-Request-Id: r1");
@@ -166,7 +166,7 @@ class RootRotationIT {
     }
   }
 
-  /** The answer to two requests under one id, which must be the same. */
+  /** Sends the same request ID twice, asserts that the responses match, and returns the first. */
   private static String repeated(TestCluster cluster, String id, String body) throws IOException {
     Answer first = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE, body, "X-Spike-Request-Id: " + id);
     assertThat(first.status()).as(first.toString()).isEqualTo(200);
@@ -177,7 +177,7 @@ class RootRotationIT {
   }
 
   @Test
-  void only_a_superuser_rotates_and_only_what_there_is() throws Exception {
+  void rotationRequiresSuperuserAndValidRequest() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       for (String id : List.of(TestCluster.STRANGER, RECOVERER, RESTORER)) {
         Answer denied = cluster.client(0, id).post(ROTATE, "{\"key\":\"root\"}");
@@ -200,11 +200,11 @@ class RootRotationIT {
       assertThat(metrics(cluster)).contains("\nspike_recovery_shards_exported 0.0\n");
       recover(cluster);
       assertThat(rotate(cluster, false).status()).isEqualTo(200);
-      TestCluster.await("it waits", () -> status(cluster).contains("waiting for 'spike operator recover'"));
+      TestCluster.await("the rotation waits for recovery shards", () -> status(cluster).contains("waiting for 'spike operator recover'"));
       assertThat(metrics(cluster)).contains("\nspike_recovery_shards_exported 1.0\n");
 
       assertThat(rotate(cluster, true).status()).isEqualTo(200);
-      TestCluster.await("it is closed", () -> !status(cluster).contains("rotation"));
+      TestCluster.await("the rotation is closed", () -> !status(cluster).contains("rotation"));
       assertThat(metrics(cluster)).contains("\nspike_recovery_shards_exported 0.0\n");
     }
   }

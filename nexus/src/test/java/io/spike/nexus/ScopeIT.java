@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pilots and auditors of one tenant, who see nothing of another. */
+/** A tenant's pilots and auditors see nothing of other tenants. */
 @ExtendWith(SharedCluster.class)
 class ScopeIT {
 
@@ -49,7 +49,7 @@ class ScopeIT {
   }
 
   @Test
-  void aScopedPilotAdministersItsTenantAndNothingElse() throws Exception {
+  void scopedPilotAdministersOnlyItsTenant() throws Exception {
     allowed(pilot.post(SECRETS, "{\"path\":\"tenants/scoped/db\"" + VALUES));
     for (String path : new String[]{"tenants/scoped-2/db", "db/scope", "tenants/scoped", "spike/system/acl",
         "spike/system/secret", "spike/system/cipher/exec"}) {
@@ -65,12 +65,15 @@ class ScopeIT {
     denied(pilot.post("/v1/operator/rotate", "{}"));
   }
 
-  /** Paths are taken byte for byte, and those of Vault's clients decoded once: what looks like a way out is a name inside, or none. */
+  /**
+   * Paths are literal, and Vault paths are decoded once, so an apparent traversal is either a name inside the tenant or
+   * invalid.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"../scoped-2/inside", "../../tenants/scoped-2/inside", "db/../../scoped-2/inside",
       "%2e%2e/scoped-2/inside", "..%2fscoped-2%2finside", "%2e%2e%2fscoped-2%2finside", "%252e%252e/scoped-2/inside",
       "..%5cscoped-2%5cinside"})
-  void noSpellingOfAPathLeadsAPilotOutOfItsTenant(String way) throws Exception {
+  void pathTraversalDoesNotEscapeTenant(String way) throws Exception {
     String other = "{\"path\":\"tenants/scoped-2/inside\"";
     allowed(superuser.post(SECRETS, other + ",\"values\":{\"v\":\"of scoped-2\"}}"));
     String own = "{\"path\":\"tenants/scoped/" + way + "\"";
@@ -87,7 +90,7 @@ class ScopeIT {
   }
 
   @Test
-  void aPolicyOfAScopedPilotIsItsTenantsAndReachesNoOther(TestCluster cluster) throws Exception {
+  void scopedPolicyAppliesOnlyToItsTenant(TestCluster cluster) throws Exception {
     String app = "spiffe://spike.ist/workload/scoped-app";
     allowed(pilot.post(SECRETS, "{\"path\":\"tenants/scoped/granted\"" + VALUES));
     allowed(superuser.post(SECRETS, "{\"path\":\"tenants/scoped-2/granted\"" + VALUES));
@@ -124,7 +127,7 @@ class ScopeIT {
   }
 
   @Test
-  void aTenantsPoliciesAreLintedByItsPilotAndBySuperusersAndByNobodyElse(TestCluster cluster) throws Exception {
+  void onlyPilotAndSuperuserLintTenantPolicies(TestCluster cluster) throws Exception {
     String lint = "/v1/acl/lint";
     String own = "{\"tenant\":\"scoped\"}";
     allowed(pilot.post(SECRETS, "{\"path\":\"tenants/scoped/scope-linted/db\"" + VALUES));
@@ -164,7 +167,7 @@ class ScopeIT {
   }
 
   @Test
-  void anAuditorOfATenantSeesItsEntriesAndMetadataAndNoValueAndNoOther() throws Exception {
+  void tenantAuditorSeesOwnEntriesAndMetadataOnly() throws Exception {
     long own = sequence(allowed(pilot.post(SECRETS, "{\"path\":\"tenants/scoped/audited\"" + VALUES)));
     long other = sequence(allowed(superuser.post(SECRETS, "{\"path\":\"tenants/scoped-2/audited\"" + VALUES)));
 
@@ -189,7 +192,7 @@ class ScopeIT {
   }
 
   @Test
-  void aScopeWhoseNameNoTenantCanHaveHasNothingAndCreatesNothing(TestCluster cluster) throws Exception {
+  void scopeWithInvalidTenantNameIsDenied(TestCluster cluster) throws Exception {
     for (String name : new String[]{"Scoped", "scoped_2", "-"}) {
       RawHttps nobody = cluster.client(0, SCOPE + name);
       denied(nobody.post(POLICIES,
@@ -202,7 +205,7 @@ class ScopeIT {
   }
 
   @Test
-  void theAuditorOfAllSeesTheLogAndTheClusterAndNoValue(TestCluster cluster) throws Exception {
+  void globalAuditorSeesLogAndClusterButNoValues(TestCluster cluster) throws Exception {
     RawHttps all = cluster.client(1, "spiffe://spike.ist/spike/pilot/role/auditor");
     allowed(all.post("/v1/audit/log", "{}"));
     allowed(all.post("/v1/audit/prove", "{\"sequence\":1}"));

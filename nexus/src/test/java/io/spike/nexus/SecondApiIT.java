@@ -42,22 +42,22 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Another face beside SPIKE's on one port: the same secrets, rights and records, in a form of its own. */
+/** A second API on SPIKE's port shares its secrets, permissions and audit records, in a wire format of its own. */
 @ExtendWith(SharedCluster.class)
 class SecondApiIT {
 
   private static final String DATA = "/v1/kv/data/";
   private static final String SPIKE = "/v1/store/secrets";
 
-  /** Requests that a node works on at a time. */
+  /** The number of requests that a node processes concurrently. */
   private static final int AT_ONCE = 512;
-  /** Bodies of the largest size that it lets in at a time. */
+  /** The number of maximum-size bodies that a node admits concurrently. */
   private static final int LARGE_BODIES = 32;
 
   private final List<String> denied = new CopyOnWriteArrayList<>();
   private final List<AuditLine> told = new CopyOnWriteArrayList<>();
   private volatile Consumer<AuditLine> telling = told::add;
-  /** What reads that come now wait for. */
+  /** New reads block until this completes. */
   private volatile CompletableFuture<Void> hold = CompletableFuture.completedFuture(null);
   private final AtomicInteger reads = new AtomicInteger();
   private MtlsServer server;
@@ -95,7 +95,7 @@ class SecondApiIT {
   }
 
   @Test
-  void a_secret_written_through_one_face_is_the_same_through_the_other() throws Exception {
+  void bothApisShareSecrets() throws Exception {
     Answer put = superuser.text("PUT", DATA + "team/db%28main%29", "{\"user\":\"a\"}", KvApi.NAMESPACE + ": faces");
     assertThat(put.status()).as(put.body()).isEqualTo(200);
     assertThat(put.body()).isEqualTo("{\"version\":1}");
@@ -112,7 +112,7 @@ class SecondApiIT {
   }
 
   @Test
-  void failures_have_the_form_of_the_face_and_each_face_its_own_order() throws Exception {
+  void eachApiRendersItsOwnErrors() throws Exception {
     Answer missing = superuser.text("GET", DATA + "nothing/here", "");
     assertThat(missing.status()).isEqualTo(404);
     assertThat(missing.body()).isEqualTo("{\"errors\":[]}");
@@ -126,7 +126,7 @@ class SecondApiIT {
   }
 
   @Test
-  void rights_are_those_of_whoever_the_face_says_calls_and_denials_are_on_record() throws Exception {
+  void secondApiAuthorizesItsCallerAndRecordsDenials() throws Exception {
     assertThat(superuser.text("PUT", DATA + "guarded", "{}").status()).isEqualTo(200);
     Answer no = stranger.text("GET", DATA + "guarded", "");
     assertThat(no.status()).isEqualTo(403);
@@ -135,12 +135,12 @@ class SecondApiIT {
     assertThat(stranger.text("GET", DATA + "guarded", "", KvApi.TOKEN + ": s.2").body())
         .isEqualTo("{\"errors\":[\"bad token\"]}");
     assertThat(stranger.text("GET", DATA + "guarded", "", KvApi.TOKEN + ": s.1").status()).isEqualTo(200);
-    TestCluster.await("the line of the read", () -> told.stream().anyMatch(line -> line.action().equals("secret get")
+    TestCluster.await("the read is in the audit stream", () -> told.stream().anyMatch(line -> line.action().equals("secret get")
         && line.user().equals(TestCluster.SUPERUSER) && line.resource().equals("guarded")));
   }
 
   @Test
-  void a_request_that_ends_in_an_Error_is_answered_and_makes_room_for_the_next() throws Exception {
+  void requestEndingInErrorReleasesItsAdmission() throws Exception {
     telling = _ -> {
       throw new StackOverflowError();
     };
@@ -153,7 +153,7 @@ class SecondApiIT {
   }
 
   @Test
-  void however_much_of_one_tenant_is_held_another_is_answered(TestCluster cluster) throws Exception {
+  void saturatedTenantDoesNotBlockAnother(TestCluster cluster) throws Exception {
     RawHttps elsewhere = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
     for (String tenant : List.of("held", "served")) {
       assertThat(elsewhere.post(SPIKE, "{\"path\":\"tenants/" + tenant + "/a\",\"values\":{\"v\":\"x\"}}").status())
@@ -164,7 +164,7 @@ class SecondApiIT {
         .sslContext(Tls.client(cluster.identity(TestCluster.SUPERUSER), cluster.roles::isNexus))
         .sslParameters(Tls.parameters()).build();
         AutoCloseable _ = () -> end.complete(null)) {
-      // Opens the connection that all share.
+      // Opens the connection that all requests share.
       assertThat(client.send(read("held"), BodyHandlers.ofString()).statusCode()).isEqualTo(200);
       hold = end;
       reads.set(0);
@@ -172,7 +172,7 @@ class SecondApiIT {
       for (int i = 0; i < AT_ONCE + 200; i++) {
         held.add(client.sendAsync(read("held"), BodyHandlers.ofString()));
       }
-      TestCluster.await("as many reads in work as a node has of one tenant", () -> reads.get() >= AT_ONCE);
+      TestCluster.await("the tenant has reached its concurrency limit", () -> reads.get() >= AT_ONCE);
       hold = CompletableFuture.completedFuture(null);
       assertThat(client.send(read("served"), BodyHandlers.ofString()).statusCode()).isEqualTo(200);
       assertThat(held).filteredOn(answer -> !answer.isDone()).hasSizeGreaterThanOrEqualTo(AT_ONCE);
@@ -180,7 +180,7 @@ class SecondApiIT {
   }
 
   @Test
-  void requests_without_a_body_do_not_count_as_large_ones(TestCluster cluster) throws Exception {
+  void bodylessRequestsDoNotCountAsLarge(TestCluster cluster) throws Exception {
     int more = 40;
     CompletableFuture<Void> end = new CompletableFuture<>();
     try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_2)
@@ -196,7 +196,7 @@ class SecondApiIT {
       for (int i = 0; i < more; i++) {
         held.add(client.sendAsync(delete, BodyHandlers.ofString()));
       }
-      TestCluster.await("all in work, or refused", () -> reads.get() >= before + more
+      TestCluster.await("all requests are in progress or rejected", () -> reads.get() >= before + more
           || held.stream().anyMatch(CompletableFuture::isDone));
       end.complete(null);
       for (CompletableFuture<HttpResponse<String>> each : held) {
@@ -207,7 +207,7 @@ class SecondApiIT {
 
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
-  void whoever_sends_a_large_body_where_nothing_is_reads_so_and_keeps_the_connection(HttpClient.Version version,
+  void largeBodyOnUnknownRouteKeepsConnection(HttpClient.Version version,
       TestCluster cluster) throws Exception {
     try (HttpClient client = HttpClient.newBuilder().version(version)
         .sslContext(Tls.client(cluster.identity(TestCluster.SUPERUSER), cluster.roles::isNexus))

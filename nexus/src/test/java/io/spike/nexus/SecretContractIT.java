@@ -225,7 +225,7 @@ class SecretContractIT {
 
   @ParameterizedTest
   @EnumSource
-  void theTenantsDefaultsApplyToEverySecret(Api api) throws Exception {
+  void tenantDefaultsApplyToEverySecret(Api api) throws Exception {
     Secret secret = new Secret(api, cluster.follower(), "contract-defaults");
     ok(secret.vault("POST", "config", "{'cas_required':true,'max_versions':1,'delete_version_after':'2h'}"));
     assertThat(secret.put("first").status()).isEqualTo(400);
@@ -239,7 +239,7 @@ class SecretContractIT {
 
   @ParameterizedTest
   @MethodSource("everywhere")
-  void aChangedMaxVersionsAppliesFromTheNextWrite(Api api, Place place) throws Exception {
+  void changedMaxVersionsAppliesFromNextWrite(Api api, Place place) throws Exception {
     Secret secret = new Secret(api, place);
     secret.configure("{'max_versions':1}");
     ok(secret.put("1"));
@@ -256,7 +256,7 @@ class SecretContractIT {
 
   @ParameterizedTest
   @MethodSource("everywhere")
-  void undeleteRestoresAnExpiredVersionWithANewLifetime(Api api, Place place) throws Exception {
+  void undeleteRestoresExpiredVersionWithNewLifetime(Api api, Place place) throws Exception {
     Secret secret = new Secret(api, place);
     secret.putExpired();
     SecretDetails.Version expired = secret.details().versions().getFirst();
@@ -274,7 +274,7 @@ class SecretContractIT {
   }
 
   @Test
-  void checkAndSetExpectsNoVersionAfterExpiryAndARetryTakesEffectOnce() throws Exception {
+  void casZeroMatchesExpiredVersionAndIsIdempotent() throws Exception {
     Secret written = new Secret(Api.NATIVE, Place.FOLLOWER_IN_TENANT);
     Secret restored = new Secret(Api.NATIVE, Place.FOLLOWER_IN_TENANT);
     written.putExpired();
@@ -293,7 +293,7 @@ class SecretContractIT {
   }
 
   @Test
-  void aRetriedCheckAndSetSucceedsAfterTheExpiredVersionWasDropped() throws Exception {
+  void retriedCasSucceedsAfterExpiredVersionIsPruned() throws Exception {
     Secret secret = new Secret(Api.NATIVE, Place.FOLLOWER_IN_TENANT);
     secret.putExpired();
     secret.configure("{'max_versions':1}");
@@ -308,7 +308,7 @@ class SecretContractIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void checkAndSetForNoVersionFailsIfTheExpiredVersionIsRestoredMeanwhile(boolean destroy) throws Exception {
+  void casZeroFailsIfExpiredVersionIsConcurrentlyRestored(boolean destroy) throws Exception {
     Secret secret = new Secret(Api.VAULT, Place.LEADER);
     secret.putExpired();
     NexusNode node = cluster.node(cluster.leader());
@@ -334,7 +334,7 @@ class SecretContractIT {
   }
 
   @Test
-  void replacingAnExpiredVersionIsNotReportedAsAMetadataChange() throws Exception {
+  void replacingExpiredVersionEmitsNoMetadataEvent() throws Exception {
     Secret own = new Secret(Api.NATIVE, Place.LEADER);
     Secret byDefault = new Secret(Api.NATIVE, cluster.leader(), "contract-guard");
     own.putExpired();
@@ -354,7 +354,7 @@ class SecretContractIT {
 
   @ParameterizedTest
   @MethodSource("everywhere")
-  void theNativeAndVaultApisShowTheSameMetadata(Api api, Place place) throws Exception {
+  void nativeAndVaultApisShowSameMetadata(Api api, Place place) throws Exception {
     Secret secret = new Secret(api, place);
     secret.configure("{'custom_metadata':{'owner':'web'},'max_versions':4,'delete_version_after':'90m'}");
     assertThat(secret.details().versions()).as("metadata without a version").isEmpty();
@@ -372,7 +372,7 @@ class SecretContractIT {
 
   @ParameterizedTest
   @EnumSource
-  void aReadAsOfAnEarlierMomentUsesTheMetadataOfThatMoment(Place place) throws Exception {
+  void asOfReadUsesMetadataOfThatPosition(Place place) throws Exception {
     Secret secret = new Secret(Api.NATIVE, place);
     secret.configure("{'custom_metadata':{'owner':'old'},'delete_version_after':'1ms'}");
     String written = "X-Spike-As-Of: " + ok(secret.put("first")).header(POSITION);
@@ -396,7 +396,7 @@ class SecretContractIT {
 
   @ParameterizedTest
   @MethodSource("everywhere")
-  void aWatchReportsMetadataChangesAndExpiryIfAskedTo(Api api, Place place) throws Exception {
+  void watchReportsMetadataAndExpiryOnRequest(Api api, Place place) throws Exception {
     Secret secret = new Secret(api, place);
     try (Lines all = secret.watch(ALL_KINDS); Lines released = secret.watch("")) {
       line(all);
@@ -416,7 +416,7 @@ class SecretContractIT {
   }
 
   @Test
-  void aResumedWatchReportsAnExpiryThatHappenedMeanwhileEvenIfItWasUndone() throws Exception {
+  void resumedWatchReportsMissedExpiry() throws Exception {
     Secret own = new Secret(Api.NATIVE, Place.LEADER);
     Secret byDefault = new Secret(Api.NATIVE, cluster.leader(), "contract-resumed");
     own.configure("{'delete_version_after':'1ms'}");
@@ -440,7 +440,7 @@ class SecretContractIT {
   }
 
   @Test
-  void aWatchReportsNeitherMetadataNorExpiryOfASecretThatTheCallerMayNotRead() throws Exception {
+  void watchHidesMetadataAndExpiryOfUnreadableSecret() throws Exception {
     Secret hidden = new Secret(Api.NATIVE, Place.LEADER);
     Secret shown = new Secret(Api.NATIVE, Place.LEADER);
     String id = TestCluster.STRANGER + "/contract";
@@ -464,7 +464,7 @@ class SecretContractIT {
   }
 
   @Test
-  void aWatchLoadsOnlyReadableSecretsUpToItsLimit() throws Exception {
+  void watchLoadsOnlyReadableSecretsUpToLimit() throws Exception {
     String id = TestCluster.STRANGER + "/contract-limit";
     Secret first = new Secret(Api.NATIVE, cluster.leader(), "contract-limit");
     Secret second = new Secret(Api.NATIVE, cluster.leader(), "contract-limit");
@@ -489,7 +489,7 @@ class SecretContractIT {
   }
 
   @Test
-  void aWatchReportsTheExpiryOfASecretThatBecameReadableAfterItWasWritten() throws Exception {
+  void watchReportsExpiryOfNewlyReadableSecret() throws Exception {
     String id = TestCluster.STRANGER + "/contract-granted";
     Secret secret = new Secret(Api.NATIVE, Place.LEADER);
     secret.configure("{'delete_version_after':'1h'}");
@@ -548,7 +548,7 @@ class SecretContractIT {
 
   @ParameterizedTest
   @EnumSource
-  void aSealedTenantRefusesEverythingAndKeepsItsMetadata(Api api) throws Exception {
+  void sealedTenantRefusesRequestsAndKeepsMetadata(Api api) throws Exception {
     Secret secret = new Secret(api, cluster.follower(), "contract-sealed-" + NEXT.incrementAndGet());
     String tenant = "{\"name\":\"" + secret.tenant + "\"}";
     secret.configure("{'delete_version_after':'1ms','cas_required':true}");
@@ -573,7 +573,7 @@ class SecretContractIT {
   }
 
   @Test
-  void anImportNamesItsVersionAndSoNeedsNoCheckAndSetValue() throws Exception {
+  void importIgnoresCasRequired() throws Exception {
     Secret secret = new Secret(Api.NATIVE, Place.LEADER);
     secret.configure("{'cas_required':true,'max_versions':1}");
     for (int version = 3; version <= 4; version++) {

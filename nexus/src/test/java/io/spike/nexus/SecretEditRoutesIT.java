@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Our own routes of secrets: what two people do to one secret at once, what a write changed, and what can be found. */
+/** The native secret routes: concurrent edits, what a write reports, and listing. */
 @ExtendWith(SharedCluster.class)
 class SecretEditRoutesIT {
 
@@ -63,7 +63,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void aPatchChangesTheKeysThatItNamesAndNoOthers() throws Exception {
+  void patchChangesOnlyNamedKeys() throws Exception {
     ok(WRITE, "{'path':'patch/a','values':{'a':'1','b':'2','c':'3'}}");
     assertThat(ok(WRITE, "{'path':'patch/a','patch':true,'values':{'b':'two','d':'4'},'removedKeys':['c','none']}"))
         .isEqualTo("{'version':2,'lostKeys':[],'missingKeys':['none'],'neighbours':[]}");
@@ -73,7 +73,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void patchesFromAllSidesAtOnceAreAllThere() throws Exception {
+  void concurrentPatchesAreAllApplied() throws Exception {
     ok(WRITE, "{'path':'patch/many','values':{}}");
     List<Callable<String>> patches = IntStream.range(0, 24).<Callable<String>>mapToObj(
         i -> () -> ok(WRITE, "{'path':'patch/many','patch':true,'values':{'k" + i + "':'" + i + "'}}")).toList();
@@ -89,7 +89,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void aPatchThatIsSentAgainTakesEffectOnce() throws Exception {
+  void retriedPatchTakesEffectOnce() throws Exception {
     ok(WRITE, "{'path':'patch/again','values':{'a':'1'}}");
     for (int i = 0; i < 3; i++) {
       Answer answer = pilot.post(WRITE, "{\"path\":\"patch/again\",\"patch\":true,\"values\":{\"b\":\"2\"}}",
@@ -99,7 +99,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void aRetryIsRecognizedAfterAnotherCallersChange() throws Exception {
+  void retryIsRecognizedAfterAnotherCallersChange() throws Exception {
     String other = "{'path':'retry/%s','values':{'other':'1'}}";
     assertThat(retriedAfter(WRITE, "{'path':'retry/patch','patch':true,'values':{'b':'2'}}", "patch", WRITE, other))
         .startsWith("{'version':2,");
@@ -143,7 +143,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void ofTwoWhoSawOneVersionTheSecondLearnsWhichIsCurrent() throws Exception {
+  void casConflictReportsCurrentVersion() throws Exception {
     ok(WRITE, "{'path':'cas/a','cas':0,'values':{'v':'1'}}");
     ok(WRITE, "{'path':'cas/a','cas':1,'values':{'v':'2'}}");
     for (String body : List.of("{'path':'cas/a','cas':1,'values':{'v':'lost'}}",
@@ -156,7 +156,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void aWriteTellsWhichKeysAreGoneAndWhichSecretsDifferBySlashesAlone() throws Exception {
+  void writeReportsLostKeysAndNeighbours() throws Exception {
     assertThat(ok(WRITE, "{'path':'lost/a','values':{'a':'1','b':'2'}}"))
         .isEqualTo("{'version':1,'lostKeys':[],'neighbours':[]}");
     assertThat(ok(WRITE, "{'path':'lost/a','values':{'b':'3'}}"))
@@ -169,7 +169,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void customMetadataNamedLikeACredentialGetsAWarning() throws Exception {
+  void credentialLikeCustomMetadataGetsWarning() throws Exception {
     assertThat(ok(METADATA, "{'path':'custom/a','customMetadata':{'db_password':'canary'}}"))
         .contains("is named like a credential").doesNotContain("canary");
     assertThat(ok("/v1/secret/metadata/custom/a", "{'custom_metadata':{'API-Key':'x'}}"))
@@ -179,7 +179,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void aSecretThatKeepsOneVersionTellsWhichKeysAreGoneToo() throws Exception {
+  void writeReportsLostKeysWithMaxVersionsOne() throws Exception {
     ok("/v1/operator/import", "{'path':'lost/one','version':1,'createdTime':'2026-01-01T00:00:00Z','maxVersions':1,"
         + "'secretCreatedTime':'2026-01-01T00:00:00Z','values':{'a':'1','b':'2'}}");
     assertThat(ok(WRITE, "{'path':'lost/one','values':{'b':'3'}}")).contains("'lostKeys':['a']");
@@ -187,7 +187,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void namesComeByLevelsOrWholeInPagesOrByAPartOfThem() throws Exception {
+  void namesSupportFoldersPaginationAndSubstringSearch() throws Exception {
     for (String path : List.of("find/a", "find/b/one", "find/b/two", "find/c/x/y", "find/Caf\u00e9")) {
       ok(WRITE, "{'path':'" + path + "','values':{}}");
     }
@@ -202,7 +202,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void whoMayReadOrListSomeSecretsFindsThoseAndNoOthers(TestCluster cluster) throws Exception {
+  void namesShowOnlyPermittedSecrets(TestCluster cluster) throws Exception {
     ok(WRITE, "{'path':'seen/a','values':{}}");
     ok(WRITE, "{'path':'seen/b','values':{}}");
     ok(WRITE, "{'path':'unseen/a','values':{}}");
@@ -216,7 +216,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void whereAPageEndsTellsNothingOfSecretsThatAreNotShown(TestCluster cluster) throws Exception {
+  void pageCursorDoesNotLeakHiddenNames(TestCluster cluster) throws Exception {
     ok(WRITE, "{'path':'canary/a','values':{}}");
     ok(WRITE, "{'path':'canary/b','values':{}}");
     NexusNode node = cluster.node(cluster.leader());
@@ -240,7 +240,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void pagesOfAnEarlierStateSkipLaterPathsWithoutCountingThem(TestCluster cluster) throws Exception {
+  void asOfPagesSkipLaterPathsWithoutCountingThem(TestCluster cluster) throws Exception {
     for (String name : List.of("b", "e")) {
       ok(WRITE, "{'path':'earlier/" + name + "','values':{}}");
     }
@@ -267,7 +267,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void whatIsDeletedIsLeftOutOfNamesAndDescribedWithWhatCanComeBack() throws Exception {
+  void deletedSecretIsUnlistedAndDescribedAsRestorable() throws Exception {
     ok(WRITE, "{'path':'gone/a','values':{'k':'1'}}");
     ok(WRITE, "{'path':'gone/a','values':{'k':'2','j':'3'}}");
     assertThat(ok(DELETE, "{'path':'gone/a'}")).isEqualTo("{'currentVersion':1}");
@@ -284,7 +284,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void deletingHoldsToTheVersionThatSomebodySaw() throws Exception {
+  void deleteUndeleteAndDestroyHonorCas() throws Exception {
     ok(WRITE, "{'path':'cas/d','values':{'k':'1'}}");
     ok(WRITE, "{'path':'cas/d','values':{'k':'2'}}");
     for (String target : List.of(DELETE, UNDELETE, DESTROY)) {

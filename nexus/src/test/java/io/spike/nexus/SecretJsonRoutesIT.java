@@ -38,7 +38,7 @@ class SecretJsonRoutesIT {
   }
 
   @Test
-  void aDocumentReadsBackExactlyAndAsStringsThroughSpikesRoute() throws Exception {
+  void jsonRoundTripsExactlyAndAsStringsOnSpikeRoute() throws Exception {
     ok(WRITE, "{'path':'typed/a', 'data': " + DOCUMENT.replace(",", " ,\n") + " , 'cas':0}");
 
     assertThat(ok(READ, "{'path':'typed/a'}")).isEqualTo("{'version':1,'data':" + DOCUMENT + "}");
@@ -51,7 +51,7 @@ class SecretJsonRoutesIT {
   }
 
   @Test
-  void aPatchMergesNestedObjectsAndRemovesNulls() throws Exception {
+  void patchMergesNestedObjectsAndRemovesNulls() throws Exception {
     ok(WRITE, "{'path':'typed/patch','data':{'db':{'port':5432,'tls':false},'old':1}}");
 
     assertThat(ok(WRITE, "{'path':'typed/patch','patch':true,'data':{'db':{'tls':true},'old':null,'none':null}}"))
@@ -74,7 +74,7 @@ class SecretJsonRoutesIT {
   }
 
   @Test
-  void anUpdateChangesOnlyTheSettingsThatItNames() throws Exception {
+  void updateChangesOnlyNamedSettings() throws Exception {
     assertThat(ok(WRITE_METADATA, "{'path':'typed/meta','maxVersions':2,'casRequired':true,"
         + "'deleteVersionAfter':'90m','customMetadata':{'a':'1','b':'2'}}")).contains("has no current version");
     assertThat(post(WRITE, "{'path':'typed/meta','data':{}}").status()).isEqualTo(400);
@@ -94,7 +94,7 @@ class SecretJsonRoutesIT {
   }
 
   @Test
-  void aTenantsDefaultsAreReportedAsWarningsAndAreNotTheSecretsOwn() throws Exception {
+  void tenantDefaultsAreReportedOnlyAsWarnings() throws Exception {
     ok(WRITE, "{'path':'tenants/typed/a','data':{}}");
     post("/v1/typed/secret/config", "{'max_versions':20,'cas_required':true,'delete_version_after':'1h'}");
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** SPIKE's secret routes in exact bytes, asked of a node that follows, so that every write is forwarded. */
+/** The exact bytes of SPIKE's secret routes, through a follower so that every write is forwarded. */
 @ExtendWith(SharedCluster.class)
 class SecretRoutesIT {
 
@@ -43,7 +43,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void what_is_put_through_a_follower_is_read_at_once_on_every_node() throws Exception {
+  void putThroughFollowerIsImmediatelyReadable() throws Exception {
     assertAnswer(follower.post(PUT, "{\"path\":\"a/b\",\"values\":{\"k\":\"v<\",\"j\":\"\"}}"), 200, "{}");
 
     assertAnswer(leader.post(GET, "{\"path\":\"a/b\",\"version\":0}"), 200,
@@ -53,7 +53,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void answers_carry_the_headers_of_SPIKE_and_ours(TestCluster cluster) throws Exception {
+  void responsesCarrySpikeAndExtensionHeaders(TestCluster cluster) throws Exception {
     int node = cluster.follower();
     Answer answer = follower.post(PUT, "{\"path\":\"headers\",\"values\":{}}", "X-Spike-Request-Id: my id/1");
 
@@ -69,7 +69,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void a_version_put_without_values_reads_as_null_and_an_empty_one_as_empty() throws Exception {
+  void missingValuesReadAsNullAndEmptyAsEmpty() throws Exception {
     assertAnswer(follower.post(PUT, "{\"path\":\"empty\"}"), 200, "{}");
     assertAnswer(get("empty", 0), 200, "{\"data\":null}");
     assertAnswer(follower.post(PUT, "{\"path\":\"empty\",\"values\":{}}"), 200, "{}");
@@ -77,7 +77,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void versions_count_up_and_each_is_read_by_its_number() throws Exception {
+  void versionsIncrementAndAreReadableByNumber() throws Exception {
     put("versions", "one");
     put("versions", "two");
 
@@ -87,7 +87,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void unknown_paths_and_versions_are_404() throws Exception {
+  void unknownPathsAndVersionsReturn404() throws Exception {
     put("known", "x");
 
     assertAnswer(get("unknown", 0), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
@@ -102,7 +102,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void deleted_versions_are_hidden_and_come_back() throws Exception {
+  void deleteHidesVersionAndUndeleteRestoresIt() throws Exception {
     put("hidden", "one");
     put("hidden", "two");
 
@@ -116,7 +116,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void the_list_is_sorted_by_bytes_and_holds_deleted_secrets() throws Exception {
+  void listIsByteSortedAndIncludesDeletedSecrets() throws Exception {
     put("list/b", "x");
     put("list/B", "x");
     put("list/a", "x");
@@ -127,7 +127,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void metadata_shows_all_versions_once_the_one_asked_for_is_live() throws Exception {
+  void metadataShowsAllVersionsIfRequestedOneIsLive() throws Exception {
     put("meta", "one");
     put("meta", "two");
     follower.post(DELETE, "{\"path\":\"meta\",\"versions\":[1]}");
@@ -143,7 +143,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void bad_JSON_is_400_on_every_route() throws Exception {
+  void malformedJsonReturns400() throws Exception {
     for (String body : new String[]{"", "{", "[]", "{\"path\":1}", "{} x"}) {
       assertAnswer(follower.post(PUT, body), 400, "{\"err\":\"api_bad_request\"}");
       assertAnswer(follower.post(GET, body), 400, "{\"data\":null,\"err\":\"api_bad_request\"}");
@@ -154,7 +154,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void bad_fields_are_400_and_named() throws Exception {
+  void invalidFieldIsNamedInError() throws Exception {
     Answer path = follower.post(PUT, "{\"path\":\"a\\tb\",\"values\":{}}");
     assertAnswer(path, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(path.header("X-Spike-Message")).startsWith("path ");
@@ -169,7 +169,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void too_much_is_400_and_the_limit_is_named() throws Exception {
+  void oversizedRequestErrorNamesLimit() throws Exception {
     Answer value = follower.post(PUT, "{\"path\":\"big\",\"values\":{\"k\":\"" + "v".repeat(1 << 20) + "\"}}");
     assertAnswer(value, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(value.header("X-Spike-Message")).contains("1048576");
@@ -182,14 +182,14 @@ class SecretRoutesIT {
   }
 
   @Test
-  void a_value_at_the_limit_is_kept() throws Exception {
+  void valueAtSizeLimitIsStored() throws Exception {
     String value = "v".repeat((1 << 20) - 8);
     put("at-the-limit", value);
     assertAnswer(get("at-the-limit", 0), 200, "{\"data\":{\"v\":\"" + value + "\"}}");
   }
 
   @Test
-  void unknown_routes_actions_and_methods_are_400() throws Exception {
+  void unknownRoutesActionsAndMethodsReturn400() throws Exception {
     String bad = "{\"err\":\"api_bad_request\"}";
     assertAnswer(follower.post("/v1/store/secret", "{}"), 400, bad);
     assertAnswer(follower.post("/v1/store/secrets/", "{}"), 400, bad);
@@ -202,7 +202,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void what_is_not_routed_is_named_by_method_path_and_action() throws Exception {
+  void unknownRouteErrorNamesMethodPathAndAction() throws Exception {
     assertThat(message(follower.post("/v1/store/secret", "{}"))).isEqualTo("unknown route POST /v1/store/secret");
     assertThat(message(follower.post("/v1/store/secrets?action=bogus", "{}")))
         .isEqualTo("unknown route POST /v1/store/secrets?action=bogus");
@@ -211,7 +211,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void what_is_not_routed_is_repeated_only_as_far_as_it_is_short_and_printable() throws Exception {
+  void unknownRouteErrorIsTruncatedAndPrintable() throws Exception {
     String message = message(follower.post("/" + "x".repeat(2000) + "?action=a%0d%0ab%c3%a9" + "y".repeat(2000), "{}"));
 
     assertThat(message).startsWith("unknown route POST /xxx").contains("?action=a??b?yyy").hasSizeLessThan(300)
@@ -224,7 +224,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void a_chunked_body_is_read_as_Go_clients_send_it() throws Exception {
+  void chunkedBodyIsAccepted() throws Exception {
     byte[] answer = follower.raw(("POST " + GET + " HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n"
         + "Connection: close\r\n\r\n5\r\n{\"pat\r\nd\r\nh\":\"nowhere\"}\r\n0\r\n\r\n").getBytes(US_ASCII));
     assertThat(new String(answer, US_ASCII)).startsWith("HTTP/1.1 404 ")
@@ -232,7 +232,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void a_retry_through_another_node_under_the_same_request_id_takes_effect_once() throws Exception {
+  void retryThroughAnotherNodeTakesEffectOnce() throws Exception {
     String body = "{\"path\":\"once\",\"values\":{\"v\":\"one\"}}";
     Answer first = follower.post(PUT, body, "X-Spike-Request-Id: once-1");
     Answer again = leader.post(PUT, body, "X-Spike-Request-Id: once-1");
@@ -244,7 +244,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void another_request_under_a_used_id_is_refused_with_409() throws Exception {
+  void reusedRequestIdReturns409() throws Exception {
     follower.post(PUT, "{\"path\":\"reused\",\"values\":{\"v\":\"one\"}}", "X-Spike-Request-Id: reused-1");
     Answer other = leader.post(PUT, "{\"path\":\"reused\",\"values\":{\"v\":\"two\"}}",
         "X-Spike-Request-Id: reused-1");
@@ -254,7 +254,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void the_first_write_below_a_tenant_creates_it_and_its_paths_are_its_own() throws Exception {
+  void firstWriteCreatesTenant() throws Exception {
     put("tenants/acme/db/creds", "acme");
     put("tenants/pepsi/db/creds", "pepsi");
     put("db/creds", "system");
@@ -267,14 +267,14 @@ class SecretRoutesIT {
   }
 
   @Test
-  void a_read_below_an_unknown_tenant_is_404_and_creates_nothing() throws Exception {
+  void readInUnknownTenantReturns404AndCreatesNothing() throws Exception {
     assertAnswer(get("tenants/nobody/x", 0), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
     assertAnswer(follower.post(DELETE, "{\"path\":\"tenants/nobody/x\"}"), 404, "{\"err\":\"api_not_found\"}");
     assertAnswer(get("tenants/nobody/x", 0), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
   }
 
   @Test
-  void paths_that_only_look_like_a_tenants_are_refused() throws Exception {
+  void malformedTenantPathsAreRejected() throws Exception {
     for (String path : new String[]{"tenants", "tenants/acme", "tenants/acme/", "Tenants/acme/x", "/tenants/acme/x",
         "tenants/Acme/x", "tenants//x"}) {
       Answer answer = follower.post(PUT, "{\"path\":\"" + path + "\",\"values\":{}}");
@@ -284,7 +284,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void two_first_writes_below_one_tenant_through_two_nodes_create_it_once() throws Exception {
+  void concurrentFirstWritesCreateTenantOnce() throws Exception {
     Thread[] writers = new Thread[4];
     int[] statuses = new int[writers.length];
     for (int i = 0; i < writers.length; i++) {

@@ -9,13 +9,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
-/** Counts requests, each sent once, and those that were not answered as they should be. Thread-safe. */
+/** Counts requests, each sent without retries, and collects unexpected responses. Thread-safe. */
 final class Tally {
 
   private final AtomicInteger requests = new AtomicInteger();
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
-  /** Sends. */
   @FunctionalInterface
   interface Request {
     Answer send() throws IOException;
@@ -33,7 +32,7 @@ final class Tally {
     }
   }
 
-  /** Prints both counts before it judges them. */
+  /** Prints both counts before it asserts. */
   void assertNoneFailed(String during) {
     System.out.println(during + ": " + requests + " requests without a retry, " + failures.size() + " failed");
     assertThat(failures).isEmpty();

@@ -9,12 +9,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where an operator wants no tenant to come into being by itself. That the first write creates one otherwise, most other tests need. */
+/**
+ * Automatic tenant creation turned off. Most other tests rely on the default, where the first write creates a tenant.
+ */
 @Tag("faults")
 class TenantCreationIT {
 
   @Test
-  void nothingCreatesATenantWhereThatIsOff(@TempDir Path data) throws Exception {
+  void disabledAutoCreationCreatesNoTenant(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_AUTO_CREATE_TENANTS", "false"))) {
       RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
       assertThat(pilot.post("/v1/store/secrets", "{\"path\":\"tenants/pepsi/db\",\"values\":{}}").status())

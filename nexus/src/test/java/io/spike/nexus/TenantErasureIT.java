@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An erased tenant's ciphertext and keys are in no file of any node; another is untouched, and all proofs hold. */
+/**
+ * No file of any node keeps an erased tenant's ciphertext or keys. Other tenants are intact, and all proofs still
+ * verify.
+ */
 @Tag("faults")
 class TenantErasureIT {
 
@@ -53,7 +56,7 @@ class TenantErasureIT {
     }
   }
 
-  /** What of a tenant must not be anywhere: its payloads as they are stored, and its wrapped keys. */
+  /** The bytes that erasure must remove: the tenant's stored payloads and its wrapped keys. */
   private static List<byte[]> traces(EventStore store, int tenant) throws Exception {
     List<byte[]> traces = new ArrayList<>();
     for (long sequence = 1; sequence <= store.state().sequence(); sequence++) {
@@ -75,7 +78,7 @@ class TenantErasureIT {
   }
 
   @Test
-  void nothingOfAnErasedTenantIsLeftInFilesAndTheLogSaysSo() throws Exception {
+  void erasureRemovesTenantFromAllFilesAndIsCertified() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 3, Map.of("SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES", "5"))) {
       RawHttps pilot = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
       put(pilot, "tenants/gone/a");
@@ -86,7 +89,7 @@ class TenantErasureIT {
       assertThat(gone).hasSizeGreaterThan(6);
       assertThat(found(gone)).isEqualTo(gone.size());
       for (String node : List.of("nexus-1", "nexus-2", "nexus-3")) {
-        TestCluster.await("it is in the Raft log and in a snapshot of " + node, () -> {
+        TestCluster.await("the tenant is in the Raft log and in a snapshot of " + node, () -> {
           put(pilot, "tenants/kept/b");
           return found(gone, node + "/raft/.*/log_.*") > 0 && found(gone, node + "/.*snapshot\\.\\d+_\\d+/.*") > 0;
         });
@@ -100,7 +103,7 @@ class TenantErasureIT {
       assertThat(tenant(pilot.post(TENANTS + "?action=erase", body)).state()).isEqualTo("erased");
       assertThat(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/gone/a\"}").status()).isEqualTo(410);
       assertThat(pilot.post(SECRETS, "{\"path\":\"tenants/gone/a\",\"values\":{}}").body()).contains("tenant_erased");
-      TestCluster.await("certificate",
+      TestCluster.await("the erasure is certified",
           () -> store.state().tenants().values().stream().anyMatch(tenant -> tenant.life().certified() != 0));
 
       assertThat(found(gone)).isZero();
@@ -123,12 +126,12 @@ class TenantErasureIT {
     }
   }
 
-  /** How many of them are in any file: of the store, its snapshots, the Raft log, the index and whatever else a node keeps. */
+  /** Counts the byte strings that occur in any file of any node. */
   private int found(List<byte[]> wanted) {
     return found(wanted, ".*");
   }
 
-  /** The same, of files whose path below the data directory matches. */
+  /** Searches only files whose path below the data directory matches {@code paths}. */
   private int found(List<byte[]> wanted, String paths) {
     while (true) {
       boolean[] there = new boolean[wanted.size()];
@@ -146,7 +149,7 @@ class TenantErasureIT {
         }
         return count;
       } catch (NoSuchFileException _) {
-        // Deleted or renamed while we looked: looked at anew.
+        // A file was deleted or renamed during the walk; start over.
       } catch (UncheckedIOException e) {
         if (!(e.getCause() instanceof NoSuchFileException)) {
           throw e;

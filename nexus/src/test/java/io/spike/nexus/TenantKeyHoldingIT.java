@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A tenant whose holders have its key: what the operator has opens all others and not this one. */
+/** A tenant-held key: the operator's root key unseals every tenant except this one. */
 @Tag("faults")
 class TenantKeyHoldingIT {
 
@@ -71,7 +71,7 @@ class TenantKeyHoldingIT {
     return OperatorCodecs.RESTORE_ANSWER.decode(answer.body().getBytes(UTF_8));
   }
 
-  /** Asked again on 503, as clients do: a node may just be opening the tenant with its other key. */
+  /** Retries on 503, as clients do: a node may be reopening the tenant with its other key. */
   private static Answer returned(RawHttps who) {
     try {
       Answer answer = send(who, "?action=return", 0, new TreeMap<>());
@@ -130,7 +130,7 @@ class TenantKeyHoldingIT {
   }
 
   @Test
-  void afterARestartOfAllNodesTheOthersAreServedAndThisOneOnceEnoughHoldersGaveTheirShards() throws Exception {
+  void heldTenantNeedsHolderShardsAfterFullRestart() throws Exception {
     SortedMap<Integer, byte[]> shards = shareSet(2, 3);
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       RawHttps operator = cluster.client(0, TestCluster.SUPERUSER);
@@ -178,7 +178,7 @@ class TenantKeyHoldingIT {
       assertThat(log(operator, "TenantChanged")).contains("no node has the key of its holders any more",
           "shard 1 by " + OWN + ", shard 3 by " + OWN);
 
-      TestCluster.await("the leader sees to another cipher key too",
+      TestCluster.await("the leader also rotates the cipher key",
           () -> log(operator, "CipherKeyRotated").contains("\"spiffe://spike.ist/spike/nexus"));
       List<CompletableFuture<Answer>> returns = IntStream.range(0, 6).mapToObj(i -> CompletableFuture
           .supplyAsync(() -> returned(cluster.client(i % 3, OWN)), Thread.ofVirtual()::start)).toList();
@@ -189,7 +189,7 @@ class TenantKeyHoldingIT {
   }
 
   @Test
-  void aNodeThatLacksTheHoldersKeyNeitherDeniesNorTellsOfNothingWhatTheTenantLetsItsWorkloadsDo() throws Exception {
+  void nodeWithoutHeldKeyReturns503ToWorkloads() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       RawHttps own = cluster.client(0, OWN);
       put(cluster.client(0, TestCluster.SUPERUSER), "tenants/held/db");
@@ -217,7 +217,7 @@ class TenantKeyHoldingIT {
   }
 
   @Test
-  void whereTheHoldersKeyMayBeWithANodeThatIsAwayTheOthersNeitherFailNorTellOfAnEmptyTenant() throws Exception {
+  void auditReturns503WhileHeldKeyMayBeOnStoppedNode() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       RawHttps operator = cluster.client(0, TestCluster.SUPERUSER);
       Answer written = operator.post(SECRETS, "{\"path\":\"tenants/held/team/db\",\"values\":{}}");

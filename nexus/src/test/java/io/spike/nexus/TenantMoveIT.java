@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tenants on their way from one cluster to another one. */
+/** Exports tenants from one cluster and imports them into another. */
 @ExtendWith(SharedCluster.class)
 @Tag("faults")
 class TenantMoveIT {
@@ -132,7 +132,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void aTenantGoesOnElsewhereWithItsNumbersTimesPoliciesAndLimits(TestCluster here) throws Exception {
+  void movePreservesVersionsTimesPoliciesAndLimits(TestCluster here) throws Exception {
     RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
     post(from, "/v1/tenants", "{\"name\":\"moved\",\"class\":\"enterprise\",\"limits\":{\"secrets\":9},\"policies\":[{"
@@ -149,7 +149,7 @@ class TenantMoveIT {
     post(from, "/v1/tenants/parts?action=update", "{\"name\":\"moved\",\"part\":\"db\",\"limits\":{\"secrets\":1}}");
 
     List<byte[]> parts = export(from, "moved", line(to, "/v1/tenants/import-key"));
-    assertThat(parts).as("each has some versions").hasSizeGreaterThan(1);
+    assertThat(parts).as("the versions span several chunks").hasSizeGreaterThan(1);
     String key = line(from, "/v1/audit/key");
     assertThat(versions(take(to, parts, key, true))).isEqualTo(7);
     assertThat(to.post("/v1/tenants?action=get", "{\"name\":\"moved\"}").status()).isEqualTo(404);
@@ -166,7 +166,7 @@ class TenantMoveIT {
             .body())
         .contains("\"allowed\":true");
 
-    TestCluster.await("what the part has is counted",
+    TestCluster.await("the scope's usage is counted",
         () -> there.node(0).store().scopes().uncounted().isEmpty());
     assertThat(to.post(SECRETS, "{\"path\":\"tenants/moved/db/more\",\"values\":{}}").header("X-Spike-Message"))
         .isEqualTo("scope db has reached its limit on secrets: the limit is 1 and current usage is 1");
@@ -184,7 +184,7 @@ class TenantMoveIT {
     post(to, SECRETS + "?action=undelete", "{\"path\":\"tenants/moved/db/creds\",\"versions\":[3]}");
     assertThat(get(to, "tenants/moved/db/creds", 0)).contains("value-3");
     put(to, "tenants/moved/db/creds", "ours");
-    assertThat(get(to, "tenants/moved/db/creds", 5)).as("numbers go on behind those that are gone").contains("ours");
+    assertThat(get(to, "tenants/moved/db/creds", 5)).as("numbering continues after destroyed versions").contains("ours");
 
     put(from, "tenants/moved/db/creds", "theirs");
     List<TenantImportAnswer> late = take(to, export(from, "moved", line(to, "/v1/tenants/import-key")), key, false);
@@ -195,7 +195,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void metadataFieldsOfANewerVersionSurviveAnUpdateAndAMove(TestCluster here) throws Exception {
+  void unknownMetadataFieldsSurviveUpdateAndMove(TestCluster here) throws Exception {
     RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
     String path = "tenants/newer/db";
@@ -219,7 +219,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void pathThatIsInvalidForNewSecretsSurvivesAMove(TestCluster here) throws Exception {
+  void legacyPathSurvivesMove(TestCluster here) throws Exception {
     RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
     String path = "{\"path\":\"tenants/spaced/a//b \"";
@@ -233,10 +233,10 @@ class TenantMoveIT {
   }
 
   @Test
-  void aWorkloadSecretKeepsItsBindingOrIsNotImported(TestCluster here) throws Exception {
+  void workloadSecretKeepsBindingOrIsSkipped(TestCluster here) throws Exception {
     RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
-    // Three versions of this size do not fit into one part.
+    // Three versions of this size do not fit into one chunk.
     String value = "s3cret".repeat(50_000);
     for (String name : List.of("kept", "kept", "kept", "skipped", "skipped", "skipped", "plain")) {
       post(from, "/v1/secrets/typed/write", "{\"path\":\"tenants/bound/" + name + "\",\"data\":{\"v\":\"" + value
@@ -255,7 +255,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void retentionIsCarriedAndAHeldKeyIsReportedOnBothSides(TestCluster here) throws Exception {
+  void moveCarriesRetentionAndReportsHeldKey(TestCluster here) throws Exception {
     RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
     String taker = line(to, "/v1/tenants/import-key");
@@ -291,7 +291,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void anExistingTenantGetsWhatItLacksAndConflictsAreReported(TestCluster here) throws Exception {
+  void importIntoExistingTenantMergesAndReportsConflicts(TestCluster here) throws Exception {
     RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
     post(from, "/v1/tenants", "{\"name\":\"merged\",\"class\":\"gold\",\"labels\":{\"a\":\"1\",\"b\":\"2\"},"
@@ -309,7 +309,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void importedRetentionDoesNotExpireTheRecordsOfAnExistingTenant(TestCluster here, @TempDir Path own)
+  void importedRetentionDoesNotExpireExistingRecords(TestCluster here, @TempDir Path own)
       throws Exception {
     RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
     post(from, "/v1/tenants", "{\"name\":\"old\"}");
@@ -331,7 +331,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void limitsOfWhatIsNoPartAreNotTaken(TestCluster here) throws Exception {
+  void importSkipsLimitsOfInvalidScopes(TestCluster here) throws Exception {
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
     TenantParts from = here.node(0).store().tenantParts();
     TenantSettings limits = TenantSettings.of(TenantSetting.MAX_SECRETS, 1);
@@ -355,9 +355,9 @@ class TenantMoveIT {
     return AuditUseCodecs.USES_ANSWER.decode(post(who, "/v1/audit/uses", body).body().getBytes(UTF_8)).uses();
   }
 
-  /** Whoever has the file may have every secret in it. */
+  /** Whoever has the export file may know every secret in it. */
   @Test
-  void whoExportedATenantKnowsAllThatItHadThen(TestCluster here) throws Exception {
+  void exportCountsAsReadOfAllExistingSecrets(TestCluster here) throws Exception {
     String pilot = SCOPED + "leaked";
     RawHttps admin = here.client(here.follower(), TestCluster.SUPERUSER);
     put(admin, "tenants/leaked/a", "1");
@@ -365,7 +365,7 @@ class TenantMoveIT {
     export(here.client(0, pilot), "leaked", line(there.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
     for (int i = 0; i < 3; i++) {
       int each = i;
-      TestCluster.await("all answers are in the log", () -> here.node(each).unrecorded().bytes() == 0);
+      TestCluster.await("all access records are in the log", () -> here.node(each).unrecorded().bytes() == 0);
     }
     put(admin, "tenants/leaked/later", "1");
 
@@ -382,13 +382,13 @@ class TenantMoveIT {
   }
 
   @Test
-  void anOperatorWhoExportedATenantThatIsClosedToItSinceOwesARotation(TestCluster here) throws Exception {
+  void exportBeforeTenantClosureCreatesRotationDebt(TestCluster here) throws Exception {
     RawHttps admin = here.client(here.follower(), TestCluster.SUPERUSER);
     put(here.client(0, SCOPED + "owed"), "tenants/owed/a", "1");
     export(admin, "owed", line(there.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
     for (int i = 0; i < 3; i++) {
       int each = i;
-      TestCluster.await("all answers are in the log", () -> here.node(each).unrecorded().bytes() == 0);
+      TestCluster.await("all access records are in the log", () -> here.node(each).unrecorded().bytes() == 0);
     }
     assertThat(uses(admin, "{}")).extracting(SecretUse::path).doesNotContain("tenants/owed/a");
     post(admin, "/v1/tenants?action=close", "{\"name\":\"owed\"}");
@@ -399,7 +399,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void allThatTheLogHasOfATenantGoesAlongButValues(TestCluster here) throws Exception {
+  void exportCarriesHistoryWithoutValues(TestCluster here) throws Exception {
     RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
     String policy = "{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\",\"pathPattern\":\"^tenants/past/%s\","
@@ -426,14 +426,14 @@ class TenantMoveIT {
         }
       }
     }
-    assertThat(next).as("up to the moment that the file shows").isEqualTo(taken.getLast().position().sequence() + 1);
+    assertThat(next).as("the history reaches the export's position").isEqualTo(taken.getLast().position().sequence() + 1);
     assertThat(kinds).contains("PolicyWritten", "SecretWritten", "SecretDestroyed", "TenantChanged")
         .filteredOn("SecretWritten"::equals).hasSize(1);
     assertThat(texts).anyMatch(text -> text.contains("^tenants/past/old")).noneMatch(text -> text.contains("canary"));
   }
 
   @Test
-  void aHistoryGoesOnBehindTheEntryThatThePageBeforeReached(TestCluster here) throws Exception {
+  void historyPageResumesAfterCursor(TestCluster here) throws Exception {
     RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
     put(from, "tenants/paged/a", "1");
@@ -458,7 +458,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void onlyTheClusterThatItIsForOpensAPartAndOnlyAsItsLogSignedIt(TestCluster here) throws Exception {
+  void importVerifiesRecipientSignatureAndCaller(TestCluster here) throws Exception {
     RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
     put(from, "tenants/sealed-up/a", "hidden from the way");
@@ -490,7 +490,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void anImportLeavesTheOperatorNoWayIntoAClosedTenant(TestCluster here) throws Exception {
+  void importGivesOperatorNoAccessToClosedTenant(TestCluster here) throws Exception {
     RawHttps to = there.client(0, TestCluster.SUPERUSER);
     post(to, "/v1/tenants", "{\"name\":\"back-door\",\"closedToOperator\":true}");
     post(to, "/v1/tenants/grants", "{\"name\":\"back-door\",\"reason\":\"import\",\"seconds\":600}");
@@ -506,7 +506,7 @@ class TenantMoveIT {
     assertThat(get(to, "tenants/side-door/db", 0)).contains("access_unauthorized");
   }
 
-  /** A part as the operator of another cluster could write it. */
+  /** A chunk that the operator of another cluster could forge. */
   private static byte[] crafted(TestCluster here, String tenant, List<MovedPolicy> policies, TenantSettings settings) {
     TenantParts parts = here.shown().tenantParts();
     try (TenantPart part = new TenantPart(parts.origin(tenant, 1, new byte[Origin.FILE]), 1, true,
@@ -516,7 +516,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void importWarnsAboutIdentitiesOfAnUntrustedDomain(TestCluster here) throws Exception {
+  void importWarnsAboutUntrustedDomain(TestCluster here) throws Exception {
     AuditCaller pilot = new AuditCaller(here, SCOPED + "domains");
     new AuditCaller(here, TestCluster.SUPERUSER).ok("/v1/secrets/typed/write", "{'path':'tenants/domains/db',"
         + "'data':{'v':'1'},'attributes':{'type':'workload','spiffeId':'spiffe://old.example/app'}}");

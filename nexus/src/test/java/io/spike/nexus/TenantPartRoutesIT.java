@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A part of a tenant has limits that those above it set, and that hold for whoever writes there, in whatever way. */
+/** A scope's limits are set by the administrators above it, and apply to every writer and every API. */
 @ExtendWith(SharedCluster.class)
 class TenantPartRoutesIT {
 
@@ -49,7 +49,7 @@ class TenantPartRoutesIT {
   }
 
   @Test
-  void limitsAreForThoseAboveThePartAndAreSeenByWhoeverIsInIt(TestCluster cluster) throws Exception {
+  void limitsAreSetFromAboveAndVisibleWithinScope(TestCluster cluster) throws Exception {
     RawHttps tenant = cluster.client(cluster.follower(), SCOPE + "parted");
     RawHttps team = cluster.client(0, SCOPE + "parted/team-a");
     assertThat(put(tenant, "parted/team-a/sub/x").status()).isEqualTo(200);
@@ -81,7 +81,7 @@ class TenantPartRoutesIT {
   }
 
   @Test
-  void whatIsNoPartOrNoLimitOfOneIsRefusedWithASentence(TestCluster cluster) throws Exception {
+  void invalidScopeOrLimitIsRejected(TestCluster cluster) throws Exception {
     RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
     for (String part : List.of("", "/team-a", "team-a/", "team-a//db")) {
       assertThat(limit(pilot, "parted", part, "\"secrets\":1").header("X-Spike-Message"))
@@ -98,7 +98,7 @@ class TenantPartRoutesIT {
   }
 
   @Test
-  void aTenantWithoutKeysSaysSoInsteadOfTheNodeThatIsAsked(TestCluster cluster) throws Exception {
+  void sealedOrErasedTenantReturnsTenantError(TestCluster cluster) throws Exception {
     RawHttps pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
     assertThat(put(pilot, "closed-parts/team-a/x").status()).isEqualTo(200);
     assertThat(pilot.post("/v1/tenants?action=seal", "{\"name\":\"closed-parts\"}").status()).isEqualTo(200);
@@ -108,9 +108,9 @@ class TenantPartRoutesIT {
     assertThat(limit(pilot, "closed-parts", "team-a", "\"secrets\":1").body()).contains("tenant_erased");
   }
 
-  /** Which may take long, and fail. */
+  /** Counting other scopes may be slow or fail. */
   @Test
-  void whoLimitsAPartHasNoOtherCounted(TestCluster cluster) throws Exception {
+  void settingLimitCountsOnlyThatScope(TestCluster cluster) throws Exception {
     int follower = cluster.follower();
     NexusNode node = cluster.node(follower);
     RawHttps pilot = cluster.client(follower, TestCluster.SUPERUSER);
@@ -132,7 +132,7 @@ class TenantPartRoutesIT {
   }
 
   @Test
-  void aWriteBeyondItIsToldThePartTheLimitAndTheUseThroughEveryDoor(TestCluster cluster) throws Exception {
+  void everyApiReportsScopeLimitAndUsage(TestCluster cluster) throws Exception {
     RawHttps pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
     assertThat(put(pilot, "doors/team-a/x").status()).isEqualTo(200);
     parts(limit(pilot, "doors", "team-a", "\"secrets\":1"));
@@ -155,7 +155,7 @@ class TenantPartRoutesIT {
   }
 
   @Test
-  void manyWritesAtOnceFillItExactlyWhoeverLeads(TestCluster cluster) throws Exception {
+  void concurrentWritesFillScopeExactly(TestCluster cluster) throws Exception {
     RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
     assertThat(put(pilot, "raced/team-a/first").status()).isEqualTo(200);
     parts(limit(pilot, "raced", "team-a", "\"secrets\":10"));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Secrets of a tenant on their way back to an earlier moment, asked of a node that follows. */
+/** Point-in-time restore of a tenant's secrets, through a follower. */
 @ExtendWith(SharedCluster.class)
 class TenantRestoreIT {
 
@@ -29,7 +29,7 @@ class TenantRestoreIT {
     pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
   }
 
-  /** The position of the write. */
+  /** Returns the position of the write. */
   private String put(String path, String value) throws Exception {
     Answer answer = pilot.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
     assertThat(answer.status()).as(answer.body()).isEqualTo(200);
@@ -55,7 +55,7 @@ class TenantRestoreIT {
   }
 
   @Test
-  void aTenantGoesBackByNewVersionsAndWhatIsGoneForGoodIsNamed() throws Exception {
+  void restoreWritesNewVersionsAndReportsLostOnes() throws Exception {
     put("tenants/back/changed", "1");
     put("tenants/back/deleted", "1");
     put("tenants/back/destroyed", "1");
@@ -82,14 +82,14 @@ class TenantRestoreIT {
     assertThat(get("tenants/back/deleted")).contains("\"v\":\"1\"");
     assertThat(get("tenants/back/new")).contains("api_not_found");
     assertThat(get("tenants/back-not/new")).contains("\"v\":\"1\"");
-    assertThat(restore(pilot, mutation("tenants/back/", then, "")).changes()).as("again, nothing is left to do")
+    assertThat(restore(pilot, mutation("tenants/back/", then, "")).changes()).as("a second restore has nothing left to do")
         .extracting(Change::becomes).containsExactly(Becomes.LOST);
     change("undelete", "tenants/back/new");
     assertThat(get("tenants/back/new")).contains("\"v\":\"2\"");
   }
 
   @Test
-  void whatSomebodyWroteSinceTheDifferencesWereShownStays() throws Exception {
+  void restoreKeepsWritesMadeAfterDryRun() throws Exception {
     String then = put("tenants/meanwhile/a", "1");
     put("tenants/meanwhile/a", "2");
     put("tenants/meanwhile/b", "1");
@@ -102,7 +102,7 @@ class TenantRestoreIT {
   }
 
   @Test
-  void onlyWhoMayChangeAllOfItHasItGoBackAndASuperuserNotWhereTheTenantIsClosed(TestCluster cluster) throws Exception {
+  void restoreRequiresPermissionOnWholePath(TestCluster cluster) throws Exception {
     String then = put("tenants/own/team/a", "1");
     put("tenants/own/team/a", "2");
     put("tenants/own/other/a", "1");

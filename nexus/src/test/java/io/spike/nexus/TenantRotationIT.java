@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rotation of a tenant's key on a whole cluster: nobody is refused, and a change of leader loses nothing. */
+/** Tenant key rotation needs no downtime and survives a leader change. */
 @Tag("faults")
 class TenantRotationIT {
 
@@ -45,9 +45,9 @@ class TenantRotationIT {
   Path data;
 
   @Test
-  void under_load_and_over_a_change_of_leader_everything_is_encrypted_anew_and_no_request_fails() throws Exception {
+  void rotationUnderLoadSurvivesLeaderChange() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      // A step takes about 256 KiB, so that there are several.
+      // One step re-encrypts about 256 KiB, so this takes several.
       for (int i = 0; i < PATHS; i++) {
         put(cluster, 0, "tenants/pepsi/large" + i, "x".repeat(40_000) + i);
       }
@@ -68,11 +68,11 @@ class TenantRotationIT {
       Answer again = rotate(cluster, "pepsi");
       assertThat(again.status()).as(again.toString()).isEqualTo(409);
       assertThat(again.header("X-Spike-Message")).contains("is still being re-encrypted", "epoch 2");
-      TestCluster.await("it has begun", () -> tenant(cluster, 0).reencrypted() > 0);
+      TestCluster.await("re-encryption has started", () -> tenant(cluster, 0).reencrypted() > 0);
       cluster.node(cluster.leader()).raft().transferLeadership(null, TestCluster.TIMEOUT).join();
       for (int node = 0; node < 3; node++) {
         int each = node;
-        TestCluster.await("all is encrypted anew", () -> !tenant(cluster, each).isReencrypting());
+        TestCluster.await("re-encryption has finished", () -> !tenant(cluster, each).isReencrypting());
       }
       over.set(true);
       load.get();
@@ -86,7 +86,7 @@ class TenantRotationIT {
   }
 
   @Test
-  void keys_that_are_too_old_are_rotated_by_the_leader_tenant_after_tenant() throws Exception {
+  void leaderRotatesExpiredKeysOfAllTenants() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_TENANT_ROTATION_INTERVAL", "2s"))) {
       put(cluster, 0, "tenants/pepsi/db", "1");
       put(cluster, 0, "db", "2");
@@ -104,7 +104,7 @@ class TenantRotationIT {
   }
 
   @Test
-  void a_tenant_that_cannot_be_encrypted_anew_holds_up_no_other() throws Exception {
+  void failingReencryptionDoesNotBlockOtherTenants() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_TENANT_ROTATION_INTERVAL", "2s"))) {
       put(cluster, 0, "tenants/pepsi/db", "1");
       EventStore store = cluster.node(0).store();
@@ -114,9 +114,9 @@ class TenantRotationIT {
       damaging.write("damaged", List.of(Mutation.of("damaged", new SecretCommand.WriteSecret(OptionalLong.empty(), 1),
           "{}".getBytes(UTF_8))), Instant.now().plus(TestCluster.TIMEOUT),
           _ -> new Writer.Authorized(PEPSI, new Caller(TestCluster.SUPERUSER, "a test", "")));
-      TestCluster.await("its key is rotated", () -> tenant(cluster, 0).isReencrypting());
+      TestCluster.await("the damaged tenant's key is rotated", () -> tenant(cluster, 0).isReencrypting());
       int epoch = system(cluster).keyEpoch();
-      TestCluster.await("the other's goes on", () -> system(cluster).keyEpoch() > epoch + 1);
+      TestCluster.await("the system tenant's key keeps rotating", () -> system(cluster).keyEpoch() > epoch + 1);
       assertThat(tenant(cluster, 0).isReencrypting()).isTrue();
     }
   }
@@ -129,7 +129,7 @@ class TenantRotationIT {
   }
 
   @Test
-  void a_key_is_rotated_once_the_log_has_grown_by_so_many_entries_under_it() throws Exception {
+  void keyRotatesAfterEntryLimit() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       EventStore store = cluster.node(0).store();
       InstantSource clock = InstantSource.system();
@@ -144,14 +144,14 @@ class TenantRotationIT {
       }
       rotations.step();
       assertThat(system(cluster).keyEpoch()).isEqualTo(2);
-      TestCluster.await("all is encrypted anew", () -> !system(cluster).isReencrypting());
+      TestCluster.await("re-encryption has finished", () -> !system(cluster).isReencrypting());
       rotations.step();
-      assertThat(system(cluster).keyEpoch()).as("it counts from the last rotation").isEqualTo(2);
+      assertThat(system(cluster).keyEpoch()).as("the count restarts at each rotation").isEqualTo(2);
     }
   }
 
   @Test
-  void who_is_no_superuser_rotates_nothing_and_there_must_be_such_a_tenant() throws Exception {
+  void rotationChecksRequestAndCoversSystemTenant() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       assertThat(cluster.client(0, TestCluster.STRANGER).post(ROTATE, "{\"key\":\"tenant\"}").status()).isEqualTo(401);
       assertThat(rotate(cluster, "nobody").status()).isEqualTo(404);
@@ -161,7 +161,7 @@ class TenantRotationIT {
           () -> cluster.shown().state().initialized().featureLevel() == FeatureLevel.NEWEST);
       admin.ok("/v1/secrets/mounts", "{'path':'kv','folder':'kv'}");
       assertThat(rotate(cluster, "").body()).startsWith("{\"epoch\":2,");
-      TestCluster.await("the system tenant's is done", () -> {
+      TestCluster.await("the system tenant is re-encrypted", () -> {
         Tenant system = system(cluster);
         return system.keyEpoch() == 2 && !system.isReencrypting();
       });

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Tenants from creation on, asked of a node that follows. */
+/** The tenant lifecycle routes, through a follower. */
 @ExtendWith(SharedCluster.class)
 class TenantRoutesIT {
 
@@ -51,7 +51,7 @@ class TenantRoutesIT {
   }
 
   @Test
-  void aTenantIsCreatedWithLimitsAndLabelsWhichChangeOneByOne(TestCluster cluster) throws Exception {
+  void createAndUpdateTenantWithLimitsAndLabels(TestCluster cluster) throws Exception {
     TenantDetails made = act("", "{\"name\":\"made\",\"class\":\"enterprise\",\"labels\":{\"Team\":\"a\"},"
         + "\"limits\":{\"secrets\":10,\"value-bytes\":2000}}");
     assertThat(made.state()).isEqualTo("active");
@@ -80,7 +80,7 @@ class TenantRoutesIT {
   }
 
   @Test
-  void manyAreCreatedAtOnceThoughSomeNamesAreTaken(TestCluster cluster) throws Exception {
+  void concurrentCreatesRejectOnlyDuplicates(TestCluster cluster) throws Exception {
     RawHttps leader = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
     List<Future<Integer>> answers = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -94,7 +94,7 @@ class TenantRoutesIT {
   }
 
   @Test
-  void aWriteAboveALimitIsToldTheLimitAndTheUse() throws Exception {
+  void writeOverLimitReportsLimitAndUsage() throws Exception {
     act("", "{\"name\":\"limited\",\"limits\":{\"secrets\":1}}");
     assertThat(put(pilot, "tenants/limited/a").status()).isEqualTo(200);
     Answer refused = put(pilot, "tenants/limited/b");
@@ -109,7 +109,7 @@ class TenantRoutesIT {
   }
 
   @Test
-  void whoSendsMoreThanItMayIsToldWhenToComeBack() throws Exception {
+  void rateLimitReturns429WithRetryAfter() throws Exception {
     act("", "{\"name\":\"quick\",\"limits\":{\"requests\":1}}");
     Answer answer = put(pilot, "tenants/quick/a");
     for (int i = 0; i < 50 && answer.status() == 200; i++) {
@@ -121,7 +121,7 @@ class TenantRoutesIT {
   }
 
   @Test
-  void aListBelowATenantIsOneOfItsRequests(TestCluster cluster) throws Exception {
+  void listCountsAgainstTenantRateLimit(TestCluster cluster) throws Exception {
     act("", "{\"name\":\"listed\",\"limits\":{\"requests\":1}}");
     for (String list : List.of("{\"prefix\":\"tenants/listed/\"}",
         "{\"prefix\":\"tenants/listed/db\",\"deep\":true}")) {
@@ -135,12 +135,12 @@ class TenantRoutesIT {
     RawHttps stranger = cluster.client(cluster.follower(), TestCluster.STRANGER);
     for (int i = 0; i < 5; i++) {
       assertThat(stranger.post(NAMES, "{\"prefix\":\"tenants/listed/\"}").status())
-          .as("who sees nothing there is not told of the limit").isEqualTo(200);
+          .as("the limit is hidden from outsiders").isEqualTo(200);
     }
   }
 
   @Test
-  void namesOfATenantThatDoesNotServeAreNotListedBelowIt(TestCluster cluster) throws Exception {
+  void suspendedOrSealedTenantCannotBeListed(TestCluster cluster) throws Exception {
     assertThat(put(pilot, "tenants/hushed/db/creds").status()).isEqualTo(200);
     String reader = "spiffe://spike.ist/workload/hushed-reader";
     assertThat(pilot.post("/v1/acl/policy", "{\"name\":\"hushed-reader\",\"spiffeidPattern\":\"^" + reader
@@ -158,18 +158,18 @@ class TenantRoutesIT {
       assertThat(refused.body()).contains("tenant_suspended");
     }
     assertThat(entitled.getLast().post(NAMES, "{\"prefix\":\"\",\"deep\":true}").body()).doesNotContain("hushed");
-    assertThat(cluster.client(0, TestCluster.STRANGER).post(NAMES, list).status()).as("who sees nothing is not told")
+    assertThat(cluster.client(0, TestCluster.STRANGER).post(NAMES, list).status()).as("the state is hidden from outsiders")
         .isEqualTo(200);
     act("?action=seal", "{\"name\":\"hushed\"}");
     for (RawHttps who : entitled.subList(0, 3)) {
       assertThat(who.post(NAMES, list).body()).contains("tenant_sealed");
     }
-    // While it is sealed its records stay in the journal, which other tests wait to see empty.
+    // While the tenant is sealed its records stay in the journal, and other tests wait for an empty journal.
     act("?action=unseal", "{\"name\":\"hushed\"}");
   }
 
   @Test
-  void noNodeHasTheKeysOfASealedTenantWhileOthersAreServed(TestCluster cluster) throws Exception {
+  void sealDropsTenantKeysOnAllNodes(TestCluster cluster) throws Exception {
     assertThat(put(pilot, "tenants/locked/db").status()).isEqualTo(200);
     assertThat(put(pilot, "tenants/open/db").status()).isEqualTo(200);
     assertThat(act("?action=suspend", "{\"name\":\"locked\"}").state()).isEqualTo("suspended");
@@ -191,7 +191,7 @@ class TenantRoutesIT {
     assertThat(cluster.client(0, SCOPED + "locked").post(TENANTS + "?action=get", "{\"name\":\"locked\"}").status())
         .isEqualTo(200);
 
-    assertThat(act("?action=unseal", "{\"name\":\"locked\"}").state()).as("a seal ends no suspension")
+    assertThat(act("?action=unseal", "{\"name\":\"locked\"}").state()).as("unsealing does not end the suspension")
         .isEqualTo("suspended");
     assertThat(act("?action=resume", "{\"name\":\"locked\"}").state()).isEqualTo("active");
     assertThat(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/locked/db\"}").body())
@@ -200,7 +200,7 @@ class TenantRoutesIT {
   }
 
   @Test
-  void aSuspendedTenantRefusesReadsAndWritesUntilItIsResumedAndKeepsItsData(TestCluster cluster) throws Exception {
+  void suspendedTenantRefusesRequestsUntilResumed(TestCluster cluster) throws Exception {
     assertThat(put(pilot, "tenants/paused/db").status()).isEqualTo(200);
     assertThat(put(pilot, "tenants/paused-not/db").status()).isEqualTo(200);
     RawHttps own = cluster.client(cluster.leader(), SCOPED + "paused");
@@ -216,7 +216,7 @@ class TenantRoutesIT {
     }
     assertThat(own.post("/v1/acl/policy?action=list", "{}").status()).isEqualTo(423);
     assertThat(cluster.client(0, TestCluster.STRANGER).post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}")
-        .status()).as("who has no right is not told").isEqualTo(401);
+        .status()).as("the state is hidden from outsiders").isEqualTo(401);
     assertThat(put(pilot, "tenants/paused-not/db").status()).isEqualTo(200);
     assertThat(tenants(own.post(TENANTS + "?action=get", "{\"name\":\"paused\"}")).getFirst().state())
         .isEqualTo("suspended");

@@ -46,12 +46,12 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   static final String SUPERUSER = "spiffe://spike.ist/spike/pilot/role/superuser";
   static final String STRANGER = "spiffe://spike.ist/workload/stranger";
-  /** Of JWT-SVIDs that one can log in with, and the tenant that this is for. */
+  /** The audience of JWT-SVIDs that can log in, and the tenant that they are restricted to. */
   static final String JWT_AUDIENCE = "vault-clients";
   static final String JWT_TENANT = "by-jwt";
   static final String BOOTSTRAP = "spiffe://spike.ist/spike/bootstrap";
 
-  /** SPIKE's lite mode, in other case than the documents have it. */
+  /** SPIKE's lite mode, capitalized to show that the setting ignores case. */
   static final Map<String, String> LITE = Map.of("SPIKE_NEXUS_BACKEND_STORE", "Lite");
 
   private static final Logger LOG = LoggerFactory.getLogger(TestCluster.class);
@@ -63,11 +63,11 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   private final UUID group = UUID.randomUUID();
   private final List<KeeperServer> keepers = new ArrayList<>();
   private final List<Integer> keeperPorts;
-  /** Where no Keeper listens. */
+  /** Ports on which no Keeper listens. */
   private final List<Integer> nobodys;
   private final List<Integer> httpPorts;
   private final List<Integer> raftPorts;
-  /** An erasure pushes a file of the Raft log, and what is kept behind a snapshot, out of it: little here. */
+  /** Small values, because an erasure has to push a whole segment and the kept entries out of the Raft log. */
   private final Map<String, String> more = new HashMap<>(
       Map.of("SPIKE_NEXUS_RAFT_SEGMENT_BYTES", "1048576", "SPIKE_NEXUS_RAFT_KEPT_ENTRIES", "100"));
   /** The audit streams of all nodes and Keepers. */
@@ -78,12 +78,11 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   private final Map<String, ConnectionPool> pools = new ConcurrentHashMap<>();
   private volatile boolean reusing;
   private final Map<Integer, String> halts = new ConcurrentHashMap<>();
-  /** How far the clocks that stamp the log are ahead of this machine's. */
   private volatile long needed;
   private volatile Duration ahead = Duration.ZERO;
-  /** The node that reaches no Keeper, so that it stays sealed; -1 for none. */
+  /** The node that cannot reach any Keeper and so stays sealed, or -1. */
   private int cutOff = -1;
-  /** So many nodes are named in the settings of all; further ones name themselves beside them. */
+  /** The number of nodes in every node's member list. Each further node adds only itself. */
   private int founders;
 
   private TestCluster(Path data, int size, Duration svidLife) throws IOException {
@@ -111,7 +110,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return cluster;
   }
 
-  /** Nodes without a root key, told more by these variables. */
+  /** Nodes without a root key, with additional environment variables. */
   static TestCluster uninitialized(Path data, int size, Map<String, String> variables) throws IOException {
     TestCluster cluster = new TestCluster(data, size, Duration.ofHours(1));
     cluster.more.putAll(variables);
@@ -120,8 +119,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   }
 
   /**
-   * Ready for reads and writes on all nodes but one, which was never unsealed since no Keeper is in its reach; it led when
-   * the cluster was bootstrapped.
+   * A cluster in which one node cannot reach any Keeper and has never been unsealed. That node led during bootstrap.
    */
   static TestCluster withSealed(Path data, int size, int sealed) throws Exception {
     TestCluster cluster = new TestCluster(data, size, Duration.ofHours(1));
@@ -143,7 +141,10 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return cluster;
   }
 
-  /** One node that serves, and room for others, which are to be started; the last one's zone shall lead. All Keepers stand in one. */
+  /**
+   * One serving node, with ports reserved for nodes that start later. The last node's zone is preferred for leadership,
+   * and all Keepers share a zone.
+   */
   static TestCluster founded(Path data, int room) throws Exception {
     TestCluster cluster = new TestCluster(data, room, Duration.ofHours(1));
     cluster.more.put("SPIKE_NEXUS_LEADER_ZONE", "zone-" + room);
@@ -160,7 +161,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return ready(data, size, Map.of());
   }
 
-  /** The same, told more by these variables. */
+  /** Ready for reads and writes on every node, with additional environment variables. */
   public static TestCluster ready(Path data, int size, Map<String, String> variables) throws Exception {
     TestCluster cluster = uninitialized(data, size, variables);
     cluster.bootstrap(false).run();
@@ -168,23 +169,23 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return cluster;
   }
 
-  /** As {@link #ready}, serving the cipher alone. */
+  /** Like {@link #ready}, serving only the cipher. */
   static TestCluster lite(Path data, int size) throws Exception {
     return ready(data, size, LITE);
   }
 
-  /** As {@link #ready}, comparing what nodes hold every second, rows included. */
+  /** Like {@link #ready}, comparing the nodes' state and stored rows every second. */
   static TestCluster comparing(Path data, int size) throws Exception {
     return ready(data, size,
         Map.of("SPIKE_NEXUS_COMPARISON_INTERVAL", "1s", "SPIKE_NEXUS_SCRUB_INTERVAL", "1s"));
   }
 
-  /** Moves the clock that stamps the log of a cluster of one; of more, the others seem to have stood still. */
+  /** Advances the clock that timestamps the log. Only for a single node: peers would appear to have stalled. */
   void passes(Duration time) {
     ahead = ahead.plus(time);
   }
 
-  /** Nodes that start from now on want so many bytes free on their disk. */
+  /** Sets the free disk space that nodes started from now on require. */
   void needs(long bytes) {
     needed = bytes;
   }
@@ -203,7 +204,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return ports.stream().map(port -> "https://127.0.0.1:" + port).collect(Collectors.joining(","));
   }
 
-  /** Waits until all nodes follow a leader: one that is first contacted after bootstrap would give way. */
+  /** Waits until all nodes follow a leader, because a node that is first contacted after bootstrap would step aside. */
   private void startAll() throws IOException {
     for (int i = 0; i < size; i++) {
       start(i);
@@ -228,8 +229,8 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   }
 
   /**
-   * A port that a server of this process listened on a moment ago is refused at times, although nobody listens there and
-   * connections to it are refused, too. What the kernel knows of it is told then.
+   * Binding a port that this process has just closed sometimes fails, although nothing listens there. Retries, and logs
+   * the kernel's sockets for the port.
    */
   private static void awaitFree(int port) throws IOException {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
@@ -248,7 +249,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     }
   }
 
-  /** What the kernel knows of a port, for one that is taken although who had it is closed. */
+  /** The kernel's sockets for a port, to diagnose why it is still taken. */
   private static List<String> sockets(int port) throws IOException {
     List<String> found = new ArrayList<>();
     for (String table : List.of("tcp", "tcp6")) {
@@ -261,7 +262,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return found;
   }
 
-  /** A node ends as its process would: it leads no more, answers nobody, and does not come back by itself. */
+  /** Stops a node as if its process had exited. It does not restart automatically. */
   private void halted(int index, String message, Throwable cause) {
     NexusNode node = unregister(index);
     if (node != null) {
@@ -273,7 +274,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     }
   }
 
-  /** Why nodes have ended, by index; they are closed by then. */
+  /** The halt message of each node that has halted and closed, by index. */
   Map<Integer, String> halts() {
     return halts;
   }
@@ -338,7 +339,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return data;
   }
 
-  /** The leader's store once it shows all that anybody was answered. */
+  /** The leader's store, once it has applied every acknowledged write. */
   EventStore shown() {
     NexusNode leader = node(leader());
     leader.raft().confirmRead(Instant.now().plusSeconds(30)).join();
@@ -362,12 +363,12 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return new RawHttps(() -> tls, node(index).vaultPort().orElseThrow(), token);
   }
 
-  /** Any HTTP client, which knows the authority and nothing of SPIFFE, and shows no certificate. */
+  /** A standard HTTP client that trusts the authority, knows nothing of SPIFFE and presents no certificate. */
   HttpClient plainClient() throws GeneralSecurityException, IOException {
     return HttpClient.newBuilder().sslContext(plainTls()).build();
   }
 
-  /** What such a client trusts, and which certificates it may show. */
+  /** A TLS context that trusts the authority and presents the certificates of {@code keys}. */
   SSLContext plainTls(KeyManager... keys) throws GeneralSecurityException, IOException {
     KeyStore known = KeyStore.getInstance(KeyStore.getDefaultType());
     known.load(null, null);
@@ -379,12 +380,12 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return tls;
   }
 
-  /** Where such a client finds node {@code index}. */
+  /** The address of the token listener of node {@code index}. */
   URI vaultAddress(int index) {
     return URI.create("https://localhost:" + node(index).vaultPort().orElseThrow());
   }
 
-  /** The same of Keeper {@code index}. */
+  /** A client of Keeper {@code index} with the identity {@code id}. */
   RawHttps keeperClient(int index, String id) {
     return new RawHttps(identity(id), roles::isKeeper, keeperPorts.get(index));
   }

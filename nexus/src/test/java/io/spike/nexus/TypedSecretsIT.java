@@ -126,7 +126,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void onlyTheBoundWorkloadAndAdministratorsReadAWorkloadSecret() throws Exception {
+  void onlyBoundWorkloadAndAdminsReadWorkloadSecret() throws Exception {
     String unbound = create("db", RAW).header(POSITION);
     ok(write(admin, path, boundToShop, ""));
     assertThat(reads(client(shopId))).as("a binding grants nothing").extracting(Answer::status).containsOnly(401, 403);
@@ -152,7 +152,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void aCallerWhoCannotReadASecretCannotRedirectIt() throws Exception {
+  void callerWithoutReadAccessCannotRebindSecret() throws Exception {
     create("db", boundToShop);
     RawHttps other = granted("other", "'super'");
     assertThat(write(other, path, RAW, "").status()).isEqualTo(401);
@@ -171,7 +171,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void reusingTheIdOfAPatchDoesNotConfirmAGuess() throws Exception {
+  void reusedPatchIdDoesNotConfirmGuessedValue() throws Exception {
     create("db", boundToShop);
     RawHttps other = granted("other", "'super'");
     String id = "X-Spike-Request-Id: guess";
@@ -183,7 +183,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void aTenantRestoreDoesNotGiveOneWorkloadAnothersValues() throws Exception {
+  void tenantRestoreConflictsWithChangedBinding() throws Exception {
     String before = create("db", boundToShop).header(POSITION);
     ok(write(admin, path, "{'type':'workload','spiffeId':'" + workload("other") + "'}", ",'data':{'value':'new'}"));
 
@@ -193,7 +193,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void reportsTakeTheBindingIntoAccount() throws Exception {
+  void reportsRespectWorkloadBinding() throws Exception {
     create("db", RAW);
     RawHttps other = granted("other", "'read'");
     assertReadable(granted("shop", "'read'"));
@@ -214,7 +214,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void aSecretOutsideItsValidityPeriodHasItsOwnErrorCodeAndIsAudited() throws Exception {
+  void readOutsideValidityPeriodIsRefusedAndAudited() throws Exception {
     RawHttps shop = granted("shop", "'read'");
     create("db", "{'notBefore':'9999-01-01T00:00:00Z'}");
     assertRefused(shop, "secret_not_yet_valid");
@@ -253,7 +253,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void validityIsEvaluatedAtTheRequestedTimeAndAWatchReportsExpiry() throws Exception {
+  void validityUsesAsOfTimeAndWatchReportsExpiry() throws Exception {
     RawHttps shop = granted("shop", "'read'");
     String written = create("db", RAW).header(POSITION);
     try (RawHttps.Lines watch = shop.lines("/v1/watch?include=expiry&from=" + written + "&path=" + path)) {
@@ -297,7 +297,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void aRevisionMakesAWriteConditionalAndARetryIsRecognized() throws Exception {
+  void revisionMakesWriteConditionalAndIdempotent() throws Exception {
     // Metadata that was deleted again leaves a record behind, but no secret.
     ok(write(admin, path, boundToShop, ""));
     ok(vault(admin, "DELETE", "metadata", ""));

@@ -102,7 +102,7 @@ class VaultAgentIT {
   }
 
   @Test
-  void the_agent_renders_a_template_and_logs_in_again_after_its_token_is_revoked() throws Exception {
+  void agentRendersTemplateAndLogsInAgainAfterRevocation() throws Exception {
     call(admin, 200, "POST", SECRET, "{\"data\":{\"password\":\"first\"}}");
     Files.writeString(directory.resolve("agent.hcl"), CONFIG);
     Process agent = vault("agent", "-config=agent.hcl");
@@ -121,7 +121,7 @@ class VaultAgentIT {
   }
 
   @Test
-  void the_agent_logs_in_with_a_service_account_token_of_a_real_api_server() throws Exception {
+  void agentLogsInWithRealServiceAccountToken() throws Exception {
     call(admin, 200, "POST", "pods/" + SECRET, "{\"data\":{\"password\":\"for-pods\"}}");
     call(admin, 200, "POST", "acl/policy", """
         {"name":"pods","spiffeidPattern":"^spiffe://spike[.]ist/tenant/pods/workload/web/shop$",
@@ -171,7 +171,7 @@ class VaultAgentIT {
   }
 
   @Test
-  void the_command_gets_its_period_and_is_warned_only_about_what_its_user_asked_for() throws Exception {
+  void cliWarnsOnlyAboutExplicitParameters() throws Exception {
     String periodic = run("token", "create", "-period=1m", "-explicit-max-ttl=1h", "-field=token");
     assertThat(text(call(admin, 200, "GET", "auth/token/lookup-self", "", "X-Vault-Token: " + periodic), "data",
         "creation_ttl")).isEqualTo("60");

@@ -56,7 +56,7 @@ class VaultAuditIT {
   }
 
   @Test
-  void a_request_id_is_found_as_it_was_printed() throws Exception {
+  void requestIdFromResponseIsSearchable() throws Exception {
     String written = text(call(admin, 200, "POST", "secret/data/vault-audit/id", DATA), "request_id");
     String read = text(call(admin, 200, "GET", "secret/data/vault-audit/id", ""), "request_id");
     String denied = call(cluster.client(0, WORKLOAD + "id"), 403, "GET", "secret/data/vault-audit/id", "")
@@ -69,7 +69,7 @@ class VaultAuditIT {
   }
 
   @Test
-  void subkeys_is_not_a_read_of_the_value() throws Exception {
+  void subkeysIsNotRecordedAsValueRead() throws Exception {
     call(admin, 200, "POST", "secret/data/vault-audit/keys", DATA);
     String request = text(call(admin, 200, "GET", "secret/subkeys/vault-audit/keys", ""), "request_id");
 
@@ -79,7 +79,7 @@ class VaultAuditIT {
   }
 
   @Test
-  void a_revoked_expired_or_forged_token_is_recorded_as_a_denial() throws Exception {
+  void revokedExpiredOrForgedTokenIsRecordedAsDenial() throws Exception {
     RawHttps workload = cluster.client(cluster.follower(), WORKLOAD + "tokens");
     String revoked = tokenHeader(call(workload, 200, "POST", "auth/cert/login", ""));
     call(workload, 204, "POST", "auth/token/revoke-self", "", revoked);
@@ -96,7 +96,7 @@ class VaultAuditIT {
   }
 
   @Test
-  void a_token_used_outside_its_tenant_is_recorded_and_not_called_invalid() throws Exception {
+  void tokenOutsideItsTenantIsRecordedAsConfined() throws Exception {
     String id = WORKLOAD + "confined";
     String svid = cluster.authority().issueJwt(SpiffeId.parse(id), List.of(TestCluster.JWT_AUDIENCE));
 
@@ -107,7 +107,7 @@ class VaultAuditIT {
   }
 
   @Test
-  void a_burst_of_denials_is_attributed_to_the_right_paths_and_tenants() throws Exception {
+  void denialBurstIsAttributedToPathsAndTenants() throws Exception {
     String id = WORKLOAD + "burst";
     RawHttps scanner = cluster.client(cluster.leader(), id);
     call(admin, 200, "POST", "burst-a/secret/data/x", DATA);
@@ -135,7 +135,7 @@ class VaultAuditIT {
   }
 
   @Test
-  void the_presenter_of_a_token_knows_the_value_and_is_a_rotation_debt() throws Exception {
+  void tokenPresenterCreatesRotationDebt() throws Exception {
     String owner = WORKLOAD + "owner";
     String presenter = WORKLOAD + "presenter";
     String path = "vault-audit/presented";
@@ -165,7 +165,7 @@ class VaultAuditIT {
   }
 
   @Test
-  void a_certificate_that_presents_another_identitys_token_is_recorded_and_found_by_either() throws Exception {
+  void foreignTokenUseIsRecordedForBothIdentities() throws Exception {
     String thief = WORKLOAD + "thief";
     String path = "secret/data/vault-audit/stolen";
     String token = tokenHeader(call(admin, 200, "POST", "auth/cert/login", ""));
@@ -183,7 +183,7 @@ class VaultAuditIT {
     assertThat(admin.post("/v1/audit/uses", "{\"actor\":\"" + thief + "\"}").body()).contains("vault-audit/stolen");
     long entry = query("actor", thief).getFirst().position().sequence();
     assertThat(admin.post("/v1/audit/log", "{\"from\":" + entry + ",\"to\":" + entry + "}").body()).contains(thief);
-    TestCluster.await("it is in the audit stream",
+    TestCluster.await("the presenter is in the audit stream",
         () -> cluster.told.stream().anyMatch(line -> line.contains("\"Presenter\":\"" + thief + "\"")));
   }
 }

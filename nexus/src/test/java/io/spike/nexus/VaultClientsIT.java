@@ -39,7 +39,7 @@ import org.springframework.vault.core.VaultVersionedKeyValueOperations;
 import org.springframework.vault.support.Versioned;
 import org.springframework.vault.support.Versioned.Version;
 
-/** Clients of Vault as they are, told another address alone. */
+/** Unmodified Vault clients, configured only with a different address. */
 @ExtendWith(SharedCluster.class)
 @Tag("clients")
 class VaultClientsIT {
@@ -62,7 +62,7 @@ class VaultClientsIT {
     return token.isEmpty() ? Vault.create(config.build()) : Vault.create(config.token(token).build(), true, 2);
   }
 
-  /** What a workload has on disk where a helper keeps its SVID there. */
+  /** The key store that a SPIFFE helper would write for a workload. */
   private KeyStore pilot() throws GeneralSecurityException, IOException {
     Identity svid = cluster.identity(TestCluster.SUPERUSER).current();
     KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
@@ -76,11 +76,11 @@ class VaultClientsIT {
   }
 
   @Test
-  void vault_java_driver_logs_in_by_certificate_and_finds_out_the_version_of_the_engine() throws Exception {
+  void vaultJavaDriverLogsInAndUsesKv2() throws Exception {
     Vault vault = driver(token());
     assertThat(vault.getSecretEngineVersions()).isEqualTo(Map.of("secret/", "2"));
     Logical secrets = vault.logical();
-    // It leaves the encoding of names to who calls it.
+    // The driver leaves URL encoding to its caller.
     for (String name : List.of("plain", "dots.in.name", "with%20space%20100%25")) {
       String path = "secret/vjd/" + name;
       assertThat(secrets.write(path, Map.of("key.with.dots", "a", "n", 5)).getRestResponse().getStatus())
@@ -107,7 +107,6 @@ class VaultClientsIT {
     assertThat(secrets.read("secret/vjd/dots.in.name").getRestResponse().getStatus()).isEqualTo(403);
   }
 
-  /** What a command sends, and what it gets. */
   private Answer call(int status, String method, String path, String body, String... headers) throws IOException {
     Answer answer = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text(method, "/v1/" + path, body, headers);
     assertThat(answer.status()).as("%s %s: %s", method, path, answer.body()).isEqualTo(status);
@@ -115,7 +114,7 @@ class VaultClientsIT {
   }
 
   @Test
-  void what_commands_print_of_an_answer_is_in_the_words_of_Vault() throws Exception {
+  void errorsAndWarningsMatchVaultWording() throws Exception {
     for (String root : List.of("secret/metadata", "secret/metadata/", "secret/data", "secret/destroy/")) {
       assertThat(call(404, "GET", root, "").body())
           .contains("[\"Non-listing operations on the root of a K/V v2 mount are not supported.\"]");
@@ -138,7 +137,7 @@ class VaultClientsIT {
   }
 
   @Test
-  void a_token_without_parent_is_made_and_revoked_as_any_other() throws Exception {
+  void orphanTokenIsCreatedAndRevoked() throws Exception {
     String made = call(200, "POST", "auth/token/create-orphan", "{\"ttl\":\"5m\"}").body();
     assertThat(made).contains("\"orphan\":true");
     String token = made.replaceAll("(?s).*\"client_token\":\"([^\"]+)\".*", "$1");
@@ -147,9 +146,9 @@ class VaultClientsIT {
     call(403, "POST", "auth/token/lookup", "{\"token\":\"" + token + "\"}");
   }
 
-  /** Java clients show no certificate where these names are not those that their own comes from. */
+  /** A Java client presents no certificate if the server names authorities and its own is not among them. */
   @Test
-  void the_server_asks_for_a_certificate_and_names_no_authorities() throws Exception {
+  void certificateRequestNamesNoAuthorities() throws Exception {
     AtomicReference<Object> named = new AtomicReference<>();
     KeyManager none = (KeyManager) Proxy.newProxyInstance(getClass().getClassLoader(),
         new Class<?>[]{X509KeyManager.class}, (_, method, given) -> {
@@ -166,11 +165,11 @@ class VaultClientsIT {
   }
 
   @Test
-  void Spring_Vault_reads_and_writes_versions() throws Exception {
+  void springVaultReadsAndWritesVersions() throws Exception {
     VaultTemplate vault = new VaultTemplate(VaultEndpoint.from(cluster.vaultAddress(0)),
         new JdkClientHttpRequestFactory(cluster.plainClient()), () -> new TokenAuthentication(token0()).login());
     VaultVersionedKeyValueOperations secrets = vault.opsForVersionedKeyValue("secret");
-    // It sends a % as a part of the name, and refuses itself to send one that no two hexadecimal digits follow.
+    // Spring sends a % as part of the name, and rejects one that is not followed by two hexadecimal digits.
     for (String path : List.of("spring/plain", "spring/with space/x", "spring/100%25", "spring/dots.in.name")) {
       Versioned.Metadata first = secrets.put(path,
           Versioned.create(Map.of("key.with.dots", "1"), Version.unversioned()));
@@ -193,9 +192,9 @@ class VaultClientsIT {
     assertThat(vault.opsForSys().getMounts()).containsKey("secret/");
   }
 
-  /** The same as in {@code scripts/vault-clients.sh}; passed over where {@code python3} has no hvac, which CI installs. */
+  /** Runs the same script as {@code scripts/vault-clients.sh}. Skipped without hvac, which CI installs. */
   @Test
-  void hvac_works_with_versions_metadata_and_odd_names(@TempDir Path directory) throws Exception {
+  void hvacHandlesVersionsMetadataAndUnusualNames(@TempDir Path directory) throws Exception {
     Prerequisites.requireCommand("hvac", "python3", "-c", "import hvac");
     int status = python(directory, "../scripts/vault-clients.py");
     assertThat(status).as(Files.readString(directory.resolve("out"))).isZero();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Vault's KV version 2, answer by answer, on the secrets that SPIKE's routes have. */
+/** The responses of Vault's KV version 2 API, which serves the same secrets as SPIKE's routes. */
 @ExtendWith(SharedCluster.class)
 class VaultKvApiIT {
 
@@ -49,7 +49,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void versions_are_written_with_check_and_set_and_read_with_their_metadata() throws Exception {
+  void writeWithCasAndReadWithMetadata() throws Exception {
     Answer first = call(200, "POST", "secret/data/vf/a", "{\"data\":{\"user\":\"u\"},\"options\":{\"cas\":0}}");
     assertThat(text(first, "data", "version")).isEqualTo("1");
     assertThat(text(first, "data", "deletion_time")).isEmpty();
@@ -81,7 +81,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void any_object_is_kept_to_the_digit() throws Exception {
+  void jsonValuesRoundTripExactly() throws Exception {
     String odd = "{\"n\":1234567890123456789,\"d\":1.0,\"e\":1e3,\"deep\":{\"list\":[1,null,true,{\"\\u00e9\":\"\\ud83d\\ude00 <&>\"}]},\"a.b\":\"\"}";
     call(200, "POST", "secret/data/vf/odd", "{ \"data\" : " + odd.replace(",\"d\"", " ,\n \"d\"") + " }");
     assertThat(text(call(200, "GET", "secret/data/vf/odd", ""), "data", "data")).isEqualTo(odd);
@@ -94,7 +94,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void SPIKEs_clients_get_what_is_no_string_as_its_JSON_text_to_the_digit() throws Exception {
+  void spikeApiReturnsNonStringsAsJsonText() throws Exception {
     call(200, "POST", "secret/data/vf/forms",
         "{\"data\":{\"s\":\"1\",\"n\":1234567890123456789,\"d\":1.10,\"b\":true,\"z\":null,\"o\":{\"a\":[1,\"x\"]}}}");
     assertThat(superuser.post(SPIKE + "?action=get", "{\"path\":\"vf/forms\"}").body()).isEqualTo(
@@ -103,12 +103,12 @@ class VaultKvApiIT {
         "{\"path\":\"vf/forms\",\"patch\":true,\"values\":{\"s\":\"2\"},\"removedKeys\":[\"o\"]}").status())
         .isEqualTo(200);
     assertThat(text(call(200, "GET", "secret/data/vf/forms", ""), "data", "data"))
-        .as("a patch leaves the others what they are")
+        .as("a patch keeps the types of other values")
         .isEqualTo("{\"s\":\"2\",\"n\":1234567890123456789,\"d\":1.10,\"b\":true,\"z\":null}");
   }
 
   @Test
-  void who_has_seen_more_than_this_cluster_is_412_and_never_404() throws Exception {
+  void indexAheadOfClusterReturns412() throws Exception {
     String seen = call(200, "POST", "secret/data/vf/seen", "{\"data\":{}}").header("X-Vault-Index");
     call(200, "GET", "secret/data/vf/seen", "", "X-Vault-Index: " + seen);
     call(200, "GET", "secret/data/vf/seen", "", "X-Vault-Index: djE6YWJj");
@@ -122,7 +122,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void names_with_slashes_spaces_and_percents_are_decoded_once() throws Exception {
+  void pathsAreUrlDecodedOnce() throws Exception {
     call(200, "POST", "secret/data/vf%2Fteam/a%20b%25c+d", "{\"data\":{\"x\":\"1\"}}");
     assertThat(superuser.post(SPIKE + "?action=get", "{\"path\":\"vf/team/a b%c+d\"}").status()).isEqualTo(200);
     call(200, "GET", "secret/data/vf%2Fteam%2Fa%20b%25c%2Bd?version=", "");
@@ -134,7 +134,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void a_patch_changes_what_it_names() throws Exception {
+  void patchMergesOnlyNamedKeys() throws Exception {
     call(404, "PATCH", "secret/data/vf/patched", "{\"data\":{\"a\":1}}", MERGE);
     call(200, "POST", "secret/data/vf/patched", "{\"data\":{\"a\":1,\"b\":{\"c\":1,\"d\":2},\"e\":[1]}}");
     call(415, "PATCH", "secret/data/vf/patched", "{\"data\":{}}", "Content-Type: application/json");
@@ -150,7 +150,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void the_newest_version_deleted_is_404_with_the_reason_and_comes_back() throws Exception {
+  void deletedLatestVersionReturns404WithMetadata() throws Exception {
     call(200, "POST", "secret/data/vf/gone", "{\"data\":{\"v\":1}}");
     call(200, "POST", "secret/data/vf/gone", "{\"data\":{\"v\":2}}");
     call(204, "DELETE", "secret/data/vf/gone", "");
@@ -179,12 +179,12 @@ class VaultKvApiIT {
     assertThat(call(404, "GET", "secret/data/vf/gone", "").body()).isEqualTo("{\"errors\":[]}");
     assertThat(call(404, "GET", "secret/metadata/vf/gone", "").body()).isEqualTo("{\"errors\":[]}");
     assertThat(text(call(200, "POST", "secret/data/vf/gone", "{\"data\":{},\"options\":{\"cas\":0}}"), "data",
-        "version")).as("numbers go on").isEqualTo("4");
+        "version")).as("numbering continues").isEqualTo("4");
     assertThat(in(call(200, "GET", "secret/metadata/vf/gone", ""), "data", "versions").members()).containsOnlyKeys("4");
   }
 
   @Test
-  void metadata_says_what_holds_for_a_secret() throws Exception {
+  void metadataSettingsAreAppliedAndReported() throws Exception {
     call(204, "PUT", "secret/metadata/vf/terms",
         "{\"custom_metadata\":{\"owner\":\"a\",\"n\":5},\"max_versions\":2,\"cas_required\":true,\"delete_version_after\":\"1h30m\"}");
     Answer alone = call(200, "GET", "secret/metadata/vf/terms", "");
@@ -197,7 +197,7 @@ class VaultKvApiIT {
     for (int i = 0; i < 3; i++) {
       Answer made = call(200, "POST", "secret/data/vf/terms",
           "{\"data\":{\"i\":" + i + "},\"options\":{\"cas\":" + i + "}}");
-      assertThat(text(made, "data", "deletion_time")).as("it will end").endsWith("Z");
+      assertThat(text(made, "data", "deletion_time")).as("the version has an expiry time").endsWith("Z");
       assertThat(text(made, "data", "custom_metadata")).isEqualTo("{\"n\":\"5\",\"owner\":\"a\"}");
     }
     Answer full = call(200, "GET", "secret/metadata/vf/terms", "");
@@ -223,10 +223,10 @@ class VaultKvApiIT {
   }
 
   @Test
-  void a_version_ends_when_its_time_is_over_for_readers_of_all_faces() throws Exception {
+  void expiredVersionIsHiddenOnAllApis() throws Exception {
     call(204, "PUT", "secret/metadata/vf/short", "{\"delete_version_after\":\"1ms\"}");
     call(200, "POST", "secret/data/vf/short", "{\"data\":{\"v\":\"1\"}}");
-    TestCluster.await("it has ended", () -> {
+    TestCluster.await("the version has expired", () -> {
       try {
         return superuser.text("GET", "/v1/secret/data/vf/short", "").status() == 404;
       } catch (IOException e) {
@@ -239,7 +239,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void undelete_has_a_version_that_is_still_there_count_its_time_anew() throws Exception {
+  void undeleteRestartsLifetimeOfLiveVersion() throws Exception {
     call(204, "PUT", "secret/metadata/vf/pending", "{\"delete_version_after\":\"1h\"}");
     call(200, "POST", "secret/data/vf/pending", "{\"data\":{}}");
     String[] end = {"data", "metadata", "deletion_time"};
@@ -250,15 +250,15 @@ class VaultKvApiIT {
   }
 
   @Test
-  void a_version_that_is_brought_back_lasts_as_long_as_terms_say_today() throws Exception {
+  void undeleteAppliesCurrentLifetime() throws Exception {
     String[] end = {"data", "metadata", "deletion_time"};
     call(204, "PUT", "secret/metadata/vf/today", "{\"delete_version_after\":\"1h\"}");
     call(200, "POST", "secret/data/vf/today", "{\"data\":{}}");
     call(204, "PUT", "secret/metadata/vf/today", "{\"delete_version_after\":\"0s\"}");
-    assertThat(text(call(200, "GET", "secret/data/vf/today", ""), end)).as("as it was written").isNotEmpty();
+    assertThat(text(call(200, "GET", "secret/data/vf/today", ""), end)).as("keeps the expiry time of its write").isNotEmpty();
     call(204, "DELETE", "secret/data/vf/today", "");
     call(204, "PUT", "secret/undelete/vf/today", "{\"versions\":[1]}");
-    assertThat(text(call(200, "GET", "secret/data/vf/today", ""), end)).as("for ever").isEmpty();
+    assertThat(text(call(200, "GET", "secret/data/vf/today", ""), end)).as("no longer expires").isEmpty();
 
     call(204, "PUT", "secret/metadata/vf/today", "{\"delete_version_after\":\"1h\"}");
     assertThat(text(call(200, "GET", "secret/data/vf/today", ""), end)).isEmpty();
@@ -267,13 +267,13 @@ class VaultKvApiIT {
   }
 
   @Test
-  void a_folder_is_no_secret() throws Exception {
+  void folderPathIsNotSecret() throws Exception {
     assertThat(call(404, "GET", "secret/data/vf/", "").body()).contains("Invalid path for a versioned K/V");
     assertThat(call(400, "POST", "secret/data/vf/", "{\"data\":{}}").body()).contains("ending in '/'");
   }
 
   @Test
-  void what_cannot_be_honoured_is_refused_with_a_sentence() throws Exception {
+  void unsupportedOptionsAreRejectedWithExplanation() throws Exception {
     assertThat(call(400, "PUT", "secret/metadata/vf/cas", "{\"metadata_cas\":1}").body())
         .contains("omit metadata_cas and metadata_cas_required");
     call(404, "GET", "secret/metadata/vf/cas", "");
@@ -293,7 +293,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void names_are_listed_level_by_level() throws Exception {
+  void listReturnsOneLevelAndScanAll() throws Exception {
     for (String name : List.of("b", "a", "a/below", "c/d/e")) {
       call(200, "POST", "secret/data/vfl/" + name, "{\"data\":{}}");
     }
@@ -308,7 +308,7 @@ class VaultKvApiIT {
         .doesNotContain("tenants");
     assertThat(call(404, "LIST", "secret/metadata/vfl/b", "").body()).isEqualTo("{\"errors\":[]}");
     call(204, "DELETE", "secret/data/vfl/b", "");
-    assertThat(text(call(200, "LIST", "secret/metadata/vfl", ""), "data", "keys")).as("deleted ones too")
+    assertThat(text(call(200, "LIST", "secret/metadata/vfl", ""), "data", "keys")).as("includes deleted secrets")
         .isEqualTo(all);
     call(204, "DELETE", "secret/metadata/vfl/b", "");
     assertThat(text(call(200, "LIST", "secret/metadata/vfl", ""), "data", "keys")).isEqualTo("[\"a\",\"a/\",\"c/\"]");
@@ -316,7 +316,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void who_administers_a_tenant_without_secrets_is_told_that_there_are_none(TestCluster cluster) throws Exception {
+  void emptyTenantListReturns404OnlyToItsAdmin(TestCluster cluster) throws Exception {
     assertThat(superuser.post("/v1/tenants", "{\"name\":\"vf-empty\"}").status()).isEqualTo(200);
     for (Map.Entry<String, Integer> each : Map.of("vf-empty", 404, "vf-empty/role/auditor", 403, "vf-other", 403)
         .entrySet()) {
@@ -328,7 +328,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void a_namespace_is_a_tenant_by_header_or_path() throws Exception {
+  void namespaceHeaderOrPathSelectsTenant() throws Exception {
     call(200, "POST", "secret/data/db", "{\"data\":{\"a\":\"1\"}}", "X-Vault-Namespace: namespaced/");
     assertThat(text(call(200, "GET", "namespaced/secret/data/db", ""), "data", "data")).isEqualTo("{\"a\":\"1\"}");
     assertThat(superuser.post(SPIKE + "?action=get", "{\"path\":\"tenants/namespaced/db\"}").status()).isEqualTo(200);
@@ -338,13 +338,13 @@ class VaultKvApiIT {
         .isEqualTo("[\"namespace not found\"]");
     for (String none : List.of("", "/", "root", "root/")) {
       assertThat(call(404, "GET", "secret/data/db", "", "X-Vault-Namespace: " + none).body())
-          .as("another secret, in a namespace that is there").isEqualTo("{\"errors\":[]}");
+          .as("the root namespace exists, but lacks this secret").isEqualTo("{\"errors\":[]}");
       call(200, "GET", "sys/health", "", "X-Vault-Namespace: " + none);
     }
   }
 
   @Test
-  void a_configuration_is_for_all_secrets_of_a_namespace_and_subkeys_have_no_values() throws Exception {
+  void configAppliesPerNamespaceAndSubkeysOmitValues() throws Exception {
     call(200, "POST", "configured/secret/data/db", "{\"data\":{\"user\":\"u\",\"deep\":{\"key\":\"v\"}}}");
     assertThat(text(call(200, "GET", "configured/secret/subkeys/db", ""), "data", "subkeys"))
         .isEqualTo("{\"user\":null,\"deep\":{\"key\":null}}");
@@ -357,7 +357,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void who_has_no_right_is_403_and_never_404() throws Exception {
+  void unauthorizedCallerGets403Never404() throws Exception {
     Answer no = stranger.text("GET", "/v1/secret/data/vf/not-there", "");
     assertThat(no.status()).isEqualTo(403);
     assertThat(text(no, "errors")).isEqualTo("[\"1 error occurred:\\n\\t* permission denied\\n\\n\"]");
@@ -373,7 +373,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void capabilities_are_what_is_then_permitted(TestCluster cluster) throws Exception {
+  void capabilitiesMatchActualPermissions(TestCluster cluster) throws Exception {
     String id = TestCluster.STRANGER + "/capable";
     RawHttps workload = cluster.client(cluster.leader(), id);
     for (String right : List.of("read", "write", "list")) {
@@ -403,7 +403,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void what_is_not_here_is_refused_with_what_there_is_instead() throws Exception {
+  void unsupportedRoutesNameAlternative() throws Exception {
     Map<String, String> instead = Map.ofEntries(Map.entry("sys/unseal", "'spike' command"),
         Map.entry("sys/storage/raft/configuration", "'spike' command"), Map.entry("sys/audit/file", "'spike audit'"),
         Map.entry("sys/policies/acl/x", "'spike policy'"), Map.entry("sys/policy", "'spike policy'"),
@@ -428,7 +428,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void wrapping_and_namespaces_are_refused_where_clients_show_the_sentence() throws Exception {
+  void wrappingAndNamespaceRoutesReturn400() throws Exception {
     for (String word : List.of("wrap", "unwrap", "lookup", "rewrap")) {
       assertThat(call(400, "PUT", "sys/wrapping/" + word, "{\"token\":\"hvs.x\"}").body())
           .isEqualTo("{\"errors\":[\"response wrapping is not supported\"]}");
@@ -443,7 +443,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void mounts_and_state_are_in_the_form_that_clients_compare(TestCluster cluster) throws Exception {
+  void mountsAndHealthMatchVaultFormat(TestCluster cluster) throws Exception {
     Answer preflight = call(200, "GET", "sys/internal/ui/mounts/secret/any/thing", "");
     assertThat(text(preflight, "data", "path")).isEqualTo("secret/");
     assertThat(text(preflight, "data", "options")).isEqualTo("{\"version\":\"2\"}");
