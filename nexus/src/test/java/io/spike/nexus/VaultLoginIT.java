@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Logins of Vault's clients: by the certificate of the connection, or by a JWT-SVID where there is none. */
+/** Vault logins, with the connection's certificate or with a JWT-SVID. */
 @ExtendWith(SharedCluster.class)
 class VaultLoginIT {
 
@@ -48,7 +48,7 @@ class VaultLoginIT {
   }
 
   @Test
-  void a_token_stands_for_who_logged_in_by_certificate_on_every_node_until_it_is_revoked() throws Exception {
+  void certLoginTokenWorksOnEveryNodeUntilRevoked() throws Exception {
     Answer login = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text("POST", "/v1/auth/cert/login", "");
     assertThat(login.status()).as(login.body()).isEqualTo(200);
     String token = text(login.body(), "auth", "client_token");
@@ -80,7 +80,7 @@ class VaultLoginIT {
     assertThat(cluster.shown().notes().find(0, "token/" + token)).as("only its hash is kept").isEmpty();
     char last = token.charAt(token.length() - 1);
     for (String spelling : List.of(token + "=", token.substring(0, token.length() - 1) + (char) (last + 1))) {
-      assertThat(bytes(spelling)).as("the same token to a lenient reader").isEqualTo(bytes(token));
+      assertThat(bytes(spelling)).as("decodes to the same token").isEqualTo(bytes(token));
       assertThat(call(other, "GET", "secret/data/vl/a", "", "X-Vault-Token", spelling).statusCode()).isEqualTo(403);
     }
   }
@@ -90,7 +90,7 @@ class VaultLoginIT {
   }
 
   @Test
-  void a_token_gives_others_and_is_looked_up_and_revoked_by_name() throws Exception {
+  void childTokenIsLookedUpRenewedAndRevoked() throws Exception {
     String own = text(cluster.client(0, TestCluster.SUPERUSER).text("POST", "/v1/auth/cert/login", "{}").body(), "auth",
         "client_token");
     String child = text(call(0, "POST", "auth/token/create", "{\"ttl\":\"5m\"}", "X-Vault-Token", own).body(), "auth",
@@ -105,7 +105,7 @@ class VaultLoginIT {
     for (String none : List.of(child, "hvs.none")) {
       String body = "{\"token\":\"" + none + "\"}";
       HttpResponse<String> unknown = call(0, "POST", "auth/token/lookup", body, "X-Vault-Token", own);
-      assertThat(unknown.statusCode()).as("not the caller's own").isEqualTo(403);
+      assertThat(unknown.statusCode()).as("the token in the body is unknown").isEqualTo(403);
       assertThat(unknown.body()).isEqualTo("{\"errors\":[\"bad token\"]}");
       assertThat(call(0, "POST", "auth/token/renew", body, "X-Vault-Token", own).body())
           .isEqualTo("{\"errors\":[\"token not found\"]}");
@@ -114,7 +114,7 @@ class VaultLoginIT {
   }
 
   @Test
-  void a_token_made_from_another_is_never_more_than_was_asked_for_and_ends_with_it() throws Exception {
+  void childTokenRejectsRestrictionsAndExpiresWithParent() throws Exception {
     String login = text(cluster.client(0, TestCluster.SUPERUSER).text("POST", "/v1/auth/cert/login", "").body(), "auth",
         "client_token");
     for (String less : List.of("{\"policies\":[\"read-only\"]}", "{\"policies\":\"read-only\"}",
@@ -127,14 +127,14 @@ class VaultLoginIT {
         "{\"ttl\":\"1200s\",\"explicit_max_ttl\":\"1200s\",\"renewable\":false,\"policies\":[],\"num_uses\":0}",
         "X-Vault-Token", login).body(), "auth", "client_token");
     String second = call(1, "POST", "auth/token/create", "{\"ttl\":\"1h\"}", "X-Vault-Token", first).body();
-    assertThat(Integer.parseInt(text(second, "auth", "lease_duration"))).as("no longer than the one it comes from")
+    assertThat(Integer.parseInt(text(second, "auth", "lease_duration"))).as("does not outlive its parent")
         .isBetween(1100, 1200);
     assertThat(Integer.parseInt(text(call(1, "POST", "auth/token/renew-self", "", "X-Vault-Token", first).body(),
         "auth", "lease_duration"))).isBetween(1100, 1200);
   }
 
   @Test
-  void a_token_ends_at_the_nearest_of_the_bounds_that_it_was_made_with() throws Exception {
+  void tokenExpiresAtEarliestOfItsLimits() throws Exception {
     String login = text(cluster.client(0, TestCluster.SUPERUSER).text("POST", "/v1/auth/cert/login", "").body(), "auth",
         "client_token");
     for (String[] each : new String[][]{
@@ -157,7 +157,7 @@ class VaultLoginIT {
   }
 
   @Test
-  void a_duration_has_one_sign_and_few_characters() throws Exception {
+  void malformedOrOverlongDurationIsRejected() throws Exception {
     String login = text(cluster.client(0, TestCluster.SUPERUSER).text("POST", "/v1/auth/cert/login", "").body(), "auth",
         "client_token");
     for (String ttl : List.of("--5m", "-".repeat(500_000), "9".repeat(500_000) + "s")) {
@@ -169,7 +169,7 @@ class VaultLoginIT {
   }
 
   @Test
-  void each_login_gives_a_token_for_the_SPIFFE_ID() throws Exception {
+  void everyLoginMethodIssuesTokenForSpiffeId() throws Exception {
     RawHttps certified = cluster.client(0, TestCluster.SUPERUSER);
     String svid = cluster.authority().issueJwt(SpiffeId.parse(TestCluster.SUPERUSER),
         List.of(TestCluster.JWT_AUDIENCE));
@@ -183,7 +183,7 @@ class VaultLoginIT {
   }
 
   @Test
-  void a_secret_may_be_named_login() throws Exception {
+  void secretMayBeNamedLogin() throws Exception {
     String token = text(cluster.client(0, TestCluster.SUPERUSER).text("POST", "/v1/auth/cert/login", "").body(), "auth",
         "client_token");
     assertThat(call(0, "PUT", "secret/data/vl/login", "{\"data\":{\"a\":1}}", "X-Vault-Token", token).statusCode())
@@ -193,20 +193,20 @@ class VaultLoginIT {
   }
 
   @Test
-  void without_certificate_and_token_there_is_nothing_but_the_state_of_the_node() throws Exception {
+  void anonymousCallerGetsOnlyNodeStatus() throws Exception {
     assertThat(call(0, "GET", "secret/data/vl/a", "").statusCode()).isEqualTo(403);
     assertThat(call(0, "GET", "secret/data/vl/a", "", "X-Vault-Token", "s.AAAA").statusCode()).isEqualTo(403);
     assertThat(call(0, "GET", "sys/internal/ui/mounts/secret", "").statusCode()).isEqualTo(403);
     assertThat(call(0, "GET", "sys/seal-status", "").statusCode()).isEqualTo(200);
     assertThat(call(0, "GET", "sys/health?standbyok=true", "", "X-Vault-Token", "s.bad").statusCode()).isEqualTo(200);
     assertThat(call(0, "POST", "auth/cert/login", "").body()).contains("no client certificate found");
-    assertThat(call(0, "GET", "../health", "").statusCode()).as("no other face").isNotEqualTo(200);
+    assertThat(call(0, "GET", "../health", "").statusCode()).as("no other API is reachable").isNotEqualTo(200);
     Answer spikes = cluster.client(0, TestCluster.SUPERUSER).text("GET", "/v1/auth/token/lookup-self", "");
     assertThat(text(spikes.body(), "data", "type")).as("a certificate is enough").isEqualTo("batch");
   }
 
   @Test
-  void a_JWT_SVID_opens_the_secrets_of_one_tenant() throws Exception {
+  void jwtSvidIsConfinedToOneTenant() throws Exception {
     SpiffeId id = SpiffeId.parse(TestCluster.SUPERUSER);
     String wrong = cluster.authority().issueJwt(id, List.of("others"));
     assertThat(call(0, "POST", "auth/jwt/login", "{\"role\":\"x\",\"jwt\":\"" + wrong + "\"}").statusCode())

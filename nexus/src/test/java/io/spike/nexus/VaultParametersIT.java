@@ -34,7 +34,7 @@ class VaultParametersIT {
   }
 
   @Test
-  void a_periodic_token_gets_its_period_at_creation_and_at_every_renewal() throws Exception {
+  void periodicTokenGetsPeriodAtCreationAndRenewal() throws Exception {
     Answer created = create("{\"period\":\"2m\"}");
     assertThat(lease(created)).isBetween(90, 120);
     assertThat(text(created, "warnings")).contains("expires after 24h0m0s");
@@ -47,7 +47,7 @@ class VaultParametersIT {
   }
 
   @Test
-  void a_renewal_without_an_increment_is_for_the_creation_ttl() throws Exception {
+  void renewalWithoutIncrementUsesCreationTtl() throws Exception {
     String token = tokenHeader(create("{\"lease\":\"5m\",\"explicit_max_ttl\":\"2h\"}"));
     call(admin, 200, "POST", "auth/token/renew-self", "{\"increment\":\"30m\"}", token);
 
@@ -60,7 +60,7 @@ class VaultParametersIT {
   }
 
   @Test
-  void a_capped_duration_is_reported() throws Exception {
+  void cappedDurationIsReported() throws Exception {
     Answer created = create("{\"ttl\":\"48h\"}");
     assertThat(text(created, "warnings")).isEqualTo("[\"TTL of \\\"48h0m0s\\\" exceeded the effective max_ttl of"
         + " \\\"1h0m0s\\\"; TTL value is capped accordingly\"]");
@@ -73,7 +73,7 @@ class VaultParametersIT {
   }
 
   @Test
-  void token_parameters_that_cannot_be_honoured_are_rejected_or_reported() throws Exception {
+  void unsupportedTokenParametersAreRejectedOrReported() throws Exception {
     for (String bad : List.of("\"ttl\":\"-5m\"", "\"period\":\"-5m\"", "\"explicit_max_ttl\":\"-5m\"", "\"type\":\"x\"",
         "\"id\":\"mine\"", "\"entity_alias\":\"x\"", "\"type\":\"batch\",\"period\":\"1m\"")) {
       call(admin, 400, "POST", "auth/token/create", "{" + bad + "}");
@@ -85,7 +85,7 @@ class VaultParametersIT {
   }
 
   @Test
-  void self_routes_act_on_the_callers_token_and_the_others_need_one_named() throws Exception {
+  void onlySelfRoutesActOnCallersToken() throws Exception {
     String own = tokenHeader(create("{}"));
     Answer other = create("{}");
 
@@ -98,7 +98,7 @@ class VaultParametersIT {
   }
 
   @Test
-  void a_batch_token_is_neither_renewed_nor_revoked() throws Exception {
+  void batchTokenCannotBeRenewedOrRevoked() throws Exception {
     for (Answer auth : List.of(create("{\"type\":\"batch\"}"),
         call(admin, 200, "POST", "auth/cert/login", "", "X-Spike-Token-Type: batch"))) {
       String token = tokenHeader(auth);
@@ -111,7 +111,7 @@ class VaultParametersIT {
   }
 
   @Test
-  void every_route_warns_about_a_parameter_that_it_does_not_know() throws Exception {
+  void everyRouteWarnsAboutUnknownParameter() throws Exception {
     call(admin, 200, "POST", "secret/data/params/a", DATA);
     for (String path : List.of("secret/data/params/a?", "secret/subkeys/params/a?depth=1&", "secret/metadata/params/a?",
         "secret/metadata/params/?list=true&limit=5&after=&", "secret/config?", "auth/token/lookup-self?", "sys/mounts?",
@@ -133,7 +133,7 @@ class VaultParametersIT {
   }
 
   @Test
-  void malformed_parameters_are_rejected() throws Exception {
+  void malformedParametersAreRejected() throws Exception {
     call(admin, 200, "POST", "secret/data/params/b", DATA);
     call(admin, 400, "POST", "secret/data/params/b", "{\"data\":{},\"options\":\"cas=0\"}");
     call(admin, 400, "POST", "secret/metadata/params/b", "[1]");
@@ -143,7 +143,7 @@ class VaultParametersIT {
   }
 
   @Test
-  void a_listing_omits_and_reports_paths_that_would_send_a_recursive_client_in_circles() throws Exception {
+  void listOmitsPathsThatWouldLoopRecursiveClient() throws Exception {
     for (String path : List.of("/app/db", "./dot", "a//b", "a/../c", "a/ok", "only//hidden", "trailing/")) {
       assertThat(admin.post("/v1/operator/import", "{\"path\":\"tenants/odd-paths/" + path + "\",\"version\":1,"
           + "\"createdTime\":\"2026-01-01T00:00:00Z\",\"secretCreatedTime\":\"2026-01-01T00:00:00Z\",\"values\":{\"a\":\"1\"}}")

@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes as they come, to those who may know of them. */
+/** The watch route streams changes to callers that may read them. */
 @ExtendWith(SharedCluster.class)
 class WatchRouteIT {
 
   private static final String SECRETS = "/v1/store/secrets";
   private static final String WATCH = "/v1/watch";
 
-  /** The position that it reached. */
+  /** Returns the position of the write. */
   private static String write(TestCluster cluster, String target, String body) throws IOException {
     Answer answer = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post(target, body);
     assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
@@ -46,7 +46,7 @@ class WatchRouteIT {
         + "$\",\"pathPattern\":\"^" + path + "$\",\"permissions\":[\"read\"]}");
   }
 
-  /** The next line that is not there because of silence. */
+  /** The next line that is not a heartbeat. */
   private static String told(Lines lines) throws IOException {
     while (true) {
       String line = Objects.requireNonNull(lines.next());
@@ -57,7 +57,7 @@ class WatchRouteIT {
   }
 
   @Test
-  void everyChangeBelowAPathIsToldOnceOnAnyNodeWithoutItsValue(TestCluster cluster) throws Exception {
+  void watchReportsEachChangeOnceWithoutValue(TestCluster cluster) throws Exception {
     String begin = put(cluster, "watched/a/one");
     try (Lines lines = cluster.client(cluster.follower(), TestCluster.SUPERUSER)
         .lines(WATCH + "?path=watched/a&from=" + begin)) {
@@ -73,12 +73,12 @@ class WatchRouteIT {
     try (Lines again = cluster.client(cluster.leader(), TestCluster.SUPERUSER)
         .lines(WATCH + "?path=watched/a/&from=" + begin)) {
       again.next();
-      assertThat(told(again)).as("what came meanwhile").contains("SecretDeleted", "watched/a/one");
+      assertThat(told(again)).as("changes since the start position").contains("SecretDeleted", "watched/a/one");
     }
   }
 
   @Test
-  void nobodyHearsOfWhatHeMayNotReadAndOfNothingFromTheEntryOnThatTookTheRight(TestCluster cluster) throws Exception {
+  void watchReportsOnlyCurrentlyReadablePaths(TestCluster cluster) throws Exception {
     String id = TestCluster.STRANGER + "/watching";
     String begin = allow(cluster, "watching", id, "heard/.*");
     allow(cluster, "heard-end", id, "end/of/heard");
@@ -96,7 +96,7 @@ class WatchRouteIT {
   }
 
   @Test
-  void theRevocationOfTheLastRightEndsTheWatchWithADenialThatIsOnRecord(TestCluster cluster) throws Exception {
+  void revokingLastPermissionEndsWatchWithRecordedDenial(TestCluster cluster) throws Exception {
     String id = TestCluster.STRANGER + "/revoked";
     allow(cluster, "revoked", id, "revoked/(a|b)/.*");
     allow(cluster, "revoked-too", id, "revoked/b/.*");
@@ -117,17 +117,17 @@ class WatchRouteIT {
       assertThat(ended.reader().readLine()).as("the last chunk").isEqualTo("0");
       try (Lines resumed = cluster.client(cluster.leader(), id).lines(WATCH + "?path=revoked/a&from=" + begin)) {
         resumed.next();
-        assertThat(told(resumed)).as("on another node, behind what was heard before").isEqualTo(end);
+        assertThat(told(resumed)).as("when resumed on another node from an earlier position").isEqualTo(end);
       }
 
       told(goesOn);
       put(cluster, "revoked/b/x");
       assertThat(told(goesOn)).contains("\"path\":\"revoked/b/x\"");
       String narrowed = allow(cluster, "revoked-too", id, "other/.*");
-      assertThat(told(goesOn)).as("a text that allows less, too").contains(narrowed, "access_unauthorized");
+      assertThat(told(goesOn)).as("a narrowed policy ends it too").contains(narrowed, "access_unauthorized");
       allow(cluster, "never", id, "never/.*");
       put(cluster, "never/x");
-      assertThat(told(never)).as("whoever had no right is told nothing").contains("\"path\":\"never/x\"");
+      assertThat(told(never)).as("a watch that never had permission stays open").contains("\"path\":\"never/x\"");
     }
     Answer denials = cluster.client(0, TestCluster.SUPERUSER).post("/v1/audit/query",
         "{\"actor\":\"" + id + "\",\"outcome\":\"denied\"}");
@@ -136,7 +136,7 @@ class WatchRouteIT {
   }
 
   @Test
-  void aTenantThatIsClosedToOperatorsEndsWhatTheirPoliciesLetOthersWatch(TestCluster cluster) throws Exception {
+  void closingTenantEndsWatchesAllowedByOperatorPolicy(TestCluster cluster) throws Exception {
     String id = TestCluster.STRANGER + "/closed-out";
     put(cluster, "tenants/closing/x");
     allow(cluster, "closed-out", id, "tenants/closing/.*");
@@ -150,7 +150,7 @@ class WatchRouteIT {
   }
 
   @Test
-  void anIdleWatchEndsWhenItsTenantIsSuspendedOrSealed(TestCluster cluster) throws Exception {
+  void idleWatchEndsWhenTenantIsSuspendedOrSealed(TestCluster cluster) throws Exception {
     RawHttps operator = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
     for (String action : new String[]{"suspend", "seal"}) {
       String position = put(cluster, "tenants/idle-" + action + "/db");
@@ -163,7 +163,7 @@ class WatchRouteIT {
   }
 
   @Test
-  void whatATenantHadBeforeItWasShutIsToldOnceItServesAgainAndOthersAreToldMeanwhile(TestCluster cluster)
+  void unavailableTenantIsSkippedAndReplayedAfterResume(TestCluster cluster)
       throws Exception {
     String begin = put(cluster, "tenants/watch-shut/one");
     put(cluster, "tenants/watch-shut/two");
@@ -193,7 +193,7 @@ class WatchRouteIT {
 
   @Test
   @Tag("faults")
-  void aWatchOfAllWaitsForMissingKeysOfATenantUntilTheyAreFoundOrItIsSealed(@TempDir Path data) throws Exception {
+  void globalWatchWaitsForTenantKeysOrSeal(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       String begin = put(cluster, "first");
       put(cluster, "tenants/held/db");
@@ -206,7 +206,7 @@ class WatchRouteIT {
       cluster.node(2).store().seal();
       cluster.awaitServing();
       try (Lines all = cluster.client(2, TestCluster.SUPERUSER).lines(WATCH + "?from=" + begin)) {
-        assertThat(told(all)).as("another node has them").contains("\"path\":\"tenants/held/db\"");
+        assertThat(told(all)).as("another node has the keys").contains("\"path\":\"tenants/held/db\"");
       }
 
       for (int i = 0; i < 3; i++) {
@@ -220,7 +220,7 @@ class WatchRouteIT {
         all.next();
         revoked.next();
         cluster.startAgain(2);
-        assertThat(told(all)).as("no node has them").contains("\"path\":\"behind\"");
+        assertThat(told(all)).as("no node has the keys").contains("\"path\":\"behind\"");
         assertThat(told(revoked)).contains("access_unauthorized");
       }
     }
@@ -229,7 +229,7 @@ class WatchRouteIT {
   /** Returns once all nodes have the key of the tenant's holder. */
   private static void holdKey(TestCluster cluster, String tenant) throws IOException {
     try (SecretBytes key = Shamir.newKey(new SecureRandom())) {
-      // Of a threshold of one, the shard is the key.
+      // With a threshold of one, the shard is the key.
       TenantKeyRequest request = new TenantKeyRequest(tenant, 1, new TreeMap<>(Map.of(1, key.copy())));
       Answer answer = cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/" + tenant)
           .post("/v1/tenants/key", new String(TenantCodecs.KEY_REQUEST.encode(request), UTF_8));
@@ -243,7 +243,7 @@ class WatchRouteIT {
   }
 
   @Test
-  void policiesAreToldToThoseWhoMaySeeThem(TestCluster cluster) throws Exception {
+  void policyChangesAreReportedOnlyToPermittedCallers(TestCluster cluster) throws Exception {
     write(cluster, SECRETS, "{\"path\":\"tenants/watch-a/x\",\"values\":{}}");
     String pilot = "spiffe://spike.ist/spike/pilot/scope/tenants/watch-a";
     try (Lines own = cluster.client(0, pilot).lines(WATCH);
@@ -261,7 +261,7 @@ class WatchRouteIT {
   }
 
   @Test
-  void aMistakeIsNamed(TestCluster cluster) throws Exception {
+  void invalidStartPositionIsRejected(TestCluster cluster) throws Exception {
     RawHttps client = cluster.client(0, TestCluster.STRANGER + "/many");
     Answer wrong = client.get(WATCH + "?from=x");
     assertThat(wrong.status()).isEqualTo(400);

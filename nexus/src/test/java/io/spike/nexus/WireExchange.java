@@ -17,16 +17,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * One exchange as it is written down; {@code exchanges.txt} says how.
+ * One recorded request and response. {@code exchanges.txt} describes the format.
  *
- * @param how words behind the target: what the body is
- * @param status 0 where the server ends the handshake instead of answering
- * @param type of the answer, "" for JSON
+ * @param how the words after the target, which describe the body
+ * @param status 0 if the server fails the handshake instead of responding
+ * @param type the response's content type, "" for JSON
  */
 record WireExchange(String name, String caller, String method, String target, List<String> how, String body, int status,
     String type, String answer) {
 
-  /** What stands for bytes that differ every time. */
+  /** Placeholders for bytes that differ on every run. */
   private static final Map<String, String> VARYING = Map.of(
       "time", "[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(?:\\.[0-9]{0,8}[1-9])?Z",
       "base64", "(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?",
@@ -36,7 +36,7 @@ record WireExchange(String name, String caller, String method, String target, Li
   private static final Pattern HEX = Pattern.compile("<hex ([0-9a-f]+)>");
   private static final String NO_ANSWER = "none";
 
-  /** All of a file beside this class, in order. */
+  /** All exchanges of a resource file, in order. */
   static List<WireExchange> of(String file) {
     try (InputStream in = Objects.requireNonNull(WireExchange.class.getResourceAsStream(file), file)) {
       String text = new String(in.readAllBytes(), UTF_8).lines().filter(line -> !line.startsWith("#"))
@@ -58,13 +58,13 @@ record WireExchange(String name, String caller, String method, String target, Li
         lines[4].replace("\\n", "\n"));
   }
 
-  /** The body as it is sent; {@code seen} has what earlier answers held, by name. */
+  /** The request body, with placeholders filled from the values in {@code seen} that earlier responses captured. */
   byte[] sent(Map<String, String> seen) {
     String filled = filled(body, seen);
     return how.contains("octets") ? HexFormat.of().parseHex(filled) : filled.getBytes(UTF_8);
   }
 
-  /** Whether this is the whole answer; what it names is added to {@code seen}. */
+  /** Asserts that {@code actual} matches the whole recorded response, and adds its named captures to {@code seen}. */
   void authorize(String actual, Map<String, String> seen) {
     Pattern expected = expected(filled(answer, seen));
     assertThat(actual).matches(expected);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every exchange that is written down over a TLS socket of its own, byte for byte, on a node of each file's own. */
+/** Replays every recorded exchange byte for byte, with a new TLS connection per exchange and a new node per file. */
 @Tag("faults")
 class WireExchangesIT {
 
@@ -41,16 +41,16 @@ class WireExchangesIT {
   @TempDir
   private Path directory = Path.of("");
 
-  /** What answers held that later exchanges name. */
+  /** Values captured from responses, which later exchanges refer to by name. */
   private final Map<String, String> seen = new HashMap<>();
 
   @TestFactory
-  Stream<DynamicTest> every_exchange_is_as_recorded() throws Exception {
+  Stream<DynamicTest> exchangesMatchRecording() throws Exception {
     return on(TestCluster.ready(directory, 1), "exchanges.txt");
   }
 
   @TestFactory
-  Stream<DynamicTest> and_in_lite_mode_from_the_first_moment_of_a_cluster() throws Exception {
+  Stream<DynamicTest> liteModeExchangesMatchRecording() throws Exception {
     TestCluster cluster = TestCluster.uninitialized(directory, 1, TestCluster.LITE);
     cluster.leader();
     return on(cluster, "exchanges-lite.txt");
@@ -63,7 +63,7 @@ class WireExchangesIT {
 
   private void run(TestCluster cluster, WireExchange exchange) throws IOException {
     if (exchange.status() == 0) {
-      // The client may still be writing when the server, having seen its certificate, has gone.
+      // The client may still be writing when the server rejects its certificate and closes the connection.
       assertThatThrownBy(() -> asked(cluster, exchange)).isInstanceOfAny(SSLHandshakeException.class,
           SocketException.class);
       return;
@@ -107,7 +107,7 @@ class WireExchangesIT {
   }
 
   @Test
-  void there_are_as_many_as_there_were() {
+  void exchangeCountDoesNotShrink() {
     int all = WireExchange.of("exchanges.txt").size() + WireExchange.of("exchanges-lite.txt").size();
     System.out.println(all + " wire exchanges as recorded");
     assertThat(all).isGreaterThanOrEqualTo(MIN);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A node whose clock is a day off writes as any other, and binds no proposal to a time beyond the log's memory. */
+/** A node whose clock is a day off can still write, and its proposals expire within the log's deduplication window. */
 @ExtendWith(SharedCluster.class)
 class WrongClockIT {
 
@@ -27,10 +27,10 @@ class WrongClockIT {
 
   @ParameterizedTest(name = "{0} hours ahead, leads: {1}")
   @CsvSource({"24, true", "24, false", "-24, true", "-24, false"})
-  void itsWritesLandAtOnceAndAreValidForTenMinutesOfLogTimeAtMost(long hours, boolean leads, TestCluster cluster)
+  void skewedNodeWritesWithBoundedValidity(long hours, boolean leads, TestCluster cluster)
       throws Exception {
     NexusNode node = cluster.node(leads ? cluster.leader() : cluster.follower());
-    // The log's time is now, so that nothing expires only because the cluster was idle.
+    // Advance log time to now, so that nothing expires only because the cluster was idle.
     write(node, Duration.ZERO, "before/" + hours + leads, new AtomicInteger());
     AtomicInteger attempts = new AtomicInteger();
     Outcome.Accepted accepted = write(node, Duration.ofHours(hours), "off/" + hours + leads, attempts);

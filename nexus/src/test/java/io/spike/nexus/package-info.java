@@ -1,4 +1,4 @@
-/** Tests of the server on real parts: nodes, Keepers, Raft, mTLS, all in this JVM. */
+/** Tests of the server with real components in this JVM: nodes, Keepers, Raft and mTLS. */
 @NullMarked
 package io.spike.nexus;
 

@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Role and scope by operation by tenant by policy: no cell is left out. */
+/** Checks every combination of role or scope, operation, tenant and policy. */
 class AuthorizerTest {
 
   private static final String WORKLOAD = "spiffe://spike.ist/workload/app";
@@ -32,10 +32,10 @@ class AuthorizerTest {
     return Principal.of(Roles.from(Map.of()), SpiffeId.parse(id));
   }
 
-  /** Whose policy, in which tenant, permitting what. */
+  /** A policy in a tenant that grants one permission, or none. */
   private record Policy(String tenant, @Nullable Permission permission) {}
 
-  /** What SPIKE's table says that an operation asks for (spike-go.md 3.2); null: no policy ever allows it. */
+  /** The permission that SPIKE requires for an operation, or null if no policy can allow it. */
   private static @Nullable Permission wanted(Operation operation) {
     return switch (operation) {
       case SECRET_PUT -> Permission.PUT;
@@ -97,7 +97,7 @@ class AuthorizerTest {
     }
   }
 
-  /** Of names each is judged by itself. */
+  /** Operations that anyone may start. Listings and watches authorize each name individually. */
   private static boolean isForAnybody(Operation operation) {
     return operation == Operation.HEALTH_READ || operation == Operation.CHECKPOINT_READ
         || operation == Operation.SECRET_NAMES || operation == Operation.OFFER_READ
@@ -106,7 +106,7 @@ class AuthorizerTest {
         || operation == Operation.LOGIN_OPTIONS;
   }
 
-  /** Operations that see who did what, and those that show what there was. */
+  /** The read-only operations of auditors. */
   private static boolean isAudit(Operation operation) {
     return EnumSet.of(Operation.LOG_READ, Operation.ENTRY_PROVE, Operation.AUDIT_QUERY, Operation.TENANT_GET,
         Operation.TENANT_GRANTS, Operation.TENANT_PART_LIST, Operation.ISSUER_GET, Operation.ISSUER_LIST,
@@ -123,7 +123,7 @@ class AuthorizerTest {
           && (policy.permission == Permission.EXECUTE || policy.permission == Permission.SUPER);
     }
     if (operation == Operation.POLICY_LINT) {
-      // Who names no tenant means its own.
+      // A request that names no tenant refers to the caller's own.
       return !scope.auditor() && (tenant.isEmpty() || tenant.equals(scope.tenant()));
     }
     if (EnumSet.of(Operation.TENANT_CLOSE, Operation.TENANT_OPEN, Operation.TENANT_SEAL, Operation.TENANT_HOLD_KEY,
@@ -172,7 +172,7 @@ class AuthorizerTest {
   }
 
   @Test
-  void everyCellOfTheTruthTableIsAsSpikesTableSays() {
+  void decisionsMatchSpikeTruthTable() {
     Roles roles = Roles.from(Map.of());
     List<Who> callers = new ArrayList<>(List.of(new Who(null, null)));
     Arrays.stream(Role.values()).forEach(role -> callers.add(new Who(role, null)));
@@ -222,7 +222,7 @@ class AuthorizerTest {
   }
 
   @Test
-  void noPolicyWidensAScopeAndSuperRightsAreThoseOfItsPilotInsideIt() {
+  void policyCannotWidenScope() {
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), inForce(new Policy("", Permission.SUPER)),
         _ -> Optional.empty());
     for (boolean auditor : new boolean[]{false, true}) {
@@ -246,9 +246,9 @@ class AuthorizerTest {
     }
   }
 
-  /** A new operation is closed to parts of tenants until its service keeps to them. */
+  /** A new operation is denied to nested scopes until its service enforces them. */
   @Test
-  void aPartOfATenantHasNothingThatTheTenantHasNot() {
+  void nestedScopeNeverExceedsItsTenant() {
     for (Policy policy : List.of(new Policy("", null), new Policy("", Permission.SUPER),
         new Policy("pepsi", Permission.SUPER))) {
       Authorizer authorizer = new Authorizer(Roles.from(Map.of()), inForce(policy), _ -> Optional.empty());
@@ -276,7 +276,7 @@ class AuthorizerTest {
   }
 
   @Test
-  void aScopeOfNothingHasNothingWhateverPoliciesSay() {
+  void invalidScopeIsDeniedDespitePolicies() {
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), inForce(new Policy("", Permission.SUPER)),
         _ -> Optional.empty());
     for (String path : List.of("pepsi/role/superuser", "pepsi/role/auditr", "Pepsi", "pepsi_2")) {
@@ -295,7 +295,7 @@ class AuthorizerTest {
   }
 
   @Test
-  void superRightsAreThoseOfSuperusersAndOfPoliciesThatSaySuper() {
+  void superRequiresSuperuserOrSuperPolicy() {
     Roles roles = Roles.from(Map.of());
     Access of = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
     for (Permission permission : Permission.values()) {
@@ -309,9 +309,9 @@ class AuthorizerTest {
         .isInstanceOf(AuthorizationDecision.Allowed.class);
   }
 
-  /** What explain tells is what a call would be told. */
+  /** The overload that explain uses must decide as a real request would. */
   @Test
-  void aLiteWorkloadMayExecuteTheCipherAndNothingElseWhateverPoliciesSay() {
+  void liteWorkloadMayOnlyExecuteCipher() {
     SpiffeId lite = SpiffeId.parse("spiffe://spike.ist" + Role.LITE.path());
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), (_, _, _) -> Optional.empty(), _ -> Optional.empty());
     for (Permission wanted : Permission.values()) {
@@ -326,7 +326,7 @@ class AuthorizerTest {
   }
 
   @Test
-  void theVerdictNamesThePolicyAndItsVersionAndADenialWhatWasMissing() {
+  void decisionNamesPolicyOrMissingPermission() {
     Access of = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
     Roles roles = Roles.from(Map.of());
     assertThat(new Authorizer(roles, inForce(new Policy("", Permission.READ)), _ -> Optional.empty()).authorize(of,

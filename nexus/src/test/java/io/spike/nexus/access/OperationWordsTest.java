@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Who asks by the word of an operation finds what was done as well as what was denied. */
+/** A query by operation name finds both successful and denied requests. */
 class OperationWordsTest {
 
   private static final Set<EntryKind> BY_NODES_THEMSELVES = EnumSet.of(EntryKind.SHARDS_DISTRIBUTED,
@@ -34,7 +34,7 @@ class OperationWordsTest {
 
   @ParameterizedTest
   @EnumSource
-  void anEntryIsCalledAsTheOperationThatWritesIt(EntryKind kind) {
+  void entryKindMapsToWritingOperation(EntryKind kind) {
     assertThat(WORDS.contains(OperationWords.of(kind))).isEqualTo(!BY_NODES_THEMSELVES.contains(kind));
   }
 
@@ -43,7 +43,7 @@ class OperationWordsTest {
   }
 
   @Test
-  void whereOneKindComesFromSeveralOperationsTheEntrySaysWhich() {
+  void sharedEntryKindMapsByContent() {
     assertThat(List.of(changed(TenantSetting.SUSPENDED, 1), changed(TenantSetting.SUSPENDED, 0),
         changed(TenantSetting.SEALED, 1), changed(TenantSetting.SEALED, 0),
         changed(TenantSetting.CLOSED_TO_OPERATOR, 1), changed(TenantSetting.CLOSED_TO_OPERATOR, 0),

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who an ID is: its roles, its tenant and what it is confined to. */
+/** The roles, tenant and scope that a SPIFFE ID implies. */
 class PrincipalTest {
 
   private static final String SCOPES = "/spike/pilot/scope/tenants";
@@ -21,14 +21,14 @@ class PrincipalTest {
     return Principal.of(Roles.from(Map.of()), SpiffeId.parse("spiffe://spike.ist" + path));
   }
 
-  /** Only at the beginning, by whole segments, and the first name alone; below any trust root. */
+  /** Only the first tenant name counts, as a whole segment at the start of the path, in any trust domain. */
   @ParameterizedTest
   @CsvSource({"/tenant/pepsi/workload/app,pepsi", "/tenant/pepsi,pepsi", "/tenant/pepsi/spike/workload/role/lite,pepsi",
       "/tenant/pepsi/tenant/coke/app,pepsi", "/spike/pilot/scope/tenants/pepsi,pepsi",
       "/spike/pilot/scope/tenants/pepsi/role/auditor,pepsi", "/tenants/pepsi/app,''", "/tenant,''",
       "/ns/tenant/sa/pepsi,''", "/workload/tenant/pepsi/app,''", "/spike/pilot/role/superuser,''",
       "/tenant/UPPER/app,UPPER"})
-  void its_tenant_stands_at_the_beginning_of_its_path(String path, String tenant) {
+  void tenantIsParsedFromPathPrefix(String path, String tenant) {
     assertThat(Principal.of(Roles.from(Map.of()), SpiffeId.parse("spiffe://example.org" + path)).tenant())
         .isEqualTo(tenant);
     assertThat(principal(path).tenant()).isEqualTo(tenant);
@@ -40,7 +40,7 @@ class PrincipalTest {
       "/acme/role/auditor/pod-1, tenants/acme, true", "/acme-archive, tenants/acme-archive, false",
       "/acme/team-a/api, tenants/acme/team-a/api, false", "/acme/team-a/role/auditor, tenants/acme/team-a, true",
       "/acme/roles, tenants/acme/roles, false"})
-  void a_scope_is_one_tenant_or_a_part_of_it_by_whole_segments_and_no_role(String below, String path, boolean auditor) {
+  void scopedIdHasScopeAndNoRole(String below, String path, boolean auditor) {
     Principal pilot = principal(SCOPES + below);
     assertThat(pilot.scope()).contains(new Scope(path, auditor));
     assertThat(Role.values()).noneMatch(pilot::has);
@@ -49,21 +49,21 @@ class PrincipalTest {
   @ParameterizedTest
   @ValueSource(strings = {"/spike/pilot/scope", "/spike/pilot/scope/tenants2/acme", "/x/spike/pilot/scope/tenants/acme",
       "/spike/pilot/role/superuser"})
-  void what_only_looks_like_a_scope_is_none(String path) {
+  void lookalikePathHasNoScope(String path) {
     assertThat(principal(path).scope()).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "/acme/role", "/acme/role/superuser", "/acme/role/auditor2",
       "/acme/team-a/role", "/acme/team-a/role/superuser", "/acme/team-a/role/auditors"})
-  void a_scope_without_a_tenant_or_of_a_role_that_does_not_exist_is_one_of_nothing(String below) {
+  void missingTenantOrUnknownRoleYieldsEmptyScope(String below) {
     Principal pilot = principal(SCOPES + below);
     assertThat(pilot.scope()).contains(new Scope("", true));
     assertThat(pilot.tenant()).isEmpty();
   }
 
   @Test
-  void scopes_and_roles_lie_below_the_trust_roots_of_pilots() {
+  void scopesAndRolesRequirePilotTrustRoot() {
     Roles roots = Roles.from(Map.of("SPIKE_TRUST_ROOT_PILOT", "example.org/site/a,other.org"));
     for (String root : List.of("example.org/site/a", "other.org")) {
       assertThat(Principal.of(roots, SpiffeId.parse("spiffe://" + root + SCOPES + "/acme")).scope())
@@ -84,12 +84,12 @@ class PrincipalTest {
       "tenants/acme/team-a, tenants/acme/db, false", "tenants/acme/team-a, tenants/acme/team-a, false",
       "tenants/acme/team-a, tenants/acme/team-a/, true", "tenants/acme/team-a, tenants/acme/Team-a/db, false",
       "tenants/acme/team-a, tenants/acme/x/../team-a/db, false", "tenants/acme, tenants/acme%2fdb, false"})
-  void a_scope_covers_what_lies_below_it_by_whole_segments(String scope, String secret, boolean covered) {
+  void scopeCoversDescendantsByWholeSegments(String scope, String secret, boolean covered) {
     assertThat(new Scope(scope, false).covers(secret)).isEqualTo(covered);
   }
 
   @Test
-  void the_tenant_of_a_scope_is_its_first_segment() {
+  void scopeTenantIsFirstSegment() {
     assertThat(new Scope("tenants/acme/team-a", false).tenant()).isEqualTo("acme");
     assertThat(new Scope("tenants/acme/team-a", false).inner()).isEqualTo("team-a/");
     assertThat(new Scope("tenants/acme", false).inner()).isEmpty();

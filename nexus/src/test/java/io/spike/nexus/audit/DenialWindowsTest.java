@@ -24,7 +24,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void the_first_ten_of_a_caller_in_a_second_stand_alone_and_the_rest_is_folded() {
+  void denialsBeyondTenPerSecondAreAggregated() {
     for (int i = 0; i < 10; i++) {
       assertThat(windows.admit(denial("a", 5 * SECOND + i))).isTrue();
     }
@@ -43,7 +43,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void a_second_later_a_caller_stands_alone_again() {
+  void limitResetsAfterOneSecond() {
     for (int i = 0; i < 11; i++) {
       windows.admit(denial("a", SECOND));
     }
@@ -51,7 +51,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void denials_are_recorded_individually_after_the_clock_was_set_back() {
+  void limitStillResetsAfterClockIsSetBack() {
     windows.admit(denial("a", 7200 * SECOND));
 
     for (int second = 1; second <= 2 * DenialWindows.SINGLE; second++) {
@@ -60,7 +60,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void a_fold_that_could_not_be_written_is_not_lost() {
+  void unwrittenAggregateIsKept() {
     for (int i = 0; i < 12; i++) {
       windows.admit(denial("a", SECOND + i));
     }
@@ -75,7 +75,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void one_fold_that_could_not_be_written_costs_no_other() {
+  void failedFlushKeepsRemainingAggregates() {
     for (String caller : List.of("a", "b", "c")) {
       windows.putBack(denial(caller, SECOND));
     }
@@ -85,13 +85,13 @@ class DenialWindowsTest {
       return tried.size() < 2;
     });
 
-    assertThat(tried).as("the cluster does not answer: nobody waits for it three times").hasSize(2);
+    assertThat(tried).as("the flush stops at the first failure").hasSize(2);
     assertThat(windows.takeFolds(SECOND)).extracting(fold -> fold.caller().spiffeId()).hasSize(2)
         .doesNotContain(tried.getFirst());
   }
 
   @Test
-  void single_ones_that_could_not_be_written_become_one_fold_with_the_request_id_of_the_last() {
+  void unwrittenDenialsAggregateUnderLastRequestId() {
     for (int i = 0; i < 3; i++) {
       Denial each = denial("a", SECOND + i);
       assertThat(windows.admit(each)).isTrue();
@@ -106,7 +106,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void callers_beyond_the_bound_share_one_fold() {
+  void callersBeyondLimitShareOneAggregate() {
     for (int i = 0; i < DenialWindows.MAX_CALLERS; i++) {
       assertThat(windows.admit(denial("caller" + i, SECOND))).isTrue();
     }
@@ -123,7 +123,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void only_identical_denials_are_aggregated() {
+  void onlyIdenticalDenialsAreAggregated() {
     for (int i = 0; i < 3; i++) {
       windows.putBack(denial("a", "secret get", "tenants/acme/db"));
     }
@@ -136,7 +136,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void denials_past_the_limit_are_counted_per_tenant_without_a_path_and_survive_a_failed_flush() {
+  void overflowIsCountedPerTenantAndSurvivesFailedFlush() {
     for (int i = 0; i < DenialWindows.MAX_AGGREGATES + 5; i++) {
       windows.putBack(denial("a", "secret get", "tenants/acme/" + i));
     }
@@ -153,7 +153,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void overflow_outside_of_tenants_stays_apart_from_overflow_that_lost_its_tenant() {
+  void overflowOutsideTenantsIsSeparateFromUnknownTenant() {
     for (int i = 0; i < DenialWindows.MAX_AGGREGATES + 3; i++) {
       windows.putBack(denial("a", "secret get", "db/" + i));
     }
@@ -168,7 +168,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void overflow_names_the_presenter_of_a_token() {
+  void overflowNamesTokenPresenter() {
     for (int i = 0; i < DenialWindows.MAX_AGGREGATES + 3; i++) {
       windows.putBack(denial("a", "secret get", "db/" + i).presentedBy("b"));
     }
@@ -179,7 +179,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void logins_of_one_identity_share_its_limits_and_overflow_names_none() {
+  void loginsOfOneIdentityShareItsLimits() {
     int admitted = 0;
     for (int i = 0; i < 100; i++) {
       admitted += windows.admit(denial("a", "secret get", "db").withLogin("idp:user" + i)) ? 1 : 0;
@@ -193,7 +193,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void a_scan_by_many_callers_stays_bounded_and_no_denial_is_lost() {
+  void scanByManyCallersIsBoundedAndLossless() {
     int callers = DenialWindows.MAX_CALLERS + 10;
     for (int caller = 0; caller < callers; caller++) {
       for (int i = 0; i < 50; i++) {

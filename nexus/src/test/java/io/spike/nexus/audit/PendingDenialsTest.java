@@ -34,7 +34,7 @@ class PendingDenialsTest {
   }
 
   @Test
-  void what_a_start_without_keys_kept_the_next_one_records_each_once_and_nobody_else_reads() throws Exception {
+  void denialsSavedWhileSealedAreEncryptedAndRecordedOnce() throws Exception {
     Path journal = directory.resolve("journal");
     List<Denial> denials = Stream.of("one", "two", "three")
         .map(path -> Denial.of(CALLER, "secret get", path, "request-" + path, 5))
@@ -51,11 +51,11 @@ class PendingDenialsTest {
       Files.write(journal.resolve("half.denials.new"), new byte[]{1});
 
       PendingDenials next = new PendingDenials(journal, store.accesses());
-      assertThat(files(journal)).as("what was half written is gone").hasSize(1);
+      assertThat(files(journal)).as("the partial file is deleted").hasSize(1);
       assertThat(store.unseal(key.duplicate())).isTrue();
       List<Denial> recorded = new ArrayList<>();
       next.bringLeft(denial -> recorded.isEmpty() && recorded.add(denial));
-      assertThat(recorded).as("then the log took no more").containsExactly(denials.getFirst());
+      assertThat(recorded).as("the log accepted only one").containsExactly(denials.getFirst());
       next.bringLeft(recorded::add);
       assertThat(recorded).isEqualTo(denials);
       assertThat(files(journal)).isEmpty();

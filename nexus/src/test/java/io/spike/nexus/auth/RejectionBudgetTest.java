@@ -16,7 +16,7 @@ class RejectionBudgetTest {
   }
 
   @Test
-  void a_flood_is_cut_off_and_counted_in_the_next_record() {
+  void floodIsCutOffAndCountedInNextRecord() {
     assertThat(recorded("ci", false, 1000)).isEqualTo(RejectionBudget.BURST);
 
     now = now.plus(RejectionBudget.REFILL);
@@ -25,7 +25,7 @@ class RejectionBudgetTest {
   }
 
   @Test
-  void setting_the_clock_back_does_not_change_the_budget() {
+  void settingClockBackKeepsBudget() {
     assertThat(recorded("ci", false, 10)).isEqualTo(10);
 
     now = now.minusSeconds(7200);
@@ -33,7 +33,7 @@ class RejectionBudgetTest {
   }
 
   @Test
-  void forged_jwts_do_not_use_up_other_budgets() {
+  void forgedJwtsDoNotExhaustOtherBudgets() {
     assertThat(recorded("ci", false, 1000)).isEqualTo(RejectionBudget.BURST);
 
     assertThat(recorded("ci", true, 1)).isOne();

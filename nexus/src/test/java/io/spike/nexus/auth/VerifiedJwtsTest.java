@@ -20,7 +20,7 @@ class VerifiedJwtsTest {
   }
 
   @Test
-  void a_verified_token_is_remembered_for_seconds_and_never_past_its_expiry() {
+  void entryExpiresAtMaxAgeOrTokenExpiry() {
     String lasting = jwt("{\"exp\":9000}");
     String expiring = jwt("{\"exp\":1002}");
     verified.add(lasting, ID);
@@ -37,7 +37,7 @@ class VerifiedJwtsTest {
   }
 
   @Test
-  void a_token_without_a_readable_expiry_is_not_remembered() {
+  void tokenWithoutReadableExpiryIsNotCached() {
     for (String svid : new String[]{jwt("{}"), jwt("{\"exp\":\"soon\"}"), jwt("["), "opaque"}) {
       verified.add(svid, ID);
       assertThat(verified.find(svid)).isEmpty();
@@ -45,7 +45,7 @@ class VerifiedJwtsTest {
   }
 
   @Test
-  void the_oldest_entry_makes_room() {
+  void fullCacheEvictsOldestEntry() {
     for (int i = 0; i <= VerifiedJwts.MAX_ENTRIES; i++) {
       verified.add(jwt("{\"exp\":9000}") + i, ID);
     }

@@ -35,7 +35,7 @@ class BackupCatalogTest {
   }
 
   @Test
-  void triesThatCannotBeProvenLeaveOneFileAndAllProvenOnes() throws Exception {
+  void failedVerificationsKeepLastAttemptAndVerifiedBackups() throws Exception {
     add(1, InputStream::close);
     add(2, InputStream::close);
     for (int second = 3; second < 6; second++) {
@@ -50,7 +50,7 @@ class BackupCatalogTest {
   }
 
   @Test
-  void whereNothingIsProvenTheLastTryStaysUntilTheNextHasCome() throws Exception {
+  void unverifiedAttemptStaysUntilNextIsUploaded() throws Exception {
     fail(1);
     Path missing = directory.resolve("missing");
     assertThatThrownBy(
@@ -62,9 +62,9 @@ class BackupCatalogTest {
     assertThat(newest()).isEmpty();
   }
 
-  /** As it is where two nodes made one at a time. */
+  /** This can happen when two nodes make backups at the same time. */
   @Test
-  void aMarkWithoutItsBackupProvesNothing() throws Exception {
+  void markerWithoutBackupIsIgnored() throws Exception {
     Files.createFile(target.resolve("ab-20260101T000009Z-1.9.backup.proven"));
     assertThat(newest()).isEmpty();
     add(10, InputStream::close);
@@ -72,7 +72,7 @@ class BackupCatalogTest {
   }
 
   @Test
-  void aBackupOfAClockThatWasAheadNeitherCountsNorDisplacesALaterOne() throws Exception {
+  void futureDatedBackupNeitherCountsNorDisplacesLaterOne() throws Exception {
     kept = new BackupCatalog(new DirectoryTarget(target), "ab-", 1);
     add(1, 5, InputStream::close);
     add(100, 5, InputStream::close);
@@ -85,9 +85,9 @@ class BackupCatalogTest {
     assertThat(names()).containsExactly("ab-20260101T000101Z-1.10.backup", "ab-20260101T000101Z-1.10.backup.proven");
   }
 
-  /** First, since it may be what fills the disk. */
+  /** It is deleted first, because it may be what fills the disk. */
   @Test
-  void whatANodeThatDiedWasCopyingGoesBeforeTheNextBackupComes() throws Exception {
+  void partialUploadIsDeletedBeforeNextBackup() throws Exception {
     Files.writeString(target.resolve("ab-20260101T000002Z-1.2.backup.partial"), "bac");
     assertThatThrownBy(() -> kept.add(START, new LogPosition(1, 3), directory.resolve("missing"), file,
         InputStream::close)).isInstanceOf(IOException.class);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupSpoolTest {
 
   @Test
-  void aBackupThatWouldTakeTheRoomThatTheNodeNeedsIsRefusedBeforeItBegins(@TempDir Path directory) throws Exception {
+  void backupIsRefusedIfItWouldUseReservedSpace(@TempDir Path directory) throws Exception {
     Path spooled = directory.resolve("backup");
     try (EventStore store = EventStore.open(directory.resolve("store"))) {
       BackupSpool spool = BackupSpool.in(spooled, store, 1L << 60);

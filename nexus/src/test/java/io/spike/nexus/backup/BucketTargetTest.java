@@ -27,7 +27,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a real store cannot be made to do: fail, page early, fall silent. {@link MinioIT} has the rest. */
+/**
+ * Behaviour that a real object store does not show on demand: failures, short pages and stalls. {@link MinioIT} covers
+ * the rest.
+ */
 class BucketTargetTest {
 
   private static final int PART = 1000;
@@ -86,7 +89,7 @@ class BucketTargetTest {
   }
 
   @Test
-  void a_part_that_fails_once_is_retried_alone() throws Exception {
+  void onlyFailedPartIsRetried() throws Exception {
     AtomicBoolean failed = new AtomicBoolean();
     responder = (exchange, request) -> {
       if (request.contains("partNumber=2") && !failed.getAndSet(true)) {
@@ -102,7 +105,7 @@ class BucketTargetTest {
   }
 
   @Test
-  void an_upload_that_fails_is_aborted_and_names_the_error_code() throws Exception {
+  void failedUploadIsAbortedAndNamesErrorCode() throws Exception {
     responder = (exchange, request) -> respond(exchange, request.contains("partNumber=2") ? 403 : 200,
         request.contains("partNumber=2") ? error("QuotaExceeded") : "");
     Path file = file(2 * PART);
@@ -113,7 +116,7 @@ class BucketTargetTest {
   }
 
   @Test
-  void an_error_inside_a_200_response_fails_the_upload() throws Exception {
+  void errorInside200ResponseFailsUpload() throws Exception {
     responder = (exchange, request) -> respond(exchange, 200, request.startsWith("POST") ? error("InvalidPart") : "");
     Path file = file(2 * PART);
     assertThatThrownBy(() -> bucket().put("a", file)).isInstanceOf(IOException.class)
@@ -121,7 +124,7 @@ class BucketTargetTest {
   }
 
   @Test
-  void a_listing_follows_its_pages() throws Exception {
+  void listFollowsContinuationTokens() throws Exception {
     responder = (exchange, request) -> respond(exchange, 200, "<ListBucketResult>" + (request.contains("token=more")
         ? "<Contents><Key>f/a-2</Key></Contents>"
         : "<IsTruncated>true</IsTruncated><NextContinuationToken>more</NextContinuationToken>"
@@ -131,7 +134,7 @@ class BucketTargetTest {
   }
 
   @Test
-  void temporary_credentials_are_read_again_for_each_request() throws Exception {
+  void credentialsAreReloadedForEachRequest() throws Exception {
     List<String> tokens = new CopyOnWriteArrayList<>();
     responder = (exchange, _) -> {
       tokens.add(String.valueOf(exchange.getRequestHeaders().getFirst("X-Amz-Security-Token")));
@@ -149,7 +152,7 @@ class BucketTargetTest {
   }
 
   @Test
-  void a_wrong_region_names_the_right_one() {
+  void wrongRegionErrorNamesCorrectRegion() {
     responder = (exchange, _) -> {
       exchange.getResponseHeaders().set("x-amz-bucket-region", "eu-west-1");
       respond(exchange, 301, error("PermanentRedirect"));
@@ -159,7 +162,7 @@ class BucketTargetTest {
   }
 
   @Test
-  void a_download_that_stalls_times_out() throws Exception {
+  void stalledDownloadTimesOut() throws Exception {
     responder = (exchange, _) -> {
       exchange.getResponseHeaders().remove("ETag");
       exchange.sendResponseHeaders(200, 100);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DirectoryTargetTest {
 
   @Test
-  void whatIsKeptIsListedByItsBeginning(@TempDir Path directory) throws Exception {
+  void putListGetAndDelete(@TempDir Path directory) throws Exception {
     Path file = Files.writeString(directory.resolve("made"), "backup");
     DirectoryTarget target = new DirectoryTarget(Files.createDirectory(directory.resolve("kept")));
     target.put("ab-1", file);
@@ -25,9 +25,9 @@ class DirectoryTargetTest {
     assertThat(target.list("ab-")).isEmpty();
   }
 
-  /** Operators read it behind 'Backup' in the status. */
+  /** Operators see this message under 'Backup' in the status. */
   @Test
-  void aDirectoryThatIsNotMountedIsNamedInASentence(@TempDir Path directory) {
+  void missingDirectoryIsNamedInError(@TempDir Path directory) {
     Path away = directory.resolve("away");
     assertThatThrownBy(() -> new DirectoryTarget(away).list(""))
         .hasMessage("backup directory " + away + " does not exist");

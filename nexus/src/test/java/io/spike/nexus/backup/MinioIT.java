@@ -38,7 +38,7 @@ import software.amazon.awssdk.services.s3.model.ObjectVersion;
 @Tag("clients")
 class MinioIT {
 
-  /** The least that stores accept. */
+  /** The minimum part size of a multipart upload. */
   private static final int PART = 5 << 20;
   private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
@@ -97,7 +97,7 @@ class MinioIT {
     return new BucketTarget(settings(bucket, keys, ca.toString()), PART, TIMEOUT);
   }
 
-  /** Adds a backup of which one is kept, and compares what comes back. */
+  /** Adds a backup to a catalog that keeps one, and verifies the downloaded copy. */
   private static String add(BucketTarget target, int sequence, int bytes) throws Exception {
     byte[] content = new byte[bytes];
     new Random(sequence).nextBytes(content);
@@ -115,7 +115,7 @@ class MinioIT {
   }
 
   @Test
-  void a_cluster_makes_and_proves_backups() throws Exception {
+  void clusterUploadsAndVerifiesBackups() throws Exception {
     s3.createBucket(request -> request.bucket("cluster"));
     try (TestCluster _ = TestCluster.ready(directory.resolve("cluster"), 1,
         Map.of("SPIKE_NEXUS_BACKUP_TARGET", endpoint + "/cluster/spike", "SPIKE_NEXUS_BACKUP_INTERVAL", "1s",
@@ -127,7 +127,7 @@ class MinioIT {
   }
 
   @Test
-  void a_versioned_bucket_keeps_no_version_of_an_expired_backup() throws Exception {
+  void versionedBucketKeepsNoVersionOfExpiredBackup() throws Exception {
     s3.createBucket(request -> request.bucket("versioned"));
     s3.putBucketVersioning(request -> request.bucket("versioned")
         .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
@@ -142,7 +142,7 @@ class MinioIT {
   }
 
   @Test
-  void object_lock_stops_no_backup_and_a_locked_one_is_purged_after_its_retention() throws Exception {
+  void lockedBackupIsPurgedAfterRetentionEnds() throws Exception {
     s3.createBucket(request -> request.bucket("locked").objectLockEnabledForBucket(true));
     s3.putObjectLockConfiguration(request -> request.bucket("locked").objectLockConfiguration(lock -> lock
         .objectLockEnabled(ObjectLockEnabled.ENABLED)
@@ -161,7 +161,7 @@ class MinioIT {
   }
 
   @Test
-  void failures_name_their_cause() throws Exception {
+  void failuresNameTheirCause() throws Exception {
     s3.createBucket(request -> request.bucket("errors"));
     assertThatThrownBy(() -> target("absent").list("")).hasMessageContaining("status 404 NoSuchBucket");
     assertThatThrownBy(() -> target("errors").get("absent")).hasMessageContaining("status 404 NoSuchKey");

@@ -14,7 +14,7 @@ class RetryScheduleTest {
   private Duration now = Duration.ZERO;
 
   @Test
-  void whatFailsIsTriedMoreAndMoreRarelyUpToTheLongestPause() throws Exception {
+  void failuresBackOffUpToMaxDelay() throws Exception {
     RetrySchedule tries = new RetrySchedule(Duration.ofMinutes(1), Duration.ofMinutes(5), () -> now.toNanos());
     List<Long> tried = new ArrayList<>();
     for (long minute = 0; minute < 20; minute++) {

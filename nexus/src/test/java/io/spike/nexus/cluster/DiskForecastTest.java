@@ -16,7 +16,7 @@ class DiskForecastTest {
   private final DiskForecast room = new DiskForecast();
 
   @Test
-  void aDiskWithRoomIsNoNews() {
+  void ampleSpaceGivesNoWarning() {
     room.note(0, 80 * GIB, 100 * GIB);
     room.note(HOUR, 80 * GIB, 100 * GIB);
     assertThat(room.warning()).isEmpty();
@@ -24,7 +24,7 @@ class DiskForecastTest {
   }
 
   @Test
-  void oneThatFillsUpIsSaidToLongBefore() {
+  void fillingDiskWarnsDaysAhead() {
     for (int second = 0; second <= 2 * HOUR; second += 10) {
       room.note(second, 80 * GIB - second * GIB / HOUR, 100 * GIB);
     }
@@ -35,7 +35,7 @@ class DiskForecastTest {
   }
 
   @Test
-  void oneWithLittleLeftIsSaidToWhateverThePace() {
+  void lowSpaceWarnsAtAnyGrowthRate() {
     room.note(0, 14 * GIB, 100 * GIB);
     assertThat(room.warning()).contains("its disk has 14.0 GiB free (14 %)");
     assertThat(room.isNearlyFull()).isFalse();
@@ -44,7 +44,7 @@ class DiskForecastTest {
   }
 
   @Test
-  void theStoreLineAndTheWarningGiveOneForecastFromTheFasterRate() {
+  void statusAndWarningBothUseFasterRate() {
     room.noteStoreGrowth(GIB);
     room.note(0, 97 * GIB, 200 * GIB);
     assertThat(storeLine()).isEqualTo("; the disk of nexus-2 will be full in about 97 days");
@@ -56,7 +56,10 @@ class DiskForecastTest {
     assertThat(room.warning().orElseThrow()).endsWith("will be full in about 6 days");
   }
 
-  /** Beside a node of an earlier release, which sends no forecast, and one that has less space but fills up slowly. */
+  /**
+   * The status line when the other nodes are one of an earlier release, which sends no forecast, and one with less
+   * space that fills slowly.
+   */
   private String storeLine() {
     byte[] current = facts(80 * GIB, room.left().orElseThrow().toSeconds()).encode();
     return ClusterReport

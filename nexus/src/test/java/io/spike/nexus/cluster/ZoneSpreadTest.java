@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Zones by their letters, one for each node; a dot has none. */
+/** Each letter is the zone of one node; a dot is a node without a zone. */
 class ZoneSpreadTest {
 
   private static List<String> zones(String letters) {
@@ -20,13 +20,13 @@ class ZoneSpreadTest {
   @CsvSource({"abc, false", "aab, true", "aabbc, false", "aaabc, true", "aabb, true", "..., false", "aa., true",
       "aa, false",
       "a, false"})
-  void itIsSaidWhenOneZoneHasWhatAMajorityNeeds(String letters, boolean told) {
+  void warnsWhenZoneLossWouldBreakQuorum(String letters, boolean told) {
     assertThat(ZoneSpread.ofVoters(zones(letters)).isPresent()).isEqualTo(told);
   }
 
   @ParameterizedTest
   @CsvSource({"abc, 2, false", "aab, 2, true", "aabbc, 3, false", "aaabc, 3, true", "a, 1, false"})
-  void itIsSaidWhenTheShardsOfTheOtherZonesAreTooFew(String letters, int threshold, boolean told) {
+  void warnsWhenZoneLossWouldLeaveTooFewShards(String letters, int threshold, boolean told) {
     assertThat(ZoneSpread.ofKeepers(zones(letters), threshold).isPresent()).isEqualTo(told);
   }
 
@@ -35,11 +35,11 @@ class ZoneSpreadTest {
   }
 
   @Test
-  void whoServesWithoutComplaintInTheLeadingZoneIsFittestToLead() {
+  void healthyNodeInPreferredZoneRanksHighest() {
     assertThat(List.of(fitness(SealState.UNSEALED, "", "a", "a"), fitness(SealState.UNSEALED, "", "b", "a"),
         fitness(SealState.UNSEALED, "its disk is nearly full", "a", "a"), fitness(SealState.SEALED, "", "a", "a")))
         .containsExactly(3, 2, 1, 0);
-    assertThat(fitness(SealState.UNSEALED, "", "b", "")).as("where no zone shall lead")
+    assertThat(fitness(SealState.UNSEALED, "", "b", "")).as("without a preferred zone")
         .isEqualTo(fitness(SealState.UNSEALED, "", "", ""));
   }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** That nodes differ in rows is said until they agree on all of them, wherever ranges begin by then. */
+/** A dispute about rows is reported until the nodes agree on all rows, even if range boundaries have moved. */
 class RowDisputesTest {
 
   private static final byte[] SAME = new byte[32];
@@ -27,7 +27,7 @@ class RowDisputesTest {
     return index;
   }
 
-  /** Rows from a key on, where {@code a} holds the same as {@code b} or not, and {@code c} did not read. */
+  /** Compares one range of rows, on which {@code a} and {@code b} agree or not, and {@code c} abstains. */
   private void compare(int from, int next, boolean agree) {
     index++;
     LogState none = LogState.EMPTY;
@@ -51,7 +51,7 @@ class RowDisputesTest {
   }
 
   @Test
-  void a_whole_pass_in_which_nodes_agree_ends_what_was_said_of_ranges_before() {
+  void fullPassInAgreementClearsDisputes() {
     compare(0, 5, true);
     compare(5, 0, false);
     assertThat(comparisons.dispute()).get().asString().contains("nodes disagree on rows of heads from key '05'");
@@ -63,7 +63,7 @@ class RowDisputesTest {
   }
 
   @Test
-  void a_pass_in_which_nodes_differ_somewhere_ends_nothing() {
+  void passWithDisagreementKeepsDisputes() {
     compare(0, 5, true);
     compare(5, 0, false);
     compare(0, 4, false);

@@ -17,7 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Only a majority of all members decides, and only against a minority. */
 class VerdictTest {
 
-  /** Votes of nodes 1, 2, 3...: a letter is what it holds, x cannot read, - abstains, ? has not said. Node 1 asks. */
+  /**
+   * The votes of nodes 1, 2, 3 and so on, as node 1 sees them: a letter is a digest, x an unreadable state, - an
+   * abstention and ? no vote yet.
+   */
   @ParameterizedTest
   @CsvSource({"aaa, agreed", "aab, agreed 3", "baa, minority 2", "aa?, agreed", "a??, open", "?aa, agreed",
       "-aa, agreed",
@@ -25,7 +28,7 @@ class VerdictTest {
       "aax, agreed 3",
       "axx, disputed", "xxx, disputed", "ab, disputed", "aa, agreed", "a, agreed", "aabb, disputed", "baaa, minority 3",
       "aabbb, minority 3", "aabbc, disputed", "???, open"})
-  void votesGiveTheirVerdict(String votes, String expected) {
+  void votesDetermineVerdict(String votes, String expected) {
     Map<String, Vote> said = new HashMap<>();
     for (int i = 0; i < votes.length(); i++) {
       char vote = votes.charAt(i);
@@ -49,9 +52,9 @@ class VerdictTest {
     };
   }
 
-  /** Whatever any five nodes hold: those that would fence themselves are never half of them or more. */
+  /** Checks every combination of five votes. */
   @Test
-  void neverMoreThanAMinorityFencesItself() {
+  void onlyMinorityEverFencesItself() {
     for (int code = 0; code < 4 * 4 * 4 * 4 * 4; code++) {
       Map<String, Vote> votes = new HashMap<>();
       for (int node = 0, left = code; node < 5; node++, left /= 4) {
@@ -64,7 +67,7 @@ class VerdictTest {
   }
 
   @Test
-  void aReportComesBackAsItWasAndAnythingElseIsRefused() {
+  void reportRoundTripsAndRejectsMalformedBytes() {
     byte[] hash = new byte[32];
     Arrays.fill(hash, (byte) 7);
     Report report = new Report("nexus-1", -5, 77, List.of(

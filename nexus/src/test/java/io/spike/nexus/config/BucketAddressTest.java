@@ -18,7 +18,7 @@ class BucketAddressTest {
       "https://bk.s3.amazonaws.com, auto, https://s3.amazonaws.com true bk  given",
       "https://bk.objects.example.org/spike, virtual-host, https://objects.example.org true bk spike/ given",
       "s3://bk/spike, auto, null true bk spike/ given"})
-  void a_target_names_its_endpoint_bucket_folder_and_region(String target, String addressing, String expected) {
+  void parsesEndpointBucketFolderAndRegion(String target, String addressing, String expected) {
     BucketAddress address = BucketAddress.parse(target, addressing, "given");
     assertThat(address.endpoint() + " " + address.virtualHost() + " " + address.bucket() + " " + address.folder() + " "
         + address.region()).isEqualTo(expected);
@@ -28,7 +28,7 @@ class BucketAddressTest {
   @CsvSource({"https://s3.example.org, auto", "http://s3.example.org/bk, auto", "https://user@s3.example.org/bk, auto",
       "https://s3.example.org/Bucket, auto", "https://s3.amazonaws.com/bk, virtual-host", "s3://, auto",
       "http://127.0.0.1:9000/bk, virtual-host", "https://minio/bk, virtual-host", "backups, auto"})
-  void a_target_without_a_bucket_is_rejected(String target, String addressing) {
+  void invalidTargetIsRejected(String target, String addressing) {
     assertThatIllegalArgumentException().isThrownBy(() -> BucketAddress.parse(target, addressing, "given"));
   }
 }

@@ -13,19 +13,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The tables of variables in docs/configure.md against what the servers read. */
+/** Checks the tables of variables in docs/configure.md against the settings that the servers read. */
 class ConfigureDocumentTest {
 
   private static final Path DOCUMENT = Path.of("..", "docs", "configure.md");
   private static final Pattern ROW = Pattern.compile("\\| `([^`]+)` \\| `([^`]+)` \\| (none.*|`([^`]+)`) \\| .+ \\|");
 
   @Test
-  void the_document_lists_every_setting_of_Nexus_with_its_flag_and_default() throws Exception {
+  void listsEveryNexusSetting() throws Exception {
     assertThat(rows("## Nexus")).containsExactlyInAnyOrderElementsOf(settings(Setting.KNOWN));
   }
 
   @Test
-  void the_document_lists_every_setting_of_a_Keeper_with_its_flag_and_default() throws Exception {
+  void listsEveryKeeperSetting() throws Exception {
     assertThat(rows("## Keeper")).containsExactlyInAnyOrderElementsOf(settings(KeeperSettings.KNOWN));
   }
 

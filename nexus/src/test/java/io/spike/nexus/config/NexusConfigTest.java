@@ -33,7 +33,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void svid_files_exclude_the_socket_flag_and_jwt_svid_login() throws Exception {
+  void svidFilesExcludeSocketFlagAndJwtLogin() throws Exception {
     Map<String, String> files = Map.of("SPIKE_SVID_CERT_FILE", "c", "SPIKE_SVID_KEY_FILE", "k",
         "SPIFFE_ENDPOINT_SOCKET", "unix:///preset");
     assertThat(read(files, "--svid-bundle-file=b").common().svid().usesFiles()).isTrue();
@@ -46,7 +46,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void the_console_is_off_by_default_and_needs_the_token_listener() throws Exception {
+  void consoleIsOffByDefaultAndNeedsTokenListener() throws Exception {
     Map<String, String> listener = Map.of("SPIKE_NEXUS_VAULT_PORT", ":8200");
     assertThat(read(listener).logins().console()).isNull();
     assertThat(read(listener, "--console-url=https://a.example.org/").logins().console()).isNotNull();
@@ -58,7 +58,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void an_unknown_variable_of_ours_is_refused_by_name_and_those_of_others_are_not() throws Exception {
+  void onlyUnknownNexusVariablesAreRejected() throws Exception {
     assertThatThrownBy(() -> read(Map.of("SPIKE_NEXUS_BOGUS", "1"))).isInstanceOf(ConfigException.class)
         .hasMessageContaining("SPIKE_NEXUS_BOGUS");
 
@@ -66,7 +66,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void what_Kubernetes_tells_of_Services_named_like_ours_is_let_be_and_a_slip_in_a_port_is_not() throws Exception {
+  void kubernetesServiceLinksAreIgnoredButTyposRejected() throws Exception {
     for (String service : List.of("SPIKE_NEXUS", "SPIKE_NEXUS_0", "SPIKE_NEXUS_API")) {
       read(Map.of(service + "_SERVICE_HOST", "10.0.0.1", service + "_SERVICE_PORT", "8553",
           service + "_SERVICE_PORT_HTTPS_API", "8553", service + "_PORT", "tcp://10.0.0.1:8553",
@@ -78,7 +78,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void a_Service_link_with_the_name_of_a_setting_counts_as_unset() throws Exception {
+  void serviceLinkNamedLikeSettingCountsAsUnset() throws Exception {
     String link = "tcp://10.0.0.1:8200";
 
     NexusConfig config = read(
@@ -90,7 +90,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void the_defaults_are_those_of_SPIKE() throws Exception {
+  void defaultsMatchSpike() throws Exception {
     NexusConfig config = read(Map.of());
 
     assertThat(config.common().svid().toString()).isEqualTo("unix:///tmp/spire-agent/public/api.sock");
@@ -115,7 +115,7 @@ class NexusConfigTest {
   @ParameterizedTest
   @CsvSource({"lite,true,false", "LITE,true,false", "sqlite,false,false", "SQLite,false,false", "memory,false,true",
       "bogus,false,true"})
-  void lite_is_served_and_other_backends_are_said_not_to_be(String word, boolean lite, boolean other)
+  void onlyLiteAndSqliteBackendsApply(String word, boolean lite, boolean other)
       throws Exception {
     NexusConfig config = read(Map.of("SPIKE_NEXUS_BACKEND_STORE", word));
     assertThat(config.lite()).isEqualTo(lite);
@@ -123,7 +123,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void a_cipher_larger_than_is_verified_in_time_is_refused() throws Exception {
+  void cipherLimitAboveOneGibibyteIsRejected() throws Exception {
     assertThat(read(Map.of("SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE", "1073741824")).maxCipherBytes())
         .isEqualTo(1 << 30);
     for (String more : new String[]{"1073741825", "9999999999", "99999999999"}) {
@@ -133,7 +133,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void flags_stand_above_the_environment_and_that_above_the_file(@TempDir Path directory) throws Exception {
+  void flagsOverrideEnvironmentWhichOverridesFile(@TempDir Path directory) throws Exception {
     Path file = Files.writeString(directory.resolve("nexus.conf"),
         "# a comment\n\nSPIKE_NEXUS_MAX_SECRET_VERSIONS=5\nSPIKE_NEXUS_SHAMIR_THRESHOLD = 3\nSPIKE_NEXUS_TLS_PORT=:1\n");
     NexusConfig config = read(Map.of("SPIKE_NEXUS_MAX_SECRET_VERSIONS", "6", "SPIKE_NEXUS_TLS_PORT", ":2"),
@@ -147,7 +147,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void unknown_flags_and_names_are_refused_by_name(@TempDir Path directory) throws Exception {
+  void badFlagsAndFileEntriesAreRejectedByName(@TempDir Path directory) throws Exception {
     Path file = Files.writeString(directory.resolve("nexus.conf"), "SPIKE_NEXUS_NOD=x\n");
 
     assertThatThrownBy(() -> read(Map.of(), "--nodes", "3")).hasMessage("unknown flag '--nodes'");
@@ -185,13 +185,13 @@ class NexusConfigTest {
       SPIKE_SPIFFE_SOURCE_TIMEOUT     | 30                     | not a valid duration
       SPIKE_TRUST_ROOT_NEXUS          | 'a,,b'                 | empty element
       """)
-  void a_bad_value_is_one_sentence_that_names_the_variable(String variable, String value, String part) {
+  void invalidValueErrorNamesVariable(String variable, String value, String part) {
     assertThatThrownBy(() -> read(Map.of(variable, value))).isInstanceOf(ConfigException.class)
         .hasMessageContaining(variable).hasMessageContaining(part);
   }
 
   @Test
-  void a_bad_value_of_a_flag_is_named_by_the_flag() {
+  void invalidFlagValueErrorNamesFlag() {
     assertThatThrownBy(() -> read(Map.of(), "--tls-port", "8553x")).hasMessageStartingWith("--tls-port is '8553x'");
     assertThatThrownBy(() -> read(Map.of(), "--development=yes"))
         .hasMessage("--development is 'yes', not true or false");
@@ -199,7 +199,7 @@ class NexusConfigTest {
 
   @ParameterizedTest
   @CsvSource({"SPIKE_NEXUS_NODE", "SPIKE_NEXUS_MEMBERS", "SPIKE_NEXUS_CLUSTER", "SPIKE_NEXUS_KEEPER_PEERS"})
-  void what_has_no_default_must_be_set(String variable) {
+  void missingRequiredSettingIsRejected(String variable) {
     assertThatThrownBy(() -> read(Map.of(variable, ""))).hasMessageContaining(variable)
         .hasMessageContaining("must be set");
   }

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The leader fills for whom it can help, as soon as it can, and again at growing intervals. */
+/** The leader pads the log as soon as that lets a node erase, and repeats with backoff. */
 class LogPaddingScheduleTest {
 
   private static final Set<String> NOBODY = Set.of();
@@ -15,10 +15,10 @@ class LogPaddingScheduleTest {
   private static final Set<String> OTHER = Set.of("nexus-2");
 
   private final LogPaddingSchedule padding = new LogPaddingSchedule("nexus-1");
-  /** As {@link System#nanoTime} may count, which overflows. */
+  /** {@link System#nanoTime} may overflow. */
   private long now = Long.MAX_VALUE;
 
-  /** Looks every second for so long, and fills when it is due; how often it was. */
+  /** Polls every second for {@code span}, pads when it is due, and returns how often it padded. */
   private long filled(long target, Set<String> late, Duration span) {
     long count = 0;
     for (long end = now + span.toNanos(); now - end < 0; now += TimeUnit.SECONDS.toNanos(1)) {
@@ -31,20 +31,20 @@ class LogPaddingScheduleTest {
   }
 
   @Test
-  void itsOwnErasureWaitsForNothing() {
+  void ownErasureIsDueImmediately() {
     assertThat(padding.isDue(7, SELF, now)).isTrue();
   }
 
   @Test
-  void aNodeThatWasAwayForHoursIsHelpedWithinSecondsOfItsReturn() {
+  void paddingIsDueSecondsAfterNodeReturns() {
     assertThat(filled(7, SELF, Duration.ofSeconds(1))).isEqualTo(1);
     assertThat(filled(7, NOBODY, Duration.ofHours(3))).isZero();
-    assertThat(filled(7, OTHER, LogPaddingSchedule.SETTLING)).as("it catches up first").isZero();
+    assertThat(filled(7, OTHER, LogPaddingSchedule.SETTLING)).as("the node catches up first").isZero();
     assertThat(filled(7, OTHER, Duration.ofSeconds(1))).isEqualTo(1);
   }
 
   @Test
-  void whereFillingDidNotHelpItIsTriedAgainAfterGrowingPausesOfAtMostTenMinutes() {
+  void paddingBacksOffUpToTenMinutes() {
     assertThat(filled(7, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
     assertThat(filled(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isEqualTo(1);
     assertThat(filled(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isZero();
@@ -54,7 +54,7 @@ class LogPaddingScheduleTest {
   }
 
   @Test
-  void whatIsDestroyedLaterAndANewLeaderBeginAnew() {
+  void newTargetOrNewLeaderResetsBackoff() {
     filled(7, OTHER, Duration.ofHours(1));
     assertThat(filled(8, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
     filled(8, OTHER, Duration.ofHours(1));

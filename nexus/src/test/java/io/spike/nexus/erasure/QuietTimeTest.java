@@ -10,11 +10,11 @@ class QuietTimeTest {
   private static final long HOUR = Duration.ofHours(1).toNanos();
 
   @Test
-  void nothingIsPrunedForAWhileAfterTheStartAndAfterLogTimeLeapt() {
+  void pruningPausesAfterStartAndLogTimeJump() {
     QuietTime quiet = new QuietTime(Duration.ofHours(1), 0);
     assertThat(quiet.holds(100 * HOUR, HOUR - 1)).as("just started").isTrue();
     assertThat(quiet.holds(101 * HOUR, HOUR)).isFalse();
-    assertThat(quiet.holds(821 * HOUR, HOUR + 1)).as("thirty days at once").isTrue();
+    assertThat(quiet.holds(821 * HOUR, HOUR + 1)).as("log time jumped by thirty days").isTrue();
     assertThat(quiet.holds(821 * HOUR, 2 * HOUR)).isTrue();
     assertThat(quiet.holds(822 * HOUR, 2 * HOUR + 1)).isFalse();
   }

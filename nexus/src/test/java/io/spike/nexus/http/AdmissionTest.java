@@ -27,7 +27,7 @@ class AdmissionTest {
   }
 
   @Test
-  void large_bodies_are_bounded_and_small_ones_still_get_in() throws Exception {
+  void largeBodyLimitStillAdmitsSmallBodies() throws Exception {
     assertThat(admitUntilRefused(2 << 20)).isEqualTo(32);
     assertThatThrownBy(() -> admission.admit(-1)).hasMessageContaining("large requests");
     admission.admit(64 * 1024).close();
@@ -37,7 +37,7 @@ class AdmissionTest {
   }
 
   @Test
-  void a_small_heap_admits_fewer_bodies() {
+  void smallHeapAdmitsFewerBodies() {
     admission = new Admission(new MemoryBudget(512L << 20, 192L << 20));
     assertThat(admitUntilRefused(2 << 20)).isEqualTo(6);
     assertThat(admitUntilRefused(64 * 1024)).isZero();
@@ -45,7 +45,7 @@ class AdmissionTest {
   }
 
   @Test
-  void large_responses_are_bounded_but_none_is_too_large() throws Exception {
+  void largeResponsesShareBudgetButOneAlwaysFits() throws Exception {
     Admission.Ticket huge = admission.admit(0);
     huge.admitResponse(1L << 30);
     Admission.Ticket next = admission.admit(0);
@@ -57,7 +57,7 @@ class AdmissionTest {
   }
 
   @Test
-  void requests_are_bounded_and_each_answer_makes_room() throws Exception {
+  void requestLimitIsReleasedOnCompletion() throws Exception {
     assertThat(admitUntilRefused(100)).isEqualTo(4096);
     held.removeFirst().close();
     admission.admit(100).close();

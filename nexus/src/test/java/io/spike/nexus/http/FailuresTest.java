@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FailuresTest {
 
   @Test
-  void aRequestThatFindsTheStoreClosedCanBeRetried(@TempDir Path directory) throws IOException {
+  void closedStoreMapsToRetryableFailure(@TempDir Path directory) throws IOException {
     EventStore store = EventStore.open(directory);
     store.close();
 

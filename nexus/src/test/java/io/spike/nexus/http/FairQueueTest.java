@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-/** Who works when, by a clock that moves when told to. */
+/** Fair scheduling of requests between tenants, on a manual clock. */
 class FairQueueTest {
 
   private static final int ROOM = 4096;
@@ -38,7 +38,7 @@ class FairQueueTest {
   }
 
   @Test
-  void whoAsksAloneHasAsManyInWorkAsTheNodeTakes() throws Exception {
+  void loneTenantUsesFullConcurrency() throws Exception {
     List<Ticket> all = ask("noisy", FairQueue.MAX + 1);
     assertThat(begun(all)).isEqualTo(FairQueue.MAX);
     all.removeFirst().close();
@@ -46,20 +46,20 @@ class FairQueueTest {
   }
 
   @Test
-  void whileOthersAskATenantHasAFewInWorkAndTheOthersAreServedAtOnce() throws Exception {
+  void contendedTenantIsLimitedToItsShare() throws Exception {
     ask("quiet", 1).getFirst().close();
     List<Ticket> noisy = ask("noisy", 1000);
     assertThat(begun(noisy)).isEqualTo(FairQueue.SHARE);
     assertThat(turns.ask("quiet").hasBegun()).isTrue();
-    assertThat(turns.ask("").hasBegun()).as("of no tenant").isTrue();
+    assertThat(turns.ask("").hasBegun()).as("a request without a tenant").isTrue();
 
     noisy.removeFirst().close();
-    assertThat(begun(noisy)).as("one for each that ends, in the order asked").isEqualTo(FairQueue.SHARE);
+    assertThat(begun(noisy)).as("each completion starts the next request in order").isEqualTo(FairQueue.SHARE);
     assertThat(noisy.get(FairQueue.SHARE - 1).hasBegun()).isTrue();
   }
 
   @Test
-  void whoComesToAFullNodeIsNextWhateverWaits() throws Exception {
+  void newTenantsGoFirstOnFullNode() throws Exception {
     List<Ticket> noisy = ask("noisy", 1000);
     List<Ticket> first = ask("first", 2);
     List<Ticket> second = ask("second", 2);
@@ -67,15 +67,15 @@ class FairQueueTest {
     noisy.get(0).close();
     noisy.get(1).close();
     assertThat(begun(first)).isEqualTo(1);
-    assertThat(begun(second)).as("one after the other").isEqualTo(1);
+    assertThat(begun(second)).as("tenants take turns").isEqualTo(1);
     noisy.get(2).close();
     noisy.get(3).close();
     assertThat(begun(first) + begun(second)).isEqualTo(4);
-    assertThat(begun(noisy)).as("none of the noisy one's began meanwhile").isEqualTo(FairQueue.MAX);
+    assertThat(begun(noisy)).as("no further request of the noisy tenant started").isEqualTo(FairQueue.MAX);
   }
 
   @Test
-  void whenTheOthersAreGoneATenantHasAllAgain() throws Exception {
+  void tenantRegainsFullConcurrencyWhenOthersAreIdle() throws Exception {
     ask("quiet", 1).getFirst().close();
     List<Ticket> noisy = ask("noisy", 100);
     pass(FairQueue.MEMORY);
@@ -84,7 +84,7 @@ class FairQueueTest {
   }
 
   @Test
-  void whatTakesLongKeepsNoOtherOfItsTenant() throws Exception {
+  void slowRequestsStopCountingAgainstShare() throws Exception {
     ask("quiet", 1).getFirst().close();
     List<Ticket> stuck = ask("noisy", FairQueue.SHARE);
     Ticket waiting = turns.ask("noisy");
@@ -94,11 +94,11 @@ class FairQueueTest {
     assertThat(waiting.hasBegun()).isTrue();
 
     stuck.forEach(Ticket::close);
-    assertThat(begun(ask("noisy", 100))).as("they do not count twice").isEqualTo(FairQueue.SHARE - 1);
+    assertThat(begun(ask("noisy", 100))).as("slow requests do not release their slot twice").isEqualTo(FairQueue.SHARE - 1);
   }
 
   @Test
-  void whoGivesUpIsPassedOver() throws Exception {
+  void timedOutRequestIsSkipped() throws Exception {
     ask("quiet", 1).getFirst().close();
     List<Ticket> noisy = ask("noisy", FairQueue.SHARE);
     Ticket impatient = turns.ask("noisy");
@@ -111,7 +111,7 @@ class FairQueueTest {
   }
 
   @Test
-  void aTenantWithTooManyWaitingIsToldSoAndNobodyElse() throws Exception {
+  void fullQueueRejectsOnlyOffendingTenant() throws Exception {
     for (String noisy : List.of("noisy", "second", "third")) {
       assertThatThrownBy(() -> ask(noisy, ROOM)).isInstanceOfSatisfying(Failure.class,
           refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.TENANT_RATE_REACHED));

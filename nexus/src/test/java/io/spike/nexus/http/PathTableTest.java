@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Which path is which, and what stands in place of its variables. */
+/** Matching of paths against patterns, and extraction of their variables. */
 class PathTableTest {
 
   private static PathTable<String> table(String... paths) {
@@ -26,7 +26,7 @@ class PathTableTest {
   }
 
   @Test
-  void an_exact_path_comes_before_those_with_variables_and_of_these_the_first() throws Exception {
+  void exactPathWinsThenFirstPattern() throws Exception {
     PathTable<String> table = table("/v1/{mount}/config", "/v1/{mount}/{rest...}", "/v1/secret/config");
     finds(table, "/v1/secret/config", "/v1/secret/config", Map.of());
     finds(table, "/v1/kv/config", "/v1/{mount}/config", Map.of("mount", "kv"));
@@ -34,7 +34,7 @@ class PathTableTest {
   }
 
   @Test
-  void a_rest_has_all_that_follows_byte_for_byte_decoded_once() throws Exception {
+  void restVariableIsDecodedOnceAndNotNormalized() throws Exception {
     PathTable<String> table = table("/v1/secret/data/{path...}");
     for (Map.Entry<String, String> each : Map
         .of("a", "a", "a/b//c/", "a/b//c/", "..", "..", "a%2Fb+c%20d%2525", "a/b+c d%25",
@@ -47,7 +47,7 @@ class PathTableTest {
   }
 
   @Test
-  void what_lacks_a_variable_or_has_more_or_another_case_is_another_path() throws Exception {
+  void missingOrExtraSegmentsAndOtherCaseDoNotMatch() throws Exception {
     PathTable<String> table = table("/v1/secret/data/{path...}", "/v1/sys/mounts/{mount}");
     for (String path : new String[]{"", "/", "/v1/secret/data", "/v1/secret/data/", "/v1/Secret/data/a",
         "/v1/sys/mounts/",

@@ -32,7 +32,7 @@ import org.eclipse.jetty.io.Content;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The order of work, and what becomes of failures, without a server. */
+/** The order of the pipeline's steps and its mapping of failures, without a server. */
 class PipelineTest {
 
   private static final String SUPERUSER = "spiffe://spike.ist/spike/pilot/role/superuser";
@@ -45,11 +45,11 @@ class PipelineTest {
   private Optional<Failure> notReady = Optional.empty();
   private boolean full;
   private final Instant deadline = Instant.now().plusSeconds(5);
-  /** How long the record of the newest answer may take. */
+  /** The deadline of the latest access record. */
   private Instant waitsUntil = Instant.MIN;
   private final Map<String, String> headers = new HashMap<>();
 
-  /** A body that notes what is asked of it. */
+  /** A request that records which of its methods the pipeline calls. */
   private final class Sent implements HttpRequest {
     private final byte[] body;
     private final String peer;
@@ -120,7 +120,7 @@ class PipelineTest {
     }
   }
 
-  /** Says what went wrong by its code alone. */
+  /** Renders a failure as its error code only. */
   private static final Api API = new Api() {
     @Override
     public boolean takes(String path) {
@@ -199,7 +199,7 @@ class PipelineTest {
   }
 
   @Test
-  void what_is_not_found_on_a_node_that_was_sealed_meanwhile_is_503() {
+  void notFoundOnNewlySealedNodeBecomes503() {
     Route.Handler<String> wiped = (_, _) -> {
       notReady = Optional.of(Failure.notReady(Reason.SEALED, "sealed"));
       throw Failure.of(ErrorCode.API_NOT_FOUND, "there is no such secret");
@@ -214,7 +214,7 @@ class PipelineTest {
   }
 
   @Test
-  void work_is_done_in_the_order_of_SPIKE() {
+  void stepsRunInSpikeOrder() {
     HttpResponse reply = run("ok", SUPERUSER,
         (_, _) -> new HttpResponse(200, "text/plain", new byte[]{'1'}, new LogPosition(1, 2)));
     assertThat(reply.status()).isEqualTo(200);
@@ -222,13 +222,13 @@ class PipelineTest {
   }
 
   @Test
-  void a_bad_body_ends_before_anybody_asks_who_sent_it() {
+  void malformedBodyFailsBeforeAuthentication() {
     assertThat(run("bad", "", NEVER).status()).isEqualTo(400);
     assertThat(steps).containsExactly("body", "parse");
   }
 
   @Test
-  void who_has_no_right_is_recorded_and_told_so_before_fields_are_looked_at() {
+  void denialIsRecordedBeforeFieldValidation() {
     HttpResponse reply = run("invalid", "spiffe://spike.ist/nobody", NEVER);
     assertThat(reply.status()).isEqualTo(401);
     assertThat(body(reply)).isEqualTo("{\"err\":\"access_unauthorized\"}");
@@ -236,7 +236,7 @@ class PipelineTest {
   }
 
   @Test
-  void a_route_that_asks_for_rights_first_looks_into_no_body_of_one_without() {
+  void authorizeFirstRouteDoesNotParseDeniedBody() {
     Route<String> rightsFirst = route(NEVER).authorizedFirstBy("spike/system/cipher/exec");
     assertThat(run("bad", "spiffe://spike.ist/nobody", rightsFirst).status()).isEqualTo(401);
     assertThat(steps).containsExactly("peer", "confirm", "stream", "record");
@@ -246,7 +246,7 @@ class PipelineTest {
   }
 
   @Test
-  void a_body_that_is_streamed_is_read_by_the_handler_alone_once_the_caller_has_the_right() {
+  void streamedBodyIsReadOnlyAfterAuthorization() {
     Route<StreamingBody> streamed = Route.streamed(Operation.CIPHER_ENCRYPT, "spike/system/cipher/exec", (_, in) -> {
       steps.add("handle " + (char) in.read());
       return new HttpResponse(200, "text/plain", new byte[]{'1'}, new LogPosition(1, 2));
@@ -257,11 +257,11 @@ class PipelineTest {
     assertThat(run("large", SUPERUSER, streamed).status()).isEqualTo(200);
     assertThat(steps).containsExactly("peer", "stream", "peer", "handle l",
         "keep spike/system/cipher/exec of cipher encrypt: ");
-    assertThat(waitsUntil).as("sending it may have taken minutes").isAfter(deadline);
+    assertThat(waitsUntil).as("the upload may have taken minutes").isAfter(deadline);
     steps.clear();
     headers.put("Expect", "100-continue");
     assertThat(run("large", "spiffe://spike.ist/nobody", streamed).status()).isEqualTo(401);
-    assertThat(steps).as("who waits for leave is told without").containsExactly("peer", "confirm", "record");
+    assertThat(steps).as("a client that awaits 100 Continue is denied without it").containsExactly("peer", "confirm", "record");
     steps.clear();
     assertThat(run("larger", SUPERUSER, streamed).message()).isEqualTo("too long");
     assertThat(steps).containsExactly("peer", "stream", "peer",
@@ -269,7 +269,7 @@ class PipelineTest {
   }
 
   @Test
-  void an_answer_that_is_kept_in_the_log_is_not_given_unless_it_can_be() {
+  void responseIsWithheldIfItCannotBeRecorded() {
     Route<String> kept = route(Operation.CIPHER_DECRYPT, (_, text) -> {
       if (text.equals("wrong")) {
         throw Failure.of(ErrorCode.API_NOT_FOUND, "there is none");
@@ -278,7 +278,7 @@ class PipelineTest {
     });
     assertThat(run("ok", SUPERUSER, kept).status()).isEqualTo(200);
     assertThat(steps).endsWith("handle", "keep ok of cipher decrypt: ");
-    assertThat(waitsUntil).as("the client waits no longer for the record").isEqualTo(deadline);
+    assertThat(waitsUntil).as("the record has the request's deadline").isEqualTo(deadline);
     assertThat(run("wrong", SUPERUSER, kept).status()).isEqualTo(404);
     assertThat(steps).endsWith("handle", "keep wrong of cipher decrypt: api_not_found");
     steps.clear();
@@ -292,13 +292,13 @@ class PipelineTest {
   }
 
   @Test
-  void a_peer_that_is_not_believed_is_401_without_a_record() {
+  void unauthenticatedPeerGets401WithoutRecord() {
     assertThat(run("ok", "", NEVER).status()).isEqualTo(401);
     assertThat(steps).containsExactly("body", "parse", "peer");
   }
 
   @Test
-  void an_invalid_field_ends_before_the_handler() {
+  void invalidFieldFailsBeforeHandler() {
     HttpResponse reply = run("invalid", SUPERUSER, NEVER);
     assertThat(reply.status()).isEqualTo(400);
     assertThat(reply.message()).isEqualTo("path is invalid");
@@ -307,7 +307,7 @@ class PipelineTest {
   }
 
   @Test
-  void a_sealed_node_is_503_and_an_unexpected_failure_500_without_a_word_about_it() {
+  void sealedIs503AndUnexpectedExceptionIsOpaque500() {
     HttpResponse sealed = run("ok", SUPERUSER, (_, _) -> {
       throw new SealedException("wiped meanwhile");
     });
@@ -323,7 +323,7 @@ class PipelineTest {
   }
 
   @Test
-  void an_Error_ends_one_request_with_an_answer_and_a_record_as_an_exception_does() {
+  void errorIsHandledAndRecordedLikeException() {
     HttpResponse reply = run("ok", SUPERUSER, (_, _) -> {
       throw new StackOverflowError();
     });
@@ -333,7 +333,7 @@ class PipelineTest {
   }
 
   @Test
-  void what_this_node_cannot_read_or_write_is_no_fault_of_the_request_and_the_client_may_try_another() {
+  void localIoFailureIsRetryable503() {
     List<Exception> failures = List.of(new IOException("/data is full"),
         new UncheckedIOException(new IOException("/data is gone")));
     for (Exception failure : failures) {
@@ -347,7 +347,7 @@ class PipelineTest {
   }
 
   @Test
-  void a_write_as_of_a_moment_and_malformed_modes_are_400_and_named() {
+  void asOfWriteAndMalformedReadModesAreRejected() {
     headers.put("X-Spike-As-Of", "1.4");
     HttpResponse write = run("ok", SUPERUSER, NEVER);
     assertThat(write.status()).isEqualTo(400);
@@ -363,7 +363,7 @@ class PipelineTest {
   }
 
   @Test
-  void a_body_that_cannot_be_read_is_400() {
+  void unreadableBodyReturns400() {
     HttpResponse reply = run("", SUPERUSER, NEVER);
     assertThat(reply.status()).isEqualTo(400);
     assertThat(steps).containsExactly("body");

@@ -35,21 +35,21 @@ class ResponseWriterTest {
   }
 
   @Test
-  void a_client_that_reads_gets_all_of_an_answer_however_long_that_takes() throws Exception {
+  void steadyClientReceivesLongResponseInFull() throws Exception {
     ResponseWriter.copy(new ByteArrayInputStream(new byte[100 * MIB]), client(Duration.ofSeconds(50)), () -> now);
     assertThat(sent).isEqualTo(100 * MIB);
     assertThat(now).isAfter(Instant.EPOCH.plus(Duration.ofHours(1)));
   }
 
   @Test
-  void a_client_that_hardly_reads_does_not_hold_an_answer_for_ever() {
+  void verySlowClientIsCutOff() {
     assertThatThrownBy(() -> ResponseWriter.copy(new ByteArrayInputStream(new byte[100 * MIB]),
         client(Duration.ofMinutes(5)), () -> now)).isInstanceOf(IOException.class);
     assertThat(now).isBefore(Instant.EPOCH.plus(Duration.ofMinutes(16)));
   }
 
   @Test
-  void time_in_which_there_is_nothing_to_send_is_not_the_clients() throws Exception {
+  void idleSourceTimeDoesNotCountAgainstClient() throws Exception {
     InputStream seldom = new InputStream() {
       private int left = 10;
 

@@ -14,7 +14,7 @@ class StreamingBodyTest {
 
   private static final int CHUNK = 1000;
 
-  /** A client that sends on once its last bytes were given back. */
+  /** A client that sends the next chunk once the previous one is released. */
   private static final class Endless implements Content.Source {
     private int sent;
     private boolean held;
@@ -39,7 +39,7 @@ class StreamingBodyTest {
   }
 
   @Test
-  void of_what_nobody_wants_nothing_is_held_and_its_end_not_waited_for() throws Exception {
+  void discardReleasesChunksAndStopsAtLimit() throws Exception {
     Endless client = new Endless();
     new StreamingBody(client, -1, Instant.MAX).discard(10 * CHUNK);
     assertThat(client.sent).isEqualTo(10 * CHUNK);
@@ -47,7 +47,7 @@ class StreamingBodyTest {
   }
 
   @Test
-  void a_client_that_sends_no_end_is_not_waited_for_beyond_the_deadline() {
+  void stalledBodyTimesOutAtDeadline() {
     AsyncContent silent = new AsyncContent();
     silent.write(false, ByteBuffer.allocate(CHUNK), Callback.NOOP);
     StreamingBody body = new StreamingBody(silent, -1, Instant.now());

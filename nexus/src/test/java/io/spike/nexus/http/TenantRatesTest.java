@@ -20,7 +20,7 @@ class TenantRatesTest {
         new Tenant.Life(TenantSettings.of(TenantSetting.MAX_REQUESTS, max), 0, 0, 0, 0, Tenant.Holders.NONE));
   }
 
-  /** How many of a thousand requests are taken that come within a second. */
+  /** Sends a thousand requests within one second and returns how many are admitted. */
   private int taken(Tenant tenant, long from) {
     int taken = 0;
     for (int i = 0; i < 1000; i++) {
@@ -35,8 +35,8 @@ class TenantRatesTest {
   }
 
   @Test
-  void aTenantGetsWhatItMayAndOthersAreNotTouched() {
-    assertThat(taken(tenant(1, 100), -SECOND)).as("a second's worth at once, and then evenly").isBetween(199, 200);
+  void rateLimitAppliesPerTenant() {
+    assertThat(taken(tenant(1, 100), -SECOND)).as("a burst of one second's worth, then the steady rate").isBetween(199, 200);
     assertThat(taken(tenant(1, 100), 0)).isBetween(99, 101);
     assertThat(taken(tenant(2, 0), 0)).as("not limited").isEqualTo(1000);
     assertThat(taken(tenant(3, 5000), 0)).isEqualTo(1000);

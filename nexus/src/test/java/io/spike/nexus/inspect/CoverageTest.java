@@ -41,7 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Gaps other than sealed and erased tenants, and the questions that they do not affect. */
+/** Gaps other than sealed and erased tenants, and the queries that they do not affect. */
 class CoverageTest {
 
   private static final Caller NODE = new Caller("spiffe://spike.ist/spike/nexus", "role", "");
@@ -77,7 +77,7 @@ class CoverageTest {
     index.close();
   }
 
-  /** Gives the sequence of its entry. */
+  /** Returns the sequence of the new entry. */
   private long apply(byte[] proposal) throws IOException {
     byte[] reply = store.replica().apply(new RaftPosition(1, store.replica().applied().index() + 1),
         BatchFrame.encode(clock++, List.of(proposal)));
@@ -115,7 +115,7 @@ class CoverageTest {
   }
 
   @Test
-  void expiredRecordsAreAGapOfQuestionsThatReachBackToThem() throws IOException {
+  void expiredRecordsAreGapOnlyForOverlappingQueries() throws IOException {
     long old = record(acme, 1, "secret get", "tenants/acme/db", "");
     apply(encrypt(acme, Mutation.of("acme", new AuditEvent.RetentionChanged(1, 0))));
     long later = clock;
@@ -133,7 +133,7 @@ class CoverageTest {
   }
 
   @Test
-  void recordsThatNeverReachedTheLogAreAGapOfTheirTenant() throws IOException {
+  void lostRecordsAreGapOfTheirTenant() throws IOException {
     int other = createTenant("other");
     record(acme, 5, "secret get", "tenants/acme/db", "");
     record(0, 1, Indexed.GAP, "record 1 of tenant " + other + " and start 1 to 3", "lost: no keys");
@@ -144,7 +144,7 @@ class CoverageTest {
   }
 
   @Test
-  void denialsThatWereOnlyCountedAreAGapOfQuestionsAboutTheirDetails() throws IOException {
+  void overflowIsGapOnlyForQueriesOfDenialDetails() throws IOException {
     createTenant("other");
     apply(
         encrypt(acme,
@@ -167,7 +167,7 @@ class CoverageTest {
   }
 
   @Test
-  void overflowOutsideOfTenantsIsNoGapOfATenant() throws IOException {
+  void overflowOutsideTenantsIsNoTenantGap() throws IOException {
     overflow(0, new Caller(APP, Overflows.OUTSIDE_TENANTS, ""));
     follow();
     assertThat(isIncomplete(acme, "", "")).isFalse();
@@ -179,7 +179,7 @@ class CoverageTest {
   }
 
   @Test
-  void overflowThatLostItsTenantIsAGapOfItsActorAndPresenterInEveryTenant() throws IOException {
+  void overflowOfUnknownTenantIsGapInEveryTenant() throws IOException {
     overflow(0, new Caller(APP, Overflows.ANY_TENANT, "", "spiffe://spike.ist/presenter"));
     follow();
     assertThat(isIncomplete(acme, "", "tenants/acme/db")).isTrue();
@@ -193,7 +193,7 @@ class CoverageTest {
   }
 
   @Test
-  void overflowIsAGapOfEveryLogin() throws IOException {
+  void overflowIsGapForEveryLogin() throws IOException {
     overflow(acme, new Caller(APP, Overflows.IN_TENANT, ""));
     follow();
     assertThat(gaps(new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0, "idp:alice"::equals)))
@@ -202,7 +202,7 @@ class CoverageTest {
   }
 
   @Test
-  void theSearchForOverflowIsBoundedAndSkipsOtherTenantsAndActors() throws IOException {
+  void overflowSearchIsBoundedAndFiltered() throws IOException {
     int other = createTenant("other");
     long before = clock;
     Caller app = new Caller(APP, Overflows.IN_TENANT, "");
@@ -230,7 +230,7 @@ class CoverageTest {
   }
 
   @Test
-  void aTenantIsAGapUntilTheIndexHasCaughtUpWithIt() throws IOException {
+  void unsealedTenantIsGapUntilIndexCatchesUp() throws IOException {
     put(acme, "db");
     seal(1);
     follow();
@@ -246,7 +246,7 @@ class CoverageTest {
   }
 
   @Test
-  void lostJournalIsAGapOfEveryTenantThatExistedAndWasNotStrict() throws IOException {
+  void lostJournalIsGapOfExistingNonStrictTenants() throws IOException {
     int strict = createTenant("strict");
     setStrict("strict", strict);
     long lastEntry = record(acme, 1, "secret get", "tenants/acme/db", "");

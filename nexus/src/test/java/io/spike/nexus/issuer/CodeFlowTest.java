@@ -52,13 +52,13 @@ class CodeFlowTest {
   }
 
   @Test
-  void aCallerCannotAddParametersToTheAuthorizationUrl() throws Failure {
+  void callerCannotInjectAuthorizationUrlParameters() throws Failure {
     assertThat(flow.authorizationUrl(issuer(url, ""), false, "x&redirect_uri=y", "c")).startsWith(url + "/auth?a=b&")
         .containsOnlyOnce("&redirect_uri=").contains("redirect_uri=https%3A%2F%2Fspike.example.org%2Fui%2F");
   }
 
   @Test
-  void anIdTokenMustBelongToTheVerifier() throws Failure {
+  void idTokenMustMatchVerifier() throws Failure {
     String idToken = new PlainJWT(new JWTClaimsSet.Builder().claim("nonce", Pkce.challenge("mine")).build())
         .serialize();
     tokenResponse = "{\"id_token\":\"" + idToken + "\"}";
@@ -103,7 +103,7 @@ class CodeFlowTest {
   }
 
   @Test
-  void aRejectedCodeIsNotAnOutage() {
+  void rejectedCodeIsNotOutage() {
     tokenStatus = 400;
     tokenResponse = "{\"error\":\"invalid_grant\",\"error_description\":\"private\"}";
     assertThatThrownBy(() -> flow.idToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "v")))
@@ -118,7 +118,7 @@ class CodeFlowTest {
   }
 
   @Test
-  void needsTheConsoleAndAUrlThatASuperuserHasSet() {
+  void flowRequiresConsoleAndDiscoveryUrl() {
     assertThatThrownBy(() -> flow.authorizationUrl(issuer("", "static keys"), false, "s", "c"))
         .hasMessageContaining("discovery");
     assertThatThrownBy(() -> new CodeFlow(null).authorizationUrl(issuer(url, ""), false, "s", "c"))

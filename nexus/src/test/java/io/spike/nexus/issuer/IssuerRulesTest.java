@@ -46,7 +46,7 @@ class IssuerRulesTest {
       acme; /spike/pilot/scope/tenants/acme;                      ops
       acme; /spike/pilot/scope/tenants/acme/role/auditor/{sub};   ops
       """)
-  void valid_roles(String tenant, String template, String group) {
+  void validRolesAreAccepted(String tenant, String template, String group) {
     assertThatCode(() -> RULES.validate(withRole(tenant, template, group))).doesNotThrowAnyException();
   }
 
@@ -76,7 +76,7 @@ class IssuerRulesTest {
       acme; /tenant/acme-2/{sub};                     ops; only IDs of that tenant
       acme; spiffe://other.example.org/tenant/acme/x; ops; only IDs of that tenant
       """)
-  void invalid_roles(String tenant, String template, String group, String reason) {
+  void invalidRolesAreRejected(String tenant, String template, String group, String reason) {
     assertInvalid(withRole(tenant, template, group), reason);
   }
 
@@ -120,7 +120,7 @@ class IssuerRulesTest {
   }
 
   @Test
-  void storedRoleOfPublicServiceIsReportedAndBlocksNoOtherChange() throws Failure {
+  void storedOpenRoleWarnsWithoutBlockingOtherChanges() throws Failure {
     Issuer stored = withBoundClaims("https://app.terraform.io", "/tfc/{terraform_workspace_name}", Map.of());
 
     IssuerRules.requireOwnerBound(stored, stored);
@@ -143,13 +143,13 @@ class IssuerRulesTest {
       /p/{email|escape};  email_verified; true;  ''
       /email/{sub}/email; groups;         ops;   ''
       """)
-  void warningsOfRoles(String template, String claim, String value, String rules) {
+  void riskyRolesGetWarnings(String template, String claim, String value, String rules) {
     assertThat(IssuerWarnings.ofRoles(withBoundClaims(URL, template, Map.of(claim, List.of(value))), RULES.trustRoots())
         .stream().map(IssuerWarning::rule).collect(Collectors.joining(" "))).isEqualTo(rules);
   }
 
   @Test
-  void invalid_issuers() {
+  void invalidIssuersAreRejected() {
     assertInvalid(issuer("token", "", URL, List.of("spike")), "name");
     assertInvalid(issuer("sso", "", URL, List.of()), "audience is required");
     assertInvalid(issuer("sso", "", "", List.of("spike")), "exactly one of");

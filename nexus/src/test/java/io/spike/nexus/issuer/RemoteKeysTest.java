@@ -41,7 +41,7 @@ class RemoteKeysTest {
   }
 
   @Test
-  void a_new_key_is_fetched_when_a_jwt_names_it() throws Exception {
+  void unknownKeyIdTriggersFetch() throws Exception {
     verify(published);
     published = new TestIssuer();
     pass(RemoteKeys.PAUSE);
@@ -51,7 +51,7 @@ class RemoteKeysTest {
   }
 
   @Test
-  void a_withdrawn_key_is_rejected_after_the_next_refresh() throws Exception {
+  void withdrawnKeyIsRejectedAfterRefresh() throws Exception {
     TestIssuer withdrawn = published;
     verify(withdrawn);
     published = new TestIssuer();
@@ -61,7 +61,7 @@ class RemoteKeysTest {
   }
 
   @Test
-  void forged_jwts_cause_one_fetch_per_pause() {
+  void forgedJwtsCauseOneFetchPerInterval() {
     for (int i = 0; i < 5; i++) {
       assertThatThrownBy(() -> verify(new TestIssuer())).isInstanceOf(InvalidJwtException.class);
     }
@@ -69,7 +69,7 @@ class RemoteKeysTest {
   }
 
   @Test
-  void during_an_outage_known_keys_work_for_a_day_and_others_are_unavailable() throws Exception {
+  void cachedKeysSurviveOutageUntilMaxAge() throws Exception {
     verify(published);
     down = true;
     pass(RemoteKeys.MAX_AGE.minusSeconds(1));

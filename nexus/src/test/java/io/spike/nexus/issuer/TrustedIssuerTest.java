@@ -59,7 +59,7 @@ class TrustedIssuerTest {
   }
 
   @Test
-  void claims_become_segments() throws Exception {
+  void claimsBecomePathSegments() throws Exception {
     assertThat(path("/k8s/{/kubernetes.io/namespace}/sa/{id}/{repository|basename}/{email|escape}",
         claims("x").claim("kubernetes.io", Map.of("namespace", "web")).claim("id", 42)
             .claim("repository", "acme/shop").claim("email", "a_b@example.org")))
@@ -68,27 +68,27 @@ class TrustedIssuerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", ".", "..", "a/b", "../x", "a%2Fb", "a b", "a\n", "a\0", "ä", "{sub}", "a?b", "a#b"})
-  void a_claim_that_is_not_one_segment_is_rejected(String value) {
+  void claimThatIsNotOneSegmentIsRejected(String value) {
     assertThatThrownBy(() -> path("/ci/{name}", claims("x").claim("name", value)))
         .isInstanceOf(InvalidJwtException.class).hasMessage("claim 'name' is not a valid SPIFFE ID segment");
   }
 
   @Test
-  void a_claim_that_is_not_text_is_rejected() {
+  void nonTextClaimIsRejected() {
     for (Object value : List.of(List.of("a"), Map.of("a", "b"), 1.5)) {
       assertThatThrownBy(() -> path("/ci/{name}", claims("x").claim("name", value))).hasMessageContaining("not text");
     }
   }
 
   @Test
-  void claims_cannot_reach_a_role_under_a_trust_root_with_a_path() {
+  void claimsCannotReachRoleUnderNestedTrustRoot() {
     assertThatThrownBy(() -> path("/tenant/pepsi/{a}/{b}/{c}/{d}",
         claims("x").claim("a", "spike").claim("b", "pilot").claim("c", "role").claim("d", "superuser")))
         .hasMessageContaining("built-in role");
   }
 
   @Test
-  void escaping_yields_one_segment_and_never_merges_two_values() throws Exception {
+  void escapingYieldsOneSegmentWithoutCollisions() throws Exception {
     IdentityTemplate template = IdentityTemplate.parse("/p/{v|escape}", "spike.ist");
     Random random = new Random(36);
     String alphabet = "a_/2f.%\0é";
@@ -103,7 +103,7 @@ class TrustedIssuerTest {
   }
 
   @Test
-  void patterns_match_as_the_equivalent_regular_expression_does() {
+  void globMatchesLikeEquivalentRegex() {
     Random random = new Random(36);
     for (int i = 0; i < 5000; i++) {
       String pattern = text(random, "ab*");
@@ -120,7 +120,7 @@ class TrustedIssuerTest {
   }
 
   @Test
-  void every_bound_claim_must_match() throws Exception {
+  void everyBoundClaimMustMatch() throws Exception {
     TrustedIssuer issuer = issuer(SIGNER.jwks(), "/ci/{sub}",
         Map.of("groups", List.of("ops", "sre-*"), "protected", List.of("true")));
 
@@ -133,7 +133,7 @@ class TrustedIssuerTest {
   }
 
   @Test
-  void an_unverified_email_address_is_not_used() {
+  void unverifiedEmailIsRejected() {
     assertThatThrownBy(
         () -> path("/p/{email|escape}", claims("x").claim("email", "a@example.org").claim("email_verified", false)))
         .hasMessageContaining("not verified");
@@ -177,7 +177,7 @@ class TrustedIssuerTest {
       /spike/pilot/role/superuser/{terraform_organization_name};     false
       /tfc/{terraform_organization_name}/{terraform_workspace_name}; true
       """)
-  void storedRoleOfPublicServiceWorksOnlyIfStrangersGetSeparateIds(String template, boolean works) throws Exception {
+  void storedPublicServiceRoleNeedsSeparateIdPerOwner(String template, boolean works) throws Exception {
     String url = "https://app.terraform.io";
     TrustedIssuer issuer = stored(url, List.of("spike"), "", template);
     JWTClaimsSet.Builder claims = claims("a").issuer(url).claim("terraform_organization_name", "stranger")
@@ -193,7 +193,7 @@ class TrustedIssuerTest {
   }
 
   @Test
-  void times_are_required_and_allow_for_clock_skew() throws Exception {
+  void expiryIsRequiredAndClockSkewTolerated() throws Exception {
     assertRejected(SIGNER.sign(claims("a").expirationTime(null)), "'exp' is missing");
     assertRejected(SIGNER.sign(claims("a").expirationTime(in(-90))), "expired");
     assertRejected(SIGNER.sign(claims("a").notBeforeTime(in(600))), "not valid yet");
@@ -205,14 +205,14 @@ class TrustedIssuerTest {
   }
 
   @Test
-  void the_public_key_is_not_accepted_as_an_hmac_secret() throws Exception {
+  void publicKeyIsNotAcceptedAsHmacSecret() throws Exception {
     SignedJWT jwt = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), claims("a").build());
     jwt.sign(new MACSigner(SIGNER.jwks().getBytes(UTF_8)));
     assertRejected(jwt.serialize(), "RSA or ECDSA");
   }
 
   @Test
-  void a_key_in_the_header_is_not_trusted() throws Exception {
+  void keyInJwtHeaderIsNotTrusted() throws Exception {
     TestIssuer forger = new TestIssuer();
     SignedJWT jwt = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).jwk(forger.key().toPublicJWK()).build(),
         claims("a").build());
@@ -221,7 +221,7 @@ class TrustedIssuerTest {
   }
 
   @Test
-  void malformed_input_is_rejected_without_being_quoted() throws Exception {
+  void malformedJwtIsRejectedWithoutQuotingIt() throws Exception {
     String nested = Base64.getUrlEncoder().withoutPadding()
         .encodeToString(("{\"a\":" + "[".repeat(9000)).getBytes(UTF_8));
     for (String jwt : List.of("x", "..", "a.b.c", "bnVsbA.e30.", nested + ".e30.AA")) {
@@ -233,7 +233,7 @@ class TrustedIssuerTest {
   }
 
   @Test
-  void pem_keys_verify_jwts_with_any_key_id() throws Exception {
+  void pemKeyVerifiesJwtWithAnyKeyId() throws Exception {
     RSAKey key = new RSAKeyGenerator(2048).generate();
     String pem = "-----BEGIN PUBLIC KEY-----\n" + Base64.getMimeEncoder().encodeToString(key.toPublicKey().getEncoded())
         + "\n-----END PUBLIC KEY-----\n";

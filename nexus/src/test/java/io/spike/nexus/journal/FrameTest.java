@@ -23,7 +23,7 @@ class FrameTest {
   }
 
   @Test
-  void aboveTenLikeAnswersTheOthersAreOneRecordAndEachNumberKeepsItsPlace() throws Exception {
+  void identicalRecordsBeyondTenAreFoldedKeepingNumbers() throws Exception {
     List<byte[]> folded = frame(true);
     assertThat(folded).hasSize(31);
     assertThat(AccessRecord.decode(folded.get(9))).isEqualTo(read("spiffe://a/b", 10));
@@ -48,7 +48,7 @@ class FrameTest {
   }
 
   @Test
-  void inFullEachHasARecord() throws Exception {
+  void fullModeKeepsEveryRecord() throws Exception {
     assertThat(frame(false)).hasSize(31)
         .allSatisfy(record -> assertThat(AccessRecord.decode(record).count()).isEqualTo(1));
   }

@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the journal has taken is there after any end of the process, numbered without a gap. */
+/** Appended records survive any exit of the process and are numbered without gaps. */
 class JournalTest {
 
   private static final long MAX = 1 << 20;
@@ -42,7 +42,7 @@ class JournalTest {
     return all;
   }
 
-  /** The files as they are while the process runs, which is what a kill leaves. */
+  /** Copies the files of the running journal, which is the state that a kill leaves. */
   private Path killed() throws IOException {
     Path copy = Files.createDirectory(directory.resolve("killed-" + System.nanoTime()));
     try (var files = Files.newDirectoryStream(directory.resolve("live"))) {
@@ -54,7 +54,7 @@ class JournalTest {
   }
 
   @Test
-  void what_was_taken_is_there_after_a_kill_and_the_next_start_counts_anew() throws Exception {
+  void recordsSurviveKillAndNumberingRestarts() throws Exception {
     try (Journal journal = open(directory.resolve("live"))) {
       journal.append(0, new byte[]{1});
       journal.append(7, new byte[]{2});
@@ -71,7 +71,7 @@ class JournalTest {
   }
 
   @Test
-  void a_start_comes_after_those_that_the_log_knows() throws Exception {
+  void startIdExceedsThoseInLog() throws Exception {
     long known = Long.MAX_VALUE / 2;
     try (Journal journal = Journal.open(directory.resolve("live"), clock, tenant -> tenant == 7 ? known : 0, MAX)) {
       journal.append(7, new byte[1]);
@@ -82,7 +82,7 @@ class JournalTest {
   }
 
   @Test
-  void a_record_that_was_torn_or_went_bad_ends_a_file_and_takes_none_before_it() throws Exception {
+  void tornOrCorruptRecordKeepsEarlierRecords() throws Exception {
     try (Journal journal = open(directory.resolve("live"))) {
       for (int i = 0; i < 3; i++) {
         journal.append(0, new byte[]{1, 2, 3, 4});
@@ -107,7 +107,7 @@ class JournalTest {
   }
 
   @Test
-  void what_has_no_room_is_refused_and_leaves_no_gap() throws Exception {
+  void fullJournalRejectsAppendWithoutGap() throws Exception {
     try (Journal journal = Journal.open(directory.resolve("live"), clock, _ -> 0, 300)) {
       journal.append(0, new byte[200]);
       assertThatThrownBy(() -> journal.append(0, new byte[200])).isInstanceOfSatisfying(Failure.class,
@@ -126,7 +126,7 @@ class JournalTest {
   }
 
   @Test
-  void records_of_many_at_once_are_numbered_in_the_order_of_the_file() throws Exception {
+  void concurrentAppendsAreNumberedInFileOrder() throws Exception {
     int each = 500;
     try (Journal journal = open(directory.resolve("live"))) {
       try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {

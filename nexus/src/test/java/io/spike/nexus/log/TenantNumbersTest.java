@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** Many tenants can be on their way into the log, which takes their numbers without a gap. */
+/** Many tenant creations can be in flight, although the log accepts only consecutive tenant numbers. */
 class TenantNumbersTest {
 
   private static final int TENANTS = 50;
@@ -48,7 +48,7 @@ class TenantNumbersTest {
   }
 
   @Test
-  void each_gets_the_number_behind_the_last_and_after_a_gap_all_begin_anew() throws Exception {
+  void numbersAreConsecutiveAndRestartAfterRefusal() throws Exception {
     Outcome accepted = new Outcome.Accepted(1, 1, 1, List.of(0L), false);
     Outcome refused = new Outcome.Refused(new Refusal.TenantNumberTaken(), 1, 1);
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -63,14 +63,14 @@ class TenantNumbersTest {
       assertThat(first.take().get()).isInstanceOf(Outcome.Refused.class);
       Future<Outcome> next = threads.submit(this::create);
       Sent anew = awaitSent(TENANTS + 1).getLast();
-      assertThat(anew.number).as("the number that is free").isEqualTo(8);
+      assertThat(anew.number).as("the refused number is reused").isEqualTo(8);
 
       together.stream().skip(1).forEach(each -> answer(each, refused));
       for (int i = 1; i < TENANTS; i++) {
         assertThat(first.take().get()).isEqualTo(refused);
       }
       Future<Outcome> behind = threads.submit(this::create);
-      assertThat(awaitSent(TENANTS + 2).getLast().number).as("what failed before does not count again").isEqualTo(9);
+      assertThat(awaitSent(TENANTS + 2).getLast().number).as("earlier refusals do not reset the numbering again").isEqualTo(9);
       awaitSent(TENANTS + 2).stream().skip(TENANTS).forEach(each -> answer(each, accepted));
       assertThat(next.get()).isEqualTo(accepted);
       assertThat(behind.get()).isEqualTo(accepted);

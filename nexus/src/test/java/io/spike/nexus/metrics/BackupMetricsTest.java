@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 
 class BackupMetricsTest {
 
-  /** As alerts.yml asks for it. */
+  /** alerts.yml depends on this metric. */
   @Test
-  void theAgeOfBackupsIsToldByTheTimeOfTheNewestProvenOne() {
+  void gaugeIsTimeOfNewestVerifiedBackup() {
     assertThat(new BackupMetrics(() -> Optional.of(Instant.ofEpochSecond(7))).collect()).singleElement()
         .isInstanceOfSatisfying(GaugeSnapshot.class, gauge -> {
           assertThat(gauge.getMetadata().getPrometheusName()).isEqualTo("spike_backup_proven_time_seconds");

@@ -35,7 +35,7 @@ class RequestMetricsTest {
   }
 
   @Test
-  void a_tenant_is_named_from_its_first_success_on_and_a_made_up_one_never() {
+  void tenantGetsLabelAfterFirstSuccess() {
     get("tenants/made-up/a", 404);
     get("tenants/acme/a", 403);
     get("tenants/acme/a", 200);
@@ -50,7 +50,7 @@ class RequestMetricsTest {
   }
 
   @Test
-  void tenants_beyond_the_limit_share_a_label() {
+  void tenantsBeyondLimitShareLabel() {
     for (int i = 0; i < RequestMetrics.MAX_TENANTS + 50; i++) {
       get("tenants/t" + i + "/a", 200);
     }

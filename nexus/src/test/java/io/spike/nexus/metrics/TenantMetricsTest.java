@@ -31,7 +31,7 @@ class TenantMetricsTest {
   }
 
   @Test
-  void amongManyTenantsThoseThatAreNearestToALimitAreNamed() {
+  void tenantsNearestToLimitAreReported() {
     List<Tenant> tenants = IntStream.rangeClosed(1, MANY)
         .mapToObj(i -> tenant(i, i == MANY ? TenantSetting.MAX_SECRETS : TenantSetting.MAX_BYTES, 1000)).toList();
     TenantMetrics metrics = new TenantMetrics(() -> tenants, number -> new Use(number, number, number, 0),
@@ -45,7 +45,7 @@ class TenantMetricsTest {
 
   @ParameterizedTest
   @CsvSource({"MAX_SECRETS, 0.1", "MAX_VERSIONS, 0.2", "MAX_BYTES, 0.3", "MAX_POLICIES, 0.4", "MAX_REQUESTS, 0.0"})
-  void howFullATenantIsCountsEachLimitOfWhatItStores(TenantSetting limit, double share) {
+  void usedRatioCoversEveryStorageLimit(TenantSetting limit, double share) {
     TenantMetrics metrics = new TenantMetrics(() -> List.of(tenant(1, limit, 10)), _ -> new Use(1, 2, 3, 4),
         _ -> Optional.of("t"));
     assertThat(points(metrics, "spike_tenant_limit_used_ratio")).singleElement()
@@ -53,7 +53,7 @@ class TenantMetricsTest {
   }
 
   @Test
-  void aSealedNodeNamesNone() {
+  void sealedNodeReportsNoTenants() {
     TenantMetrics metrics = new TenantMetrics(() -> List.of(tenant(1, TenantSetting.MAX_BYTES, 1)), _ -> Use.NONE,
         _ -> {
           throw new SealedException("sealed");

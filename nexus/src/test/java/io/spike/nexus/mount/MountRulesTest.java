@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class MountRulesTest {
 
   @Test
-  void aFullTableRejectsAnotherAlias() throws Failure {
+  void fullTableRejectsAnotherAlias() throws Failure {
     MountTable table = MountTable.EMPTY;
     for (int i = 0; i < MountRules.MAX_ALIASES; i++) {
       MountRules.requireRoom(table, "kv" + i + "/");

@@ -20,17 +20,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
-/** The loop of all duties: when it looks, what it survives, what it tells, how it ends. No test waits for time to pass. */
+/** Scheduling, failure handling, logging and stopping of periodic tasks. No test waits for real time to pass. */
 @Timeout(30)
 class RunningTaskTest {
 
   private static final Duration INTERVAL = Duration.ofHours(1);
   private static final Duration AFTER_FAILURE = Duration.ofHours(2);
 
-  /** Time that passes when the test takes a pause. */
+  /** Each pause of the task ends when the test takes it from this queue. */
   private final SynchronousQueue<Duration> pauses = new SynchronousQueue<>();
 
-  /** Runs a duty for so many pauses, which are returned. */
+  /** Runs a task for {@code count} pauses and returns their lengths. */
   private List<Duration> pausesOf(PeriodicTask task, int count) throws InterruptedException {
     RunningTask running = RunningTask.start(task, (time, _) -> pauses.put(time));
     List<Duration> taken = new ArrayList<>();
@@ -46,7 +46,7 @@ class RunningTaskTest {
   }
 
   @Test
-  void a_look_says_when_the_next_is_due() throws Exception {
+  void runReturnsDelayUntilNextRun() throws Exception {
     AtomicInteger looks = new AtomicInteger();
     PeriodicTask task = PeriodicTask.of("test", INTERVAL, () -> Duration.ofDays(looks.incrementAndGet()));
 
@@ -54,13 +54,13 @@ class RunningTaskTest {
   }
 
   @Test
-  void work_at_intervals_begins_after_the_first() throws Exception {
+  void fixedIntervalTaskWaitsBeforeFirstRun() throws Exception {
     assertThat(pausesOf(PeriodicTask.every("test", INTERVAL, () -> {}), 3)).containsExactly(INTERVAL, INTERVAL,
         INTERVAL);
   }
 
   @Test
-  void it_looks_only_in_its_turn() throws Exception {
+  void taskRunsOnlyWhileConditionHolds() throws Exception {
     AtomicInteger turns = new AtomicInteger();
     AtomicInteger looks = new AtomicInteger();
     PeriodicTask task = PeriodicTask.of("test", INTERVAL, () -> Duration.ofDays(looks.incrementAndGet()))
@@ -70,7 +70,7 @@ class RunningTaskTest {
   }
 
   @Test
-  void it_survives_failures_and_tells_of_each_once_and_of_their_end() throws Exception {
+  void failuresAreRetriedAndLoggedOnceUntilRecovery() throws Exception {
     AtomicInteger looks = new AtomicInteger();
     PeriodicTask task = PeriodicTask.of("test", INTERVAL, () -> switch (looks.incrementAndGet()) {
       case 1, 2, 3 -> fail(new IOException("the disk is full"));
@@ -90,7 +90,7 @@ class RunningTaskTest {
       logger.setLevel(null);
       logger.detachAppender(said);
     }
-    // The cluster that tests share has duties, too.
+    // The shared test cluster runs periodic tasks too.
     assertThat(said.list).filteredOn(event -> event.getLevel().isGreaterOrEqual(Level.INFO))
         .extracting(ILoggingEvent::getFormattedMessage).filteredOn(text -> text.startsWith("test: "))
         .containsExactly("test: failed, will retry: the disk is full",
@@ -98,7 +98,7 @@ class RunningTaskTest {
   }
 
   @Test
-  void waking_ends_the_pause_also_when_it_comes_during_a_look() throws Exception {
+  void wakeDuringRunSkipsNextPause() throws Exception {
     SynchronousQueue<Integer> looks = new SynchronousQueue<>();
     AtomicInteger count = new AtomicInteger();
     RunningTask running = PeriodicTask.of("test", INTERVAL, () -> {
@@ -118,7 +118,7 @@ class RunningTaskTest {
   }
 
   @Test
-  void stopping_ends_the_look_under_way_also_one_that_swallows_its_interruption() throws Exception {
+  void stopEndsRunThatSwallowsInterrupt() throws Exception {
     CountDownLatch looking = new CountDownLatch(1);
     AtomicBoolean ended = new AtomicBoolean();
     RunningTask running = PeriodicTask.of("test", INTERVAL, () -> {
@@ -134,6 +134,6 @@ class RunningTaskTest {
     looking.await();
     assertThat(running.stop()).isTrue();
     assertThat(ended).isTrue();
-    assertThat(running.stop()).as("again").isTrue();
+    assertThat(running.stop()).as("a second stop").isTrue();
   }
 }

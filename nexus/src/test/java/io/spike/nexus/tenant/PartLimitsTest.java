@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** How many parts of a tenant have limits. */
+/** The cap on the number of scopes with limits. */
 class PartLimitsTest {
 
   private static Set<String> limited(String in, int count) {
@@ -15,7 +15,7 @@ class PartLimitsTest {
   }
 
   @Test
-  void aPilotOfAPartLeavesOthersSome() {
+  void scopePilotCannotExhaustTenantsScopes() {
     Set<String> full = limited("team-a/", PartLimits.MAX_IN_PART);
     assertThat(PartLimits.full(limited("team-a/", PartLimits.MAX_IN_PART - 1), "team-a/")).isNull();
     assertThat(PartLimits.full(full, "team-a/"))

@@ -15,7 +15,7 @@ class RunningCountsTest {
   private static final TenantScopes.Place PART = new TenantScopes.Place(1, 1);
 
   @Test
-  void whoeverAsksAgainWhileAPartIsCountedWaitsForTheSameCount() {
+  void concurrentRequestsShareOneCount() {
     List<TenantScopes.Place> counted = new CopyOnWriteArrayList<>();
     CompletableFuture<Optional<Mutation>> end = new CompletableFuture<>();
     try (RunningCounts counts = new RunningCounts(place -> {
@@ -30,7 +30,7 @@ class RunningCountsTest {
       assertThat(counted).containsExactly(PART);
 
       assertThat(counts.of(PART).join()).isEmpty();
-      assertThat(counted).as("what ended is counted anew").containsExactly(PART, PART);
+      assertThat(counted).as("a request after completion counts again").containsExactly(PART, PART);
     }
   }
 }

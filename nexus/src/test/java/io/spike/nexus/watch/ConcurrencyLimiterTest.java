@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class ConcurrencyLimiterTest {
 
   @Test
-  void neitherOneCallerNorAllTogetherTakeMoreThanThereAre() throws Exception {
+  void enforcesPerCallerAndTotalLimits() throws Exception {
     ConcurrencyLimiter places = new ConcurrencyLimiter("watches", 3, 2);
     places.take("a");
     places.take("a");
