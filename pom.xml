@@ -21,6 +21,7 @@
     <module>client</module>
     <module>testkit</module>
     <module>store</module>
+    <module>server</module>
     <module>keeper</module>
     <module>raft</module>
     <module>console</module>
@@ -92,6 +93,7 @@
       <dependency><groupId>io.spike</groupId><artifactId>spike-identity</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-testkit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-store</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-console</artifactId><version>${project.version}</version></dependency>

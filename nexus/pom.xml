@@ -17,6 +17,7 @@
     <dependency><groupId>io.spike</groupId><artifactId>spike-api</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-identity</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-store</artifactId></dependency>
+    <dependency><groupId>io.spike</groupId><artifactId>spike-server</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-keeper</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-raft</artifactId></dependency>
     <dependency><groupId>io.spike</groupId><artifactId>spike-console</artifactId></dependency>

@@ -13,5 +13,5 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule ONLY_PROCESSES_AND_PUBLIC_CLIENTS = noClasses().should().dependOnClassesThat()
       .resideInAnyPackage("io.spike.cli..", "io.spike.nexus..", "io.spike.raft..", "io.spike.store..",
-          "io.spike.keeper..", "io.spike.bench..");
+          "io.spike.keeper..", "io.spike.server..", "io.spike.bench..");
 }

@@ -1,8 +1,8 @@
 <!-- spike dev speaks to its user by itself; its libraries only when something is wrong. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
-  <conversionRule conversionWord="escapedMessage" class="io.spike.keeper.process.EscapedMessage"/>
-  <conversionRule conversionWord="escapedStackTrace" class="io.spike.keeper.process.EscapedStackTrace"/>
+  <conversionRule conversionWord="escapedMessage" class="io.spike.server.EscapedMessage"/>
+  <conversionRule conversionWord="escapedStackTrace" class="io.spike.server.EscapedStackTrace"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} %escapedMessage%n%escapedStackTrace</pattern></encoder>

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class QuickClassPathTest {
 
   private static final Pattern SERVERS = Pattern
-      .compile(".*(/(store|raft|nexus|keeper)/target/|/spike-(store|raft|nexus|keeper)-).*");
+      .compile(".*(/(store|server|raft|nexus|keeper)/target/|/spike-(store|server|raft|nexus|keeper)-).*");
 
   @Test
   void all_commands_can_be_declared_without_the_servers_classes() throws Exception {

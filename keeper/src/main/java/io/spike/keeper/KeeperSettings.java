@@ -2,8 +2,8 @@ package io.spike.keeper;
 
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Sources;
-import io.spike.keeper.process.ServerSetting;
-import io.spike.keeper.process.ServerSettings;
+import io.spike.server.ServerSetting;
+import io.spike.server.ServerSettings;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;

@@ -12,8 +12,8 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule OF_THE_STORE_ONLY_CRYPTO_AND_FILES_ARE_USED = classes().should().onlyDependOnClassesThat()
-      .resideInAnyPackage("java..", "javax.net.ssl..", "org.jspecify..", "org.slf4j..", "ch.qos.logback..",
-          "org.eclipse.jetty..",
+      .resideInAnyPackage("java..", "javax.net.ssl..", "org.jspecify..", "org.slf4j..", "org.eclipse.jetty..",
+          "io.spike.server",
           "io.spike.keeper..", "io.spike.store.crypto..", "io.spike.store.files..", "io.spike.identity",
           "io.spike.identity.http", "io.spike.api..");
 }

@@ -2,7 +2,7 @@
 <!-- One line per event, on standard error: standard output is the audit stream's. SPIKE_SYSTEM_LOG_LEVEL sets the level of our own loggers. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
-  <include resource="io/spike/keeper/process/${SPIKE_SYSTEM_LOG_FORMAT:-text}-log.xml"/>
+  <include resource="io/spike/server/${SPIKE_SYSTEM_LOG_FORMAT:-text}-log.xml"/>
   <!-- The line that says that the node listens, whatever the level. -->
   <logger name="io.spike.nexus.NexusMain" level="INFO"/>
   <logger name="io.spike" level="${SPIKE_SYSTEM_LOG_LEVEL:-INFO}"/>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
-  <include resource="io/spike/keeper/process/${SPIKE_SYSTEM_LOG_FORMAT:-text}-log.xml"/>
+  <include resource="io/spike/server/${SPIKE_SYSTEM_LOG_FORMAT:-text}-log.xml"/>
   <logger name="io.spike.sync.SyncMain" level="INFO"/>
   <logger name="io.spike" level="${SPIKE_SYSTEM_LOG_LEVEL:-INFO}"/>
   <!-- Its messages can quote request and response bodies, which contain values. -->

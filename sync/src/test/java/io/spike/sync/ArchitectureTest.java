@@ -15,5 +15,5 @@ class ArchitectureTest {
       "java..", "javax.crypto..",
       "org.jspecify..", "org.slf4j..", "org.eclipse.jetty..", "io.prometheus..", "io.fabric8..", "io.spike.sync..",
       "io.spike.client",
-      "io.spike.keeper.process", "io.spike.identity", "io.spike.identity.http", "io.spike.api..");
+      "io.spike.server", "io.spike.identity", "io.spike.identity.http", "io.spike.api..");
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.config.ConfigException;
-import io.spike.keeper.process.ServerSetting;
+import io.spike.server.ServerSetting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

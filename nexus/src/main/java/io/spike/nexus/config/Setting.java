@@ -1,7 +1,7 @@
 package io.spike.nexus.config;
 
 import io.spike.api.config.Sources;
-import io.spike.keeper.process.ServerSetting;
+import io.spike.server.ServerSetting;
 import java.util.List;
 
 /** The node's settings, in addition to those that all servers have. */

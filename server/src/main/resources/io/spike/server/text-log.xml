@@ -1,6 +1,6 @@
 <included>
-  <conversionRule conversionWord="escapedMessage" class="io.spike.keeper.process.EscapedMessage"/>
-  <conversionRule conversionWord="escapedStackTrace" class="io.spike.keeper.process.EscapedStackTrace"/>
+  <conversionRule conversionWord="escapedMessage" class="io.spike.server.EscapedMessage"/>
+  <conversionRule conversionWord="escapedStackTrace" class="io.spike.server.EscapedStackTrace"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>

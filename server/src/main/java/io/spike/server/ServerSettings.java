@@ -1,4 +1,4 @@
-package io.spike.keeper.process;
+package io.spike.server;
 
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Option;

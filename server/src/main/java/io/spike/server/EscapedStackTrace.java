@@ -1,4 +1,4 @@
-package io.spike.keeper.process;
+package io.spike.server;
 
 import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;

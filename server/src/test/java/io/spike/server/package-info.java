@@ -1,0 +1,5 @@
+/** Tests of the server module. */
+@NullMarked
+package io.spike.server;
+
+import org.jspecify.annotations.NullMarked;
