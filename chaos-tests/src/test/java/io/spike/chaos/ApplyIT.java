@@ -94,7 +94,7 @@ class ApplyIT {
   }
 
   @Test
-  void aRandomTreeWithAwkwardTextRoundTrips() throws Exception {
+  void randomTreeWithSpecialCharactersRoundTrips() throws Exception {
     Random random = new Random(37);
     String clusters = object(2, c -> quote(c + text(random) + c) + ":{\"namespaces\":"
         + object(2, n -> quote(n + text(random) + n) + ":{\"secrets\":" + secrets(random) + "}")
@@ -154,7 +154,7 @@ class ApplyIT {
 
   @Test
   @Tag("packaging")
-  void onlyWhatDiffersIsWrittenAndPrunedSecretsCanComeBack() throws IOException {
+  void applyWritesOnlyDifferencesAndRestoresPrunedSecrets() throws IOException {
     String at = folder("tree-drift");
     Path first = file("tree-drift", "'a':{'type':'raw','value':{'x':1,'y':'<'}},'b':{'type':'raw','value':'one'},"
         + "'c':{'type':'raw','value':'same'},'d':" + EXPIRED);
@@ -193,7 +193,7 @@ class ApplyIT {
 
   @Test
   @Tag("packaging")
-  void aFailureHalfwaySaysWhatWasDoneAndASecondRunContinues() throws IOException {
+  void failedApplyReportsProgressAndCanResume() throws IOException {
     client.tenants().create(new TenantRequest("tree-quota", null, null, Map.of("secrets", 1L), null, "", List.of()));
     Path file = file("tree-quota", "'a':{'type':'raw','value':''},'b':{'type':'raw','value':''}");
 
@@ -208,7 +208,7 @@ class ApplyIT {
 
   @Test
   @Tag("packaging")
-  void anExportIsCompleteOrFails() throws IOException {
+  void incompleteExportFails() throws IOException {
     client.put(folder("tree-whole") + "valid", null);
     allowReader("tree-whole");
     assertThat(asReader("export --tenant tree-whole").orFail().out()).contains("\"valid\"");
@@ -227,7 +227,7 @@ class ApplyIT {
 
   @Test
   @Tag("packaging")
-  void anExportLeavesOutAVersionThatExpiredAfterTheLastWrite() {
+  void exportOmitsExpiredVersion() {
     String at = folder("tree-lifetime");
     client.put(at + "lasting", null);
     allowReader("tree-lifetime");
@@ -241,7 +241,7 @@ class ApplyIT {
 
   @Test
   @Tag("packaging")
-  void anyStoredKeyRoundTripsAndADeletedNewestVersionIsReplaced() throws IOException {
+  void applyKeepsUnusualKeysAndReplacesDeletedVersion() throws IOException {
     String path = folder("tree-keys") + "a";
     String json = "{\"\":1,\"a\\tb\":2,\"" + "k".repeat(251) + "\":{\"" + "k".repeat(50_001) + "\":3}}";
     client.writeJson(new WriteJsonRequest(path, json.getBytes(StandardCharsets.UTF_8), false, OptionalLong.empty()));
@@ -264,7 +264,7 @@ class ApplyIT {
 
   @Test
   @Tag("packaging")
-  void flagsChangeOnlyTheAttributesThatTheyName() {
+  void attributeFlagsLeaveOtherAttributesUnchanged() {
     String path = "tenants/tree-flags/key";
     spike("secret put " + path + " a=1 b=2 --type workload --spiffe-id " + READER
         + " --label app=shop --label old=x --not-before 2020-02-03 --expiration-date 20d").orFail();
@@ -285,7 +285,7 @@ class ApplyIT {
 
   @Test
   @Tag("packaging")
-  void aMoveKeepsTheAttributesAndADeniedReadGivesTheCause() throws IOException {
+  void moveKeepsAttributesAndDeniedReadsReportCause() throws IOException {
     String from = folder("tree-move");
     String to = "tenants/tree-move/moved/";
     spike("apply -f " + file("tree-move", "'bound':" + BOUND + ",'old':" + EXPIRED)).orFail();

@@ -79,7 +79,7 @@ class AuditExportIT {
   }
 
   @Test
-  void aSealedTenantsEntriesArriveOnceItIsUnsealedAndAnErasedOnesAreReported() throws Exception {
+  void exportDefersSealedTenantAndReportsErasedTenant() throws Exception {
     String from = newestPosition();
     spike("secret put tenants/se/db v=1");
     read("tenants/se/db", 1);
@@ -114,7 +114,7 @@ class AuditExportIT {
   }
 
   @Test
-  void rsyslogWithItsDefaultSizeLimitGetsEveryRecordOverMutualTls() throws Exception {
+  void rsyslogReceivesEveryRecordOverMutualTls() throws Exception {
     Path certificate = directory.resolve("certificate.pem");
     Path key = directory.resolve("key.pem");
     selfSigned(certificate, key);

@@ -46,13 +46,13 @@ class AuditIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @Test
-  void theStoryOfALeakGoesAsThePageTellsIt() {
+  void leakExampleSucceeds() {
     assertThat(Spike.script(Map.of(), "examples/leak.sh").orFail().out()).endsWith("done\n");
   }
 
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
-  void everyAcknowledgedAnswerIsOnRecordOnceWhicheverNodeDied(ProcessCluster cluster) throws Exception {
+  void acknowledgedRequestsAreRecordedOnceDespiteNodeKills(ProcessCluster cluster) throws Exception {
     Queue<String> written = new ConcurrentLinkedQueue<>();
     Queue<String> answered = new ConcurrentLinkedQueue<>();
     AtomicBoolean ended = new AtomicBoolean();

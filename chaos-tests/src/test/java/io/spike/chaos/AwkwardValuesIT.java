@@ -78,7 +78,7 @@ class AwkwardValuesIT {
   }
 
   @Test
-  void everyWayInAndOutKeepsThemToTheByte(ProcessCluster cluster) throws Exception {
+  void valuesRoundTripThroughEveryInputAndOutput(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
       goIn(client);
       comeOut();

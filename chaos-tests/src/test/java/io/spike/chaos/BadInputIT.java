@@ -24,7 +24,7 @@ class BadInputIT {
   private static final int NOT_FOUND = 4;
 
   @Test
-  void mistakesInTheCommandLineAreNamed(ProcessCluster cluster) {
+  void usageErrorsNameInvalidArgument(ProcessCluster cluster) {
     refused(run(cluster, "secret", "get", "a", "--bogus"), USAGE, "--bogus");
     refused(run(cluster, "secrets"), USAGE, "secrets");
     refused(run(cluster, "secret", "get", "bad\tpath"), USAGE, "control characters");
@@ -36,34 +36,34 @@ class BadInputIT {
   }
 
   @Test
-  void everyProgramPrintsItsHelpInBothWays() {
+  void helpFlagAndHelpCommandAgree() {
     Map.of("nexus", "SPIKE_NEXUS_DATA_DIR", "keeper", "SPIKE_KEEPER_TLS_PORT", "bootstrap", "--force", "dev", "--nodes")
         .forEach((program, flag) -> assertThat(Spike.run(Map.of(), program, "--help").orFail().out()).contains(flag)
             .isEqualTo(Spike.run(Map.of(), "help", program).orFail().out()));
   }
 
   @Test
-  void whatIsNotThereIsNotFound(ProcessCluster cluster) {
+  void missingSecretOrProcessIsReported(ProcessCluster cluster) {
     refused(run(cluster, "secret", "get", "no/such/secret"), NOT_FOUND, "not found");
     refused(run(cluster, "dev", "kill", "nexus-9", "--data", cluster.directory().toString()), UNAVAILABLE, "nexus-9");
   }
 
   @Test
-  void aMissingSocketIsNamed(ProcessCluster cluster) {
+  void missingSocketErrorNamesPath(ProcessCluster cluster) {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("SPIFFE_ENDPOINT_SOCKET", "unix:///no/such/socket");
     refused(Spike.run(environment, "secret", "list", "--timeout", "2s"), UNAVAILABLE, "/no/such/socket");
   }
 
   @Test
-  void aWrongTrustRootIsRefused(ProcessCluster cluster) {
+  void wrongTrustRootIsRejected(ProcessCluster cluster) {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("SPIKE_TRUST_ROOT_NEXUS", "other.example");
     refused(Spike.run(environment, "secret", "list", "--timeout", "5s"), UNAVAILABLE, "spiffe://spike.ist/spike/nexus");
   }
 
   @Test
-  void aCallerWithoutRightsIsDenied(ProcessCluster cluster) {
+  void callerWithoutPermissionIsDenied(ProcessCluster cluster) {
     String nobody = "spiffe://spike.ist/workload/nobody-" + UUID.randomUUID();
     refused(cluster.spikeAs(nobody, "secret", "list"), DENIED, "Unauthorized");
     refused(cluster.spikeAs(nobody, "secret", "put", "denied/by/all", "a=b"), DENIED, "Unauthorized");

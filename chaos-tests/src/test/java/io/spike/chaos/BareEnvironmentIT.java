@@ -37,12 +37,12 @@ class BareEnvironmentIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"LC_ALL=C", "JAVA_TOOL_OPTIONS=-Dany=thing"})
-  void valuesAndNamesOfFilesStayAsTheyAre(String variable, ProcessCluster cluster) throws Exception {
+  void nonAsciiValuesAndFileNamesArePreserved(String variable, ProcessCluster cluster) throws Exception {
     assertThat(said(cluster, variable, VALUES)).isEqualTo("OK\n");
   }
 
   @Test
-  void aProgramThatDevAsRunsHasItsCallersEnvironment(ProcessCluster cluster) throws Exception {
+  void devAsPreservesCallerEnvironment(ProcessCluster cluster) throws Exception {
     String script = "\"$0\" dev --data .spike as spiffe://spike.ist/workload/shop -- sh -c"
         + " 'echo \"${LC_ALL-none} ${JDK_JAVA_OPTIONS-none}\"'";
     assertThat(said(cluster, "LC_ALL=C", script)).isEqualTo("C none\n");
@@ -51,7 +51,7 @@ class BareEnvironmentIT {
 
   /** As where {@code sudo -u} took somebody whose home the other user may not enter. */
   @Test
-  void aDirectoryThatCannotBeEnteredAgainKeepsNobodyOut(ProcessCluster cluster) throws Exception {
+  void commandRunsInDeletedWorkingDirectory(ProcessCluster cluster) throws Exception {
     assertThat(said(cluster, "LC_ALL=C", "mkdir gone && cd gone && rmdir ../gone && \"$0\" version"))
         .as("behind what the shells say of it").contains("\nSPIKE v");
   }

@@ -30,7 +30,7 @@ class DamageIT {
   private Path directory = Path.of("");
 
   @Test
-  void aNodeWithRottenFilesComesBackByItself() throws Exception {
+  void nodeRepairsCorruptFilesAtStartup() throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"));
         ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());

@@ -28,7 +28,7 @@ class DevRestartIT {
   Path directory;
 
   @Test
-  void theSameDirectoryBringsBackTheDataAndNoProcessOutlivesItsParent() throws Exception {
+  void restartKeepsDataAndLeavesNoOrphans() throws Exception {
     try (ProcessCluster cluster = start();
         ProcessCluster.Client client = cluster.client();
         SecretValues values = SecretValues.of(Map.of("value", "kept"))) {
@@ -55,7 +55,7 @@ class DevRestartIT {
   }
 
   @Test
-  void afterARestartReadyMeansThatEveryNodeServesAndALoginWorks() throws Exception {
+  void readyAfterRestartMeansAllNodesServe() throws Exception {
     ProcessCluster.start(directory.resolve("three"), "--keepers", "1").close();
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("three"))) {
       assertThat(cluster.spike("dev", "ps").orFail().out()).doesNotContain(" sealed ", " starting ", " candidate ");

@@ -35,7 +35,7 @@ class DevStartIT {
   private static final int FAILED = 2;
 
   @Test
-  void everyServerUsesTheAotCacheOfTheDistribution(ProcessCluster cluster) throws Exception {
+  void everyServerUsesAotCache(ProcessCluster cluster) throws Exception {
     Map<String, Long> processes = new TreeMap<>(cluster.processes());
     processes.keySet().removeIf(name -> !name.startsWith("nexus-") && !name.startsWith("keeper-"));
     assertThat(processes).hasSize(6);
@@ -46,7 +46,7 @@ class DevStartIT {
 
   /** Somebody else may be another development cluster. */
   @Test
-  void whoeverAnswersOnThePortOfAStoppedNodeIsNotTakenForIt(ProcessCluster cluster) throws Exception {
+  void foreignServerOnPortIsNotMistakenForNode(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
       String port = Objects.requireNonNull(cluster.environmentOf(NODE).get("SPIKE_NEXUS_HEALTH_PORT"));
@@ -67,7 +67,7 @@ class DevStartIT {
   }
 
   @Test
-  void whoeverEndsACommandUnderAnotherIdentityEndsTheCommandItself(ProcessCluster cluster) throws Exception {
+  void devAsForwardsSigterm(ProcessCluster cluster) throws Exception {
     Process as = Spike.command("dev", "as", "--data", cluster.directory().toString(), "spiffe://spike.ist/workload/web",
         "--", "sh", "-c", "trap 'echo told; exit 7' TERM; echo runs; while :; do sleep 0.1; done").start();
     try (BufferedReader out = as.inputReader()) {
@@ -79,7 +79,7 @@ class DevStartIT {
   }
 
   @Test
-  void aCommandUnderAnotherIdentityHasNoTokenOfTheSuperuser(ProcessCluster cluster) throws Exception {
+  void devAsReplacesSuperuserToken(ProcessCluster cluster) throws Exception {
     String id = "spiffe://spike.ist/workload/web";
     ProcessBuilder as = Spike.command("dev", "as", "--data", cluster.directory().toString(), id, "--", "sh", "-c",
         "curl -sS --cacert \"$VAULT_CACERT\" -H \"X-Vault-Token: $VAULT_TOKEN\" \"$VAULT_ADDR/v1/auth/token/lookup-self\"");

@@ -54,7 +54,7 @@ class DiskIT {
   }
 
   @Test
-  void aFullDiskStopsNoWriteAndLosesNoneAndAReadOnlyOneIsRefusedByItsPath() throws Exception {
+  void fullOrReadOnlyDiskStopsOnlyItsNode() throws Exception {
     requireDisks();
     Path home = directory.resolve("cluster");
     ProcessCluster.start(home, "--set", SEGMENT).close();
@@ -131,7 +131,7 @@ class DiskIT {
 
   /** The journal's disk has a single page, which a few answers fill until the log has them. */
   @Test
-  void whatTheJournalHasNoRoomForIsNotAnsweredAndEveryAnswerIsOnRecordOnce() throws Exception {
+  void fullJournalRejectsReadsAndLosesNoRecord() throws Exception {
     requireDisks();
     String path = "tenants/disk/secret";
     Path home = directory.resolve("journal-cluster");

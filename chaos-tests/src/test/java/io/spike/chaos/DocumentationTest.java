@@ -25,7 +25,7 @@ class DocumentationTest {
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
 
   @Test
-  void everyLinkLeadsToAFileAndAHeadingThatAreThere() throws IOException {
+  void linksAndAnchorsResolve() throws IOException {
     List<String> broken = new ArrayList<>();
     int followed = 0;
     for (Path page : pages()) {
@@ -52,7 +52,7 @@ class DocumentationTest {
   }
 
   @Test
-  void everyClassOnTheArchitecturePageExists() throws IOException {
+  void classesOnArchitecturePageExist() throws IOException {
     Set<String> named = CLASS.matcher(prose(ROOT.resolve("docs/contributing/architecture.md"))).results()
         .map(name -> name.group(1)).collect(Collectors.toSet());
     assertThat(named).hasSizeGreaterThanOrEqualTo(10);

@@ -23,7 +23,7 @@ class DocumentedTestsTest {
   private static final Pattern TEST_FILE = Pattern.compile("Invariant(\\d+)\\w+(?:Test|IT)\\.java");
 
   @Test
-  void everyInvariantHasATestNamedAfterIt() throws IOException {
+  void everyInvariantHasNumberedTest() throws IOException {
     String page = Files.readString(ROOT.resolve("docs/contributing/architecture.md"));
     int section = page.indexOf("## Invariants");
     List<Integer> documented = ROW.matcher(page).region(section, page.indexOf("\n## ", section)).results()
@@ -32,7 +32,7 @@ class DocumentedTestsTest {
   }
 
   @Test
-  void everyTestNamedForARatisWorkaroundExists() throws IOException {
+  void testsCitedForRatisWorkaroundsExist() throws IOException {
     String page = Files.readString(ROOT.resolve("docs/contributing/ratis-workarounds.md"));
     List<MatchResult> named = NAMED_TEST.matcher(page).results().toList();
     List<Path> sources;

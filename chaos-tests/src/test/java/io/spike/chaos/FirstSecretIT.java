@@ -31,13 +31,13 @@ class FirstSecretIT {
 
   @Test
   @Tag("packaging")
-  void aCommandWithLogbackOnItsClassPathPrintsNoDebugLines(@TempDir Path directory) {
+  void commandWithLogbackPrintsNoDebugLines(@TempDir Path directory) {
     String file = directory.resolve("spike.backup").toString();
     assertThat(run("operator", "backup", "save", file)).doesNotContain("DEBUG");
   }
 
   @Test
-  void theWalkThroughOfTheReadme() {
+  void readmeQuickStartWorks() {
     String path = "tenants/acme/db/creds";
     assertThat(run("secret", "put", path, "user=app", "password=s3cret")).isEqualTo("OK\n");
     assertThat(run("secret", "get", path)).isEqualTo("password: s3cret\nuser: app\n");
@@ -52,7 +52,7 @@ class FirstSecretIT {
 
   @Test
   @Tag("packaging")
-  void aValueComesFromStandardInputOrAFile() throws IOException {
+  void putReadsValuesFromStdinAndFile() throws IOException {
     Path file = Files.writeString(home.resolve("value.txt"), "from a file\n");
     Spike.in(home, "from a pipe\n", "secret", "put", "first/values", "pipe=-", "file=@" + file).orFail();
     assertThat(run("secret", "get", "first/values")).isEqualTo("file: from a file\npipe: from a pipe\n");
@@ -60,7 +60,7 @@ class FirstSecretIT {
 
   @Test
   @Tag("packaging")
-  void aLiteWorkloadEncryptsWhatTheOperatorDecryptsAndABrokenBlobLeavesNothing(ProcessCluster cluster)
+  void cipherRoundTripsAndRejectsCorruptBlob(ProcessCluster cluster)
       throws IOException {
     Path plain = Files.writeString(home.resolve("plain"), "a text\n");
     Path blob = home.resolve("blob");
@@ -80,7 +80,7 @@ class FirstSecretIT {
 
   @Test
   @Tag("packaging")
-  void aDeletedVersionIsGoneUntilItIsUndeleted() {
+  void undeleteRestoresDeletedButNotDestroyedVersion() {
     String path = "first/versions";
     run("secret", "put", path, "v=1");
     run("secret", "put", path, "v=2");
@@ -98,7 +98,7 @@ class FirstSecretIT {
 
   @Test
   @Tag("packaging")
-  void aWorkloadSeesWhatAPolicySaysAndNothingElse(ProcessCluster cluster) throws IOException {
+  void workloadGetsOnlyPermissionsOfItsPolicy(ProcessCluster cluster) throws IOException {
     String path = "tenants/acme/shop/db";
     String shop = "spiffe://spike.ist/workload/shop";
     run("secret", "put", path, "v=1");
@@ -123,7 +123,7 @@ class FirstSecretIT {
   /** A Nexus of ours speaks SPIKE's interface as a source, too; what comes from here is here. */
   @Test
   @Tag("packaging")
-  void anImportFromTheClusterItselfReadsEverythingAndChangesNothing(ProcessCluster cluster) {
+  void importFromSameClusterChangesNothing(ProcessCluster cluster) {
     run("secret", "put", "first/import", "v=1");
     run("secret", "put", "first/import", "v=2");
     run("policy", "create", "--name", "first-import", "--spiffeid-pattern", "^spiffe://spike\\.ist/workload/import$",

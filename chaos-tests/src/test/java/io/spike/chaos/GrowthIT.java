@@ -54,7 +54,7 @@ class GrowthIT {
   }
 
   @Test
-  void growsAndIsRestartedNodeByNodeWithoutAFailedCall(@TempDir Path directory) throws Exception {
+  void scaleUpAndRollingRestartFailNoWrite(@TempDir Path directory) throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"), "--nodes", "1");
         ProcessCluster.Client client = cluster.client()) {
       SpikeClient spike = client.spike();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class InstalledIT {
 
   @Test
-  void packagesStoreASecretInAnEmptyPlace(@TempDir Path directory) throws InterruptedException {
+  void packagesWorkWithoutJdkOrSources(@TempDir Path directory) throws InterruptedException {
     Prerequisites.requireCommand("dpkg-deb", "dpkg-deb", "--version");
     String caches = Scale.NIGHTLY ? "" : "no";
     Spike.run(Map.of("SPIKE_PACKAGE_CACHES", caches), "package", directory.toString()).orFail();

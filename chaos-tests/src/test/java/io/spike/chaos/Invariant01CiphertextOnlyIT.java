@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class Invariant01CiphertextOnlyIT {
 
   @Test
-  void neitherValueNorKeyNorPathOfASecretIsAnywhereOnTheDisk(ProcessCluster cluster) throws Exception {
+  void noFileContainsSecretValueKeyOrPath(ProcessCluster cluster) throws Exception {
     String path = "canary-path-" + UUID.randomUUID();
     String key = "canary-key-" + UUID.randomUUID();
     String value = "canary-value-" + UUID.randomUUID();
@@ -72,7 +72,7 @@ class Invariant01CiphertextOnlyIT {
 
   /** The names of the nodes are in the clear in the Raft log: its first entry lists the members. */
   @Test
-  void theSearchWouldFindACanary(ProcessCluster cluster) throws IOException {
+  void diskSearchFindsKnownPlaintext(ProcessCluster cluster) throws IOException {
     List<String> found = new ArrayList<>();
     search(cluster.directory(), (file, content) -> {
       if (indexOf(content, "nexus-1".getBytes(StandardCharsets.UTF_8)) >= 0) {

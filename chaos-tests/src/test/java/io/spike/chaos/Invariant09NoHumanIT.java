@@ -23,7 +23,7 @@ class Invariant09NoHumanIT {
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   @Test
-  void allAcknowledgedPutsAreThereAndNobodyHadToUnseal(ProcessCluster cluster) throws Exception {
+  void killedNodesUnsealAndKeepAcknowledgedWrites(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
       PutLoad load = PutLoad.start(client.spike(), "chaos/restart/", 8, PAUSE);
       try (load) {

@@ -50,7 +50,7 @@ class KeyRotationIT {
   private Path directory = Path.of("");
 
   @Test
-  void rotationsUnderLoadCostNoRequest(ProcessCluster cluster) throws Exception {
+  void rotationUnderLoadFailsNoRequest(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
       underLoad(client.spike());
     }
@@ -59,7 +59,7 @@ class KeyRotationIT {
   /** Minutes, so in the nightly run alone; RootRotationTest of nexus loses nodes and Keepers at the same steps in one process. */
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true")
-  void whateverIsKilledAtWhateverStepTheClusterUnsealsItself() throws Exception {
+  void clusterUnsealsAfterKillAtEveryRotationStep() throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"));
         ProcessCluster.Client client = cluster.client()) {
       PutLoad load = PutLoad.start(client.spike(), "chaos/root-killed/", 2, Duration.ofMillis(100));

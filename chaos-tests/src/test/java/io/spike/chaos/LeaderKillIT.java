@@ -25,7 +25,7 @@ class LeaderKillIT {
   private static final int WRITES_AFTER = 100;
 
   @Test
-  void aLoopOfPutsGoesOnAndEveryAcknowledgedPutIsThereOnce(ProcessCluster cluster) throws Exception {
+  void leaderKillKeepsAcknowledgedPutsExactlyOnce(ProcessCluster cluster) throws Exception {
     List<Duration> gaps = new ArrayList<>();
     try (ProcessCluster.Client client = cluster.client()) {
       PutLoad load = PutLoad.start(client.spike(), "chaos/kill/", CALLERS, PAUSE);

@@ -29,13 +29,13 @@ class MeasurementIT {
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "more of the same: part of scripts/nightly.sh")
   @ValueSource(strings = {"mix --concurrency 4", "connect --concurrency 4 --bare", "list --concurrency 4",
       "cipher --concurrency 4 --value-bytes 4096"})
-  void otherScenariosDoSoToo(String scenario, ProcessCluster cluster) {
-    theBenchmarkDrivesARunningClusterAndShowsItsReferences(scenario, cluster);
+  void otherScenariosReportResultsAndBaselines(String scenario, ProcessCluster cluster) {
+    benchmarkReportsResultsAndBaselines(scenario, cluster);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"write --concurrency 64", "read --concurrency 4 --also followers --connection-each"})
-  void theBenchmarkDrivesARunningClusterAndShowsItsReferences(String scenario, ProcessCluster cluster) {
+  void benchmarkReportsResultsAndBaselines(String scenario, ProcessCluster cluster) {
     List<String> words = new ArrayList<>(List.of("bench"));
     words.addAll(List.of(scenario.split(" ")));
     words.addAll(List.of("--running", "--seconds", "1", "--warm-up", "0", "--secrets", "50"));
@@ -47,7 +47,7 @@ class MeasurementIT {
   }
 
   @Test
-  void atAFixedRateAsManyOperationsAreMeasuredAsWereDue(ProcessCluster cluster, @TempDir Path directory)
+  void fixedRateMeasuresEveryScheduledOperation(ProcessCluster cluster, @TempDir Path directory)
       throws IOException {
     Path json = directory.resolve("rate.json");
     Spike.run(cluster.environment(), "bench", "read", "--running", "--rate", "20", "--concurrency", "2", "--seconds",
@@ -58,14 +58,14 @@ class MeasurementIT {
   }
 
   @Test
-  void howLongPutsStandStillWithoutTheLeaderIsMeasured(ProcessCluster cluster, @TempDir Path directory)
+  void failoverMeasuresWritePause(ProcessCluster cluster, @TempDir Path directory)
       throws IOException {
     measurePause(List.of("failover", "--times", "1"), "failover", "the leader is killed", cluster, directory);
   }
 
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "more of the same: part of scripts/nightly.sh")
-  void soIsAHandOver(ProcessCluster cluster, @TempDir Path directory) throws IOException {
+  void plannedFailoverMeasuresWritePause(ProcessCluster cluster, @TempDir Path directory) throws IOException {
     measurePause(List.of("failover", "--times", "1", "--planned"), "transfer", "the leader is asked to stop", cluster,
         directory);
   }
@@ -101,7 +101,7 @@ class MeasurementIT {
 
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "wants a quiet machine: part of scripts/nightly.sh")
-  void aColdCommandIsWithinTheLimitOfAnEmptyMain(ProcessCluster cluster) {
+  void coldStartStaysWithinLimit(ProcessCluster cluster) {
     Spike.Result result = Spike.script(cluster.environment(), "scripts/cold-start.sh", "20").orFail();
     assertThat(result.out()).containsPattern("median of 20 [0-9]+ ms; empty main: [0-9]+ ms");
     Evidence.keep("%s", result.out().strip());

@@ -44,7 +44,7 @@ class OidcLoginIT {
 
   @Test
   @Timeout(180)
-  void peopleLogInWithABrowserOrADeviceCodeAndLogOut(ProcessCluster cluster, @TempDir Path home) throws Exception {
+  void browserLoginDeviceLoginAndLogoutWork(ProcessCluster cluster, @TempDir Path home) throws Exception {
     Prerequisites.requireCommand("oidc-provider for node", "node", "-e", "require.resolve('oidc-provider')");
     try (InputStream script = OidcLoginIT.class.getResourceAsStream("oidc-provider.cjs")) {
       Files.copy(script, home.resolve("provider.cjs"));

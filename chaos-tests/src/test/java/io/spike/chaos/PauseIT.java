@@ -40,7 +40,7 @@ class PauseIT {
   private Path directory = Path.of("");
 
   @Test
-  void itsOldProposalsLandOnceOrNotAtAllAndItAnswersNothingOfThePast(ProcessCluster cluster) throws Exception {
+  void resumedLeaderCausesNoDuplicateWriteOrStaleRead(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
       PutLoad load = PutLoad.start(client.spike(), "chaos/pause/", 8, Duration.ofMillis(20));
       try (load) {
@@ -59,7 +59,7 @@ class PauseIT {
   /** Beyond the twenty minutes that the log remembers requests for, nothing but their expiry keeps old proposals out. */
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.pause-seconds", matches = "[1-9].*")
-  void whatItHeldWhenItFellAsleepNeverLandsOnceTheLogHasForgottenTheRequests() throws Exception {
+  void proposalsExpireDuringPauseBeyondRequestWindow() throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"));
         ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());

@@ -35,7 +35,7 @@ class QuickStartIT {
   private Path directory = Path.of("");
 
   @Test
-  void aSecretAPolicyACipherAndTheLossOfEverythingInMemory(ProcessCluster cluster) throws Exception {
+  void secretsPoliciesCipherAndRecoveryWork(ProcessCluster cluster) throws Exception {
     Map<String, String> superuser = cluster.environment();
     Spike.run(superuser, "secret", "put", SECRET, "user=shop", "password=s3cret").orFail();
     assertThat(get(cluster).status()).as("a workload without a policy").isNotZero();

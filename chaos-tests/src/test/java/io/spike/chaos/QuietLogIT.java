@@ -27,7 +27,7 @@ class QuietLogIT {
 
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "waits for a minute: part of scripts/nightly.sh")
-  void aNodeSaysThatOthersAreAwayAndNothingMoreAboutIt(@TempDir Path directory) throws Exception {
+  void unreachablePeersAreNotLoggedRepeatedly(@TempDir Path directory) throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"))) {
       assertThat(saidWithout(cluster, "keeper-3", "nexus-3")).as("with a majority").hasSizeLessThan(FEW);
       assertThat(saidWithout(cluster, "nexus-2")).as("alone").hasSizeLessThan(FEW)

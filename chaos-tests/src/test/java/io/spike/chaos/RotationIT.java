@@ -28,7 +28,7 @@ class RotationIT {
   private Path directory = Path.of("");
 
   @Test
-  void noRequestFailsAndNoProcessRestartsWhileIdentitiesRotate() throws Exception {
+  void svidRotationCausesNoFailureOrRestart() throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"), "--svid-ttl", "10");
         ProcessCluster.Client client = cluster.client();
         SecretValues values = SecretValues.of(Map.of("value", "read while identities rotate"))) {

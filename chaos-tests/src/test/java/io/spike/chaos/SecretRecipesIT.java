@@ -30,7 +30,7 @@ class SecretRecipesIT {
   private record Step(String command, String output) {}
 
   @Test
-  void everyRecipePrintsWhatThePageSays(ProcessCluster cluster) throws Exception {
+  void recipesPrintDocumentedOutput(ProcessCluster cluster) throws Exception {
     List<Step> steps = steps(Files.readString(Spike.root().resolve("docs/secrets.md")));
     assertThat(steps).hasSizeGreaterThan(40);
     Path home = Files.createDirectories(cluster.directory().resolveSibling("recipes"));

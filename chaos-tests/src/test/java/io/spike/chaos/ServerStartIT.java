@@ -36,7 +36,7 @@ class ServerStartIT {
   private static final int FAILED = 2;
 
   @Test
-  void aServerThatCannotStartSaysWhy(ProcessCluster cluster) throws Exception {
+  void startupFailureReportsCause(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
       Map<String, String> environment = cluster.environmentOf(NODE);
@@ -55,7 +55,7 @@ class ServerStartIT {
   }
 
   @Test
-  void aSecondBootstrapChangesNothingAndSaysSo(ProcessCluster cluster) throws Exception {
+  void secondBootstrapReportsNoChange(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
       Health.awaitWhole(client.spike());
       String id = client.spike().cluster().clusterId();

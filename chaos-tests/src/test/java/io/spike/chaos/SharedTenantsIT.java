@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class SharedTenantsIT {
 
   @Test
-  void tenantsWorkloadsAndAdministratorsStayInTheirTenant() {
+  void workloadsAndAdministratorsAreConfinedToTheirTenant() {
     String out = Spike.script(Map.of(), "examples/shared-tenants.sh").orFail().out();
 
     assertThat(out).endsWith("done\n").contains(

@@ -24,7 +24,7 @@ class SleepIT {
   private static final String PATH = "dev/sleep";
 
   @Test
-  void everyNodeSurvivesASleepAndServesAgainByItself(@TempDir Path directory) throws Exception {
+  void nodesRecoverAfterSuspendLongerThanSvidLifetime(@TempDir Path directory) throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"), "--svid-ttl", "30")) {
       Map<String, Long> before = cluster.processes();
       cluster.sleep(ASLEEP);

@@ -25,7 +25,7 @@ class SnapshotCatchUpIT {
   private Path directory = Path.of("");
 
   @Test
-  void itComesBackByASnapshotUnsealsItselfAndServes() throws Exception {
+  void laggingNodeInstallsSnapshotAndServes() throws Exception {
     int segment = Scale.MISSED_WRITES * MIN_BYTES / 4;
     try (
         ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"), "--set",

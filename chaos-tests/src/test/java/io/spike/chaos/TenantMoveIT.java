@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class TenantMoveIT {
 
   @Test
-  void aTenantGoesBackAndThenMovesWithItsVersions() {
+  void tenantRollbackAndMoveKeepVersions() {
     String out = Spike.script(Map.of(), "examples/move-tenant.sh").orFail().out();
 
     assertThat(out).endsWith("done\n")

@@ -28,7 +28,7 @@ class VaultImportIT {
   private static final int NOT_ALL = 5;
 
   @Test
-  void versionsComeWithTheirNumbersAndTheSecondTimeThereIsNothingToDo(ProcessCluster cluster) throws Exception {
+  void importKeepsVersionNumbersAndIsIdempotent(ProcessCluster cluster) throws Exception {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     assertThat(environment).containsKeys("VAULT_ADDR", "VAULT_CACERT", "VAULT_TOKEN");
     environment.put("VAULT_NAMESPACE", "leaves");
@@ -47,7 +47,7 @@ class VaultImportIT {
   }
 
   @Test
-  void aSecretKeepsAsManyVersionsAfterwardsAsItWouldThere(ProcessCluster cluster) throws Exception {
+  void importedSecretKeepsSourceVersionLimit(ProcessCluster cluster) throws Exception {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("VAULT_NAMESPACE", "few");
     Spike.run(environment, "secret", "put", "tenants/few/one", "v=1").orFail();
@@ -62,7 +62,7 @@ class VaultImportIT {
   }
 
   @Test
-  void aSecretThatIsDeletedThereIsGoneHereAndItsOlderVersionsAreReadByNumber(ProcessCluster cluster) throws Exception {
+  void importOfDeletedSecretKeepsOlderVersions(ProcessCluster cluster) throws Exception {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("VAULT_NAMESPACE", "ended");
     for (String value : List.of("1", "2", "3")) {
@@ -82,7 +82,7 @@ class VaultImportIT {
   }
 
   @Test
-  void aRepeatLeavesTheMetadataThatWasChangedHereAndSaysSo(ProcessCluster cluster) throws Exception {
+  void repeatedImportKeepsAndReportsLocalMetadataChanges(ProcessCluster cluster) throws Exception {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("VAULT_NAMESPACE", "said");
     Spike.run(environment, "secret", "put", "tenants/said/terms", "v=1").orFail();

@@ -39,7 +39,7 @@ class VaultServerImportIT {
   private String address = "";
 
   @Test
-  void allSecretsComeThroughARateLimitAndNoRoleGetsMoreThanInVault(ProcessCluster cluster, @TempDir Path home)
+  void importHandlesRateLimitAndNeverWidensPermissions(ProcessCluster cluster, @TempDir Path home)
       throws Exception {
     try (http; HeldPorts ports = new HeldPorts()) {
       int port = ports.next();

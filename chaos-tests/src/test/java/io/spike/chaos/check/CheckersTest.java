@@ -42,7 +42,7 @@ class CheckersTest {
   }
 
   @Test
-  void linearizabilityRejectsStaleReadsAndValuesThatWereNeverStored() throws Exception {
+  void linearizabilityRejectsStaleAndNeverStoredValues() throws Exception {
     Checker checker = new LinearizabilityChecker();
     accepts(checker, put(0, "a", OK, 1), put(2, "b", OK, 2), read(2, KEY, "a"), read(4, KEY, "b"));
     finds("read4", checker, put(0, "a", OK, 1), put(2, "b", OK, 2), read(4, KEY, "a"));
@@ -51,7 +51,7 @@ class CheckersTest {
   }
 
   @Test
-  void aReadMayGoBackOnlyBeforeAnUpgradeHasFinished() throws Exception {
+  void unorderedReadsAreToleratedOnlyUntilUpgradeEnds() throws Exception {
     Checker checker = new ReleaseDefects("4454067").withUnorderedReads(new LinearizabilityChecker());
     Event upgrade = new Event.FaultWindow(0, 20 * SECOND, "upgrade-node", List.of(), false);
     Event first = put(0, "a", OK, 1);
@@ -63,7 +63,7 @@ class CheckersTest {
   }
 
   @Test
-  void durabilityFindsALostOrOverwrittenWrite() throws Exception {
+  void durabilityFindsLostOrOverwrittenWrite() throws Exception {
     Checker checker = new DurabilityChecker();
     accepts(checker, put(0, "a", OK, 1), put(2, "b", UNKNOWN, 0), stored(1, "a"));
     finds("is lost", checker, put(0, "a", OK, 1));
@@ -71,7 +71,7 @@ class CheckersTest {
   }
 
   @Test
-  void exactlyOnceFindsDuplicatesRefusedWritesAndVersionsWithoutARequest() throws Exception {
+  void exactlyOnceFindsDuplicateRefusedAndUnrequestedWrites() throws Exception {
     Checker checker = new ExactlyOnceChecker();
     accepts(checker, put(0, "a", OK, 1), put(2, "b", UNKNOWN, 0), stored(1, "a"), stored(2, "b"));
     finds("[1, 2]", checker, put(0, "a", OK, 2), stored(1, "a"), stored(2, "a"));
@@ -98,7 +98,7 @@ class CheckersTest {
   }
 
   @Test
-  void anUndeleteDoesNotExcuseAReadOfADestroyedSecret() throws Exception {
+  void readOfDestroyedSecretIsViolationDespiteUndelete() throws Exception {
     finds("succeeded after", RevocationChecker.DESTROYED, onSecret(0, Action.DESTROY), onSecret(2, Action.UNDELETE),
         onSecret(4, Action.READ));
   }
@@ -133,7 +133,7 @@ class CheckersTest {
   }
 
   @Test
-  void auditToleratesALostJournalOnlyOutsideStrictMode() throws Exception {
+  void auditToleratesLostJournalOnlyOutsideStrictMode() throws Exception {
     Checker checker = new AuditChecker();
     Event loss = new Event.JournalLoss(4 * SECOND, 6 * SECOND, "nexus-1");
     accepts(checker, read(0, KEY, "a"), access(KEY, "read0", 1), read(4, KEY, "a"), loss);
@@ -186,7 +186,7 @@ class CheckersTest {
   }
 
   @Test
-  void progressExcusesOnlyTheOutageItself() throws Exception {
+  void progressToleratesPausesOnlyDuringOutage() throws Exception {
     Checker checker = new ProgressChecker();
     Event outage = new Event.FaultWindow(10 * SECOND, 50 * SECOND, "kill-all", List.of(), true);
     accepts(checker, put(0, "a", OK, 1), outage, put(60, "b", OK, 2));
@@ -198,7 +198,7 @@ class CheckersTest {
   }
 
   @Test
-  void statusCodesMustNotBlameTheRequest() throws Exception {
+  void statusCheckerRejectsUnexpectedErrorCodes() throws Exception {
     Checker checker = new StatusChecker();
     accepts(checker, operation(0, Workload.REGISTER, Action.CAS, KEY, 409), put(0, "a", UNKNOWN, 0));
     finds("got 409", checker, operation(0, Workload.REGISTER, Action.PATCH, KEY, 409));
@@ -208,7 +208,7 @@ class CheckersTest {
   }
 
   @Test
-  void theCanaryIsFoundInEveryEncoding(@TempDir Path directory) throws Exception {
+  void canaryIsFoundInEveryEncoding(@TempDir Path directory) throws Exception {
     String canary = "canary-0123456789abcdef";
     Checker checker = new CanaryChecker(canary, List.of(directory));
     Path file = Files.write(directory.resolve("log"), new byte[]{-1, 0, 'c'});
@@ -224,7 +224,7 @@ class CheckersTest {
   }
 
   @Test
-  void aRunThatDidTooLittleFails() {
+  void coverageRejectsRunWithTooLittleActivity() {
     assertThat(new CoverageChecker(2, 1).check(history(put(0, "a", OK, 1)))).contains(
         "0 faults, fewer than the required 2", "0 leader changes, fewer than the required 1",
         "1 successful operations on registers, fewer than the required 80",

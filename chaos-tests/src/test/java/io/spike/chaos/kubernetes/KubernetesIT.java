@@ -102,7 +102,7 @@ class KubernetesIT {
 
   @Test
   @Order(1)
-  void oneHelmInstallStartsAnUnsealedCluster() {
+  void helmInstallStartsUnsealedCluster() {
     String output = runSection("Install");
 
     assertThat(output.lines()).filteredOn(line -> line.matches("spike-nexus-\\d .* unsealed .*")).hasSize(3);
@@ -114,7 +114,7 @@ class KubernetesIT {
 
   @Test
   @Order(2)
-  void theNotesSaveTheRecoveryShards() {
+  void chartNotesExportRecoveryShards() {
     runNotes("create job spike-recover");
 
     assertThat(List.of(1, 2, 3))
@@ -123,7 +123,7 @@ class KubernetesIT {
 
   @Test
   @Order(3)
-  void anAppliedTreeRoundTripsThroughExport() throws IOException {
+  void appliedTreeRoundTripsThroughExport() throws IOException {
     String output = runSection("Store secrets");
     String exported = output.substring(output.indexOf('{'));
     Files.writeString(directory.resolve("exported.json"), exported);
@@ -135,7 +135,7 @@ class KubernetesIT {
 
   @Test
   @Order(4)
-  void onlyTheBoundPodReadsAWorkloadSecret() {
+  void onlyBoundPodReadsWorkloadSecret() {
     runSection("Read a secret from a pod");
 
     assertThat(shell.run("kubectl -n web logs shop")).contains("example-key");
@@ -151,7 +151,7 @@ class KubernetesIT {
 
   @Test
   @Order(5)
-  void aPodUsesASyncedSecretAndARotationReachesIt() {
+  void podReceivesSyncedSecretAndItsRotation() {
     assertThat(runSection("Use a synced Secret")).endsWith("first-password\n");
 
     runSection("Rotate a secret");
@@ -162,7 +162,7 @@ class KubernetesIT {
 
   @Test
   @Order(6)
-  void anUpgradeFailsNoWriteAndKeepsTheThresholdOfShards() throws Exception {
+  void upgradeFailsNoWriteAndKeepsShardThreshold() throws Exception {
     List<String> before = podIds(SERVERS);
     shell.run(
         """
@@ -206,7 +206,7 @@ class KubernetesIT {
 
   @Test
   @Order(7)
-  void dedicatedReleasesAcceptTheirOwnPilotAndRejectEachOthers() {
+  void dedicatedReleasesAcceptOnlyTheirOwnPilot() {
     dedicatedReleases.finish();
 
     assertThat(callAsPilot("acme", "acme", "put probe owner=acme")).contains("exit 0");
@@ -231,7 +231,7 @@ class KubernetesIT {
 
   @Test
   @Order(8)
-  void nexusUnsealsAfterAllItsPodsAreDeletedAndHasEveryAcknowledgedWrite() {
+  void deletedNexusPodsUnsealAndKeepAcknowledgedWrites() {
     List<String> before = podIds(NEXUS);
 
     shell.run("kubectl -n spike delete pod -l " + NEXUS);
@@ -244,7 +244,7 @@ class KubernetesIT {
   @Test
   @Order(9)
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "restarts every server again: part of scripts/nightly.sh")
-  void theRecoveryShardsUnsealAfterATotalOutage() {
+  void recoveryShardsUnsealAfterTotalOutage() {
     shell.run("""
         kubectl -n spike scale statefulset/spike-nexus --replicas=0
         kubectl -n spike delete pod --now -l '%s'
@@ -259,7 +259,7 @@ class KubernetesIT {
 
   @Test
   @Order(10)
-  void theSyncedSecretWasNeverDeletedAndStillFollowsRotations() {
+  void syncedSecretSurvivesOutagesAndFollowsRotations() {
     shell.run("spike secret put " + DB + " password=third");
 
     // The event for this rotation, in Base64, shows that the watch has lasted until now.
@@ -273,7 +273,7 @@ class KubernetesIT {
 
   @Test
   @Order(11)
-  void theReleaseUninstalls() {
+  void helmUninstallSucceeds() {
     assertThat(runSection("Uninstall")).contains("release \"spike\" uninstalled");
   }
 

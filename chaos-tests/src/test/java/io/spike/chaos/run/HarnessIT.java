@@ -26,12 +26,12 @@ class HarnessIT {
   }
 
   @Test
-  void processesInNamespacesSurviveTheFaults() throws Exception {
+  void netnsBackendPassesSmokeScenario() throws Exception {
     assertThat(chaos("--scenario", "smoke")).contains("1 passed, 0 failed");
   }
 
   @Test
-  void containersOfTheShippedImageSurviveTheFaults() throws Exception {
+  void dockerBackendPassesNetworkScenario() throws Exception {
     assertThat(chaos("--backend", "docker", "--scenario", "network")).contains("1 passed, 0 failed");
   }
 

@@ -17,7 +17,7 @@ class OptionsTest {
   }
 
   @Test
-  void aSoakOnDockerOmitsTheUpgrade() {
+  void dockerSoakOmitsUpgradeScenario() {
     Options options = parse("--backend docker --hours 1.5");
     assertThat(options.soak()).isEqualTo(Duration.ofMinutes(90));
     assertThat(options.scenarios()).hasSize(Scenario.values().length - 2).doesNotContain(Scenario.UPGRADE);

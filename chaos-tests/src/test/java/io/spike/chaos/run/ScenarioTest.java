@@ -18,26 +18,26 @@ class ScenarioTest {
 
   @ParameterizedTest
   @EnumSource
-  void theSeedDeterminesTheSchedule(Scenario scenario) {
+  void seedDeterminesSchedule(Scenario scenario) {
     Schedule first = scenario.schedule(7, 2);
     assertThat(scenario.schedule(7, 2)).isEqualTo(first).isNotEqualTo(scenario.schedule(8, 2));
   }
 
   @Test
-  void fourSeedsOfLostDisksCoverBothSizesWithAndWithoutSnapshots() {
+  void lostDisksSeedsCoverAllClusterVariants() {
     assertThat(LongStream.range(5, 9).mapToObj(seed -> Scenario.LOST_DISKS.cluster(Path.of("spike"), seed).nodes()
         + " " + Scenario.LOST_DISKS.hasSnapshots(seed)))
         .containsExactlyInAnyOrder("3 true", "3 false", "5 true", "5 false");
   }
 
   @Test
-  void everyFaultIsInAScenario() {
+  void everyFaultBelongsToSomeScenario() {
     assertThat(Arrays.stream(Scenario.values()).flatMap(scenario -> scenario.faults().stream()))
         .contains(Fault.values());
   }
 
   @Test
-  void theManualNamesEveryScenarioFaultAndBrokenBuild() throws IOException {
+  void manualListsEveryScenarioFaultAndBrokenBuild() throws IOException {
     assertThat(Files.readString(Path.of("../docs/fault-testing.md"))).contains(
         Stream.of(Scenario.values(), Fault.values(), Defect.values()).flatMap(Arrays::stream)
             .map(name -> "`" + name + "`").toList());
