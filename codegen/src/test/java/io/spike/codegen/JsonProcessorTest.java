@@ -24,7 +24,7 @@ class JsonProcessorTest {
       @Json record A(B b) {} record B() {}        | annotate that record with @Json
       @Json(first = "nam") record A(long name) {} | @Json names the field 'nam', which does not exist
       """)
-  void mistakeIsACompilerError(String declaration, String message, @TempDir Path output) {
+  void invalidDeclarationIsCompilerError(String declaration, String message, @TempDir Path output) {
     DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
     JavaFileObject source = SimpleJavaFileObject.forSource(URI.create("string:///A.java"),
         "package io.spike.api; @interface Json { String[] first() default {}; } " + declaration);
