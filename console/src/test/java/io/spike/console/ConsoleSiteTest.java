@@ -16,7 +16,7 @@ class ConsoleSiteTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "main.js", "style.css", "icon.svg", "config.json"})
-  void servesEachFileWithAStrictPolicy(String name) {
+  void servesEachFileWithStrictContentSecurityPolicy(String name) {
     Response response = site.serve("GET", "/ui/" + name);
 
     assertThat(response.status()).isEqualTo(200);
@@ -27,12 +27,12 @@ class ConsoleSiteTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/ui/../ConsoleSite.class", "/ui//main.js", "/ui/missing"})
-  void servesNothingElse(String path) {
+  void unknownPathReturns404(String path) {
     assertThat(site.serve("GET", path).status()).isEqualTo(404);
   }
 
   @Test
-  void redirectsToTheConsoleAndNamesTheIssuer() {
+  void redirectsRootAndServesIssuerConfig() {
     assertThat(site.serve("GET", "/").headers()).containsEntry("Location", "/ui/");
     assertThat(site.serve("POST", "/ui/").status()).isEqualTo(405);
     assertThat(new String(site.serve("GET", "/ui/config.json").body(), UTF_8)).contains("\"issuer\":\"sso\"");
@@ -40,7 +40,7 @@ class ConsoleSiteTest {
   }
 
   @Test
-  void servesThePageAtAProvidersRedirectUri() {
+  void servesIndexAtProviderRedirectUri() {
     assertThat(site.serve("GET", "/ui/provider-0a1b").body()).isEqualTo(site.serve("GET", "/ui/").body());
     assertThat(site.serve("GET", "/ui/provider-0a1b/main.js").status()).isEqualTo(404);
   }
