@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ExampleIT {
 
   @Test
-  void rotatesTheDatabasePasswordWithoutAFailedRequest(ProcessCluster cluster) throws InterruptedException {
+  void databasePasswordRotationFailsNoRequest(ProcessCluster cluster) throws InterruptedException {
     Prerequisites.requireCommand("PostgreSQL", "pg_config", "--bindir");
 
     assertThat(Spike.script(cluster.environment(), "examples/spring-boot/demo.sh").orFail().out())

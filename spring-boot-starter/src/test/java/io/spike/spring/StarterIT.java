@@ -148,7 +148,7 @@ class StarterIT {
   }
 
   @Test
-  void wrappedPoolIsUpdatedAndAMissedOneIsReported() {
+  void refreshUpdatesWrappedPoolAndReportsMissedPool() {
     put("shop/pool", "{\"password\":\"one\"}");
     Logger logger = (Logger) LoggerFactory.getLogger(DataSourceRefresher.class);
     ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -197,7 +197,7 @@ class StarterIT {
   }
 
   @Test
-  void keepsTheLastValuesAndReportsDownWhileTheTenantIsSealed() {
+  void sealedTenantKeepsLastValuesAndReportsDown() {
     put("tenants/spring/db", "{\"password\":\"one\"}");
     try (ConfigurableApplicationContext context = run("spike:tenants/spring/db", "--spike.timeout=3s")) {
       assertThat(health(context).getStatus()).isEqualTo(Status.UP);
@@ -215,7 +215,7 @@ class StarterIT {
   }
 
   @Test
-  void theHealthCheckDoesNotWaitForALogin() throws IOException {
+  void healthCheckDoesNotWaitForLogin() throws IOException {
     CompletableFuture<String> login = new CompletableFuture<>();
     ClientSettings settings = ClientSettings.of(List.of(String.valueOf(variables.get("VAULT_ADDR"))),
         TrustBundle.load("spike.ist", Path.of(String.valueOf(variables.get("VAULT_CACERT")))), _ -> true);
@@ -228,7 +228,7 @@ class StarterIT {
   }
 
   @Test
-  void anOptionalSecretMayAppearLater() {
+  void optionalSecretMayAppearLater() {
     try (ConfigurableApplicationContext context = run("optional:spike:shop/later")) {
       put("shop/later", "{\"flag\":\"on\"}");
       await().atMost(TIMEOUT).until(() -> "on".equals(context.getEnvironment().getProperty("flag")));
@@ -236,7 +236,7 @@ class StarterIT {
   }
 
   @Test
-  void connectsWithAToken() {
+  void connectsWithToken() {
     put("shop/token", "{\"key\":\"value\"}");
     try (ConfigurableApplicationContext context = run("spike:shop/token", "--spike.addr=" + variables.get("VAULT_ADDR"),
         "--spike.ca-bundle=" + variables.get("VAULT_CACERT"), "--spike.token=" + variables.get("VAULT_TOKEN"))) {
@@ -246,7 +246,7 @@ class StarterIT {
   }
 
   @Test
-  void failsAtStartupWithTheCauseAndTheNextStep() {
+  void startupFailureReportsCauseAndNextStep() {
     assertThatThrownBy(() -> run("spike:shop/missing")).hasMessageContainingAll("spike:shop/missing", "secret put");
     assertThatThrownBy(() -> run("spike://shop/db")).hasMessageContaining("is not a valid import");
     assertThatThrownBy(() -> run("spike:shop/db", "--spike.addr=")).hasMessageContaining("spike.addr is not set");
@@ -257,7 +257,7 @@ class StarterIT {
   }
 
   @Test
-  void neitherASecretNorALaterFileCanChangeTheConnection(@TempDir Path directory) throws IOException {
+  void secretsAndLaterFilesCannotChangeConnectionSettings(@TempDir Path directory) throws IOException {
     put("shop/redirect", "{\"SPIKE\":{\"addr\":\"https://127.0.0.1:1\"}}");
     assertThatThrownBy(() -> run("spike:shop/redirect")).hasMessageContaining("would set spike.*");
     put("shop/redirect", "{\"[spike].timeout\":\"9s\"}");
