@@ -27,7 +27,7 @@
     <dependency><groupId>io.spiffe</groupId><artifactId>grpc-netty-linux</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>runtime</scope></dependency>
-    <!-- For the order of the build alone: the tests run the distribution, none of its classes. -->
+    <!-- Only to order the build: the tests run the distribution, and use none of its classes. -->
     <dependency>
       <groupId>io.spike</groupId>
       <artifactId>spike-dev</artifactId>

@@ -215,7 +215,7 @@ test("lists are paged, and a secret can be created", async () => {
   await inspect(page, "tenants");
 });
 
-test("an expired secret says so, and can be given a new version and date", async () => {
+test("an expired secret is marked, and can be given a new version and date", async () => {
   const { page } = admin;
   const path = "tenants/globex/expired";
   await put(path, '{"user":"app","password":"old"}');
@@ -341,7 +341,7 @@ test("a tenant's auditor signs in, investigates that tenant only, and downloads 
   assert.deepEqual(problems, []);
 });
 
-test("a sealed tenant and a sealed cluster say so", async () => {
+test("a sealed tenant and a sealed cluster are reported", async () => {
   const { page, problems } = admin;
   spike("tenant", "seal", "acme");
   await page.goto(new URL(`#/secret?path=${DB}`, page.url()).href);

@@ -9,7 +9,7 @@ import com.tngtech.archunit.lang.ArchRule;
 @AnalyzeClasses(packages = "io.spike.chaos")
 class ArchitectureTest {
 
-  /** The command's classes are on our class path for the order of the build alone. */
+  /** The CLI's classes are on the class path only to order the build. */
   @ArchTest
   static final ArchRule ONLY_PROCESSES_AND_PUBLIC_CLIENTS = noClasses().should().dependOnClassesThat()
       .resideInAnyPackage("io.spike.cli..", "io.spike.nexus..", "io.spike.raft..", "io.spike.store..",

@@ -60,7 +60,7 @@ class AuditExportIT {
     }
   }
 
-  /** Reads a secret until the log has the records of it. */
+  /** Reads a secret, and waits until the log has the access records. */
   private static void read(String path, int times) throws IOException {
     try (ProcessCluster.Client client = cluster.client()) {
       long from = client.spike().log(Long.MAX_VALUE, 0, "").newest();

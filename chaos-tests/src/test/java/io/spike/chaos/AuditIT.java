@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What the audit trail answers on real processes, and what it has when they die. */
+/** Audit queries on real processes, and the durability of records when nodes are killed. */
 @ExtendWith(SharedCluster.class)
 @Tag("faults")
 class AuditIT {
@@ -85,7 +85,7 @@ class AuditIT {
       }
 
       Map<String, Long> answers = new HashMap<>();
-      // What a node kept when it was killed is in the log soon after it has its keys again.
+      // A killed node's journal reaches the log soon after the node is unsealed.
       await().atMost(LIMIT).until(() -> {
         answers.clear();
         for (String operation : List.of("secret get", "secret metadata", "secret names", "cipher encrypt")) {
@@ -95,16 +95,16 @@ class AuditIT {
         return answers.keySet().stream().map(answer -> answer.split(" ")[0]).collect(Collectors.toSet())
             .containsAll(answered);
       });
-      assertThat(answers.values()).as("an answer of a node has one record").containsOnly(1L);
-      assertThat(answered.stream().map(id -> id.split("-")[0]).distinct()).as("there were answers of each kind")
+      assertThat(answers.values()).as("records per request and node").containsOnly(1L);
+      assertThat(answered.stream().map(id -> id.split("-")[0]).distinct()).as("kinds of acknowledged requests")
           .containsExactlyInAnyOrder("get", "details", "names", "encrypt", "denied");
       Map<String, Long> writes = new HashMap<>();
       records(spike, "secret put", "done", writes);
       assertThat(writes.keySet()).containsAll(written);
-      assertThat(writes.values()).as("a write has one record").containsOnly(1L);
+      assertThat(writes.values()).as("records per write").containsOnly(1L);
       Evidence.keep(
           "nodes killed in turn, %d times in all, under reads, lists, cipher calls, denials and writes: %d writes and %d"
-              + " other answers acknowledged, each on record once; %d more records of answers that nobody received",
+              + " other requests acknowledged, each recorded once; %d more records of requests whose response was lost",
           Scale.AUDIT_KILLS, written.size(),
           answered.size(), answers.size() - answered.size());
     } finally {
@@ -112,7 +112,7 @@ class AuditIT {
     }
   }
 
-  /** A client of the identity that {@code workload} is given for as long as it runs. */
+  /** A client with the identity of {@code workload}, which is valid while that process runs. */
   private static ProcessCluster.Client client(ProcessCluster cluster, Process workload) throws IOException {
     Map<String, String> environment = cluster.environment();
     SvidSource identity = WorkloadSvidSource.open(workload.inputReader().readLine(), LIMIT, _ -> true);
@@ -122,9 +122,9 @@ class AuditIT {
         SpikeClient.open(ClientSettings.of(addresses, identity, id -> id.isAtOrBelow(nexus))));
   }
 
-  /** How many records there are of each answer, by request and node, or of each write, by path. */
+  /** Adds the number of records to {@code counts}: by path for writes, otherwise by request and node. */
   private static void records(SpikeClient spike, String operation, String outcome, Map<String, Long> counts) {
-    // The cipher has no path of a secret.
+    // Cipher requests have no secret path.
     boolean cipher = operation.startsWith("cipher");
     spike.audit().query(
         new AuditQuery(cipher ? TENANT : null, "", "", cipher ? "" : PATH, operation, outcome, "", "", "", null, null,
@@ -133,7 +133,7 @@ class AuditIT {
             (long) record.count(), Long::sum) != null);
   }
 
-  /** Each write goes to a path of its own, each other call has an id of its own. */
+  /** Each write has a unique path, and each other request a unique ID. */
   private static void use(SpikeClient spike, int caller, Queue<String> written, Queue<String> answered,
       AtomicBoolean ended) {
     for (int i = 0; !ended.get(); i++) {
@@ -148,12 +148,12 @@ class AuditIT {
         }
         spike.with(spike.options().withRequestId("details-" + id)).details(PATH + id);
         answered.add("details-" + id);
-        // Of each path there is one list, so that none are counted together.
+        // Each path is listed once, so that no records are aggregated.
         spike.with(spike.options().withRequestId("names-" + id)).names(ListNamesRequest.below(PATH + id, true));
         answered.add("names-" + id);
         Thread.sleep(PAUSE);
       } catch (SpikeException e) {
-        // Not acknowledged; whether it is on record is all the same.
+        // An unacknowledged request may or may not be recorded.
         assertThat(e.kind()).isNotEqualTo(SpikeException.Kind.NOT_FOUND);
       } catch (InterruptedException _) {
         return;
@@ -161,7 +161,7 @@ class AuditIT {
     }
   }
 
-  /** Ten times a second at most: of more denials some are counted together. */
+  /** At most ten times a second, because further denials are aggregated. */
   private static void encryptAndBeDenied(SpikeClient app, Queue<String> answered, AtomicBoolean ended) {
     for (int i = 0; !ended.get(); i++) {
       try {

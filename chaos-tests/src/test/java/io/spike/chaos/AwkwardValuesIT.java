@@ -27,14 +27,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Values that quoting, line ends and encodings spoil, by every way into a real cluster and out again, to the byte. Each command carries
- * them all; {@code AwkwardValuesTest} goes through more forms of output without a cluster.
+ * Values that quoting, line endings or encodings could corrupt round-trip through a real cluster byte for byte. Each command carries
+ * them all; {@code AwkwardValuesTest} covers more output formats without a cluster.
  */
 @ExtendWith(SharedCluster.class)
 @Tag("packaging")
 class AwkwardValuesIT {
 
-  /** By names that programs take for variables, so that they go through environments. */
+  /** The keys are valid variable names, so that they can pass through the environment. */
   private static final Map<String, String> AWKWARD = new TreeMap<>(Map.ofEntries(
       Map.entry("PEM", "-----BEGIN PRIVATE KEY-----\nMIIB+a/b==\n-----END PRIVATE KEY-----\n"),
       Map.entry("QUOTES", "it's \"quoted\" \\ and \\'"),
@@ -48,7 +48,7 @@ class AwkwardValuesIT {
       Map.entry("DASH", "-"),
       Map.entry("AT", "@name")));
   private static final String LONG = "LONG";
-  /** As long as a value can be: with its name and JSON's signs around it the version has 1 MiB. */
+  /** The longest possible value: with its key and the JSON syntax, the version is exactly 1 MiB. */
   private static final String LONGEST = "x".repeat(Limits.MAX_VALUE_BYTES - "{'LONG':''}".length());
 
   @TempDir
@@ -84,7 +84,7 @@ class AwkwardValuesIT {
       comeOut();
       theLongestValueFits(client);
     }
-    Evidence.keep("%d values compared that went into a cluster and out, all the same to the byte", compared);
+    Evidence.keep("%d values round-tripped through a cluster unchanged", compared);
   }
 
   private void goIn(ProcessCluster.Client client) throws IOException {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Mistakes at the command line: one sentence on standard error that names the offender, and the right exit code. */
+/** Invalid commands print a short error that names the cause, and exit with the right code. */
 @ExtendWith(SharedCluster.class)
 @Tag("packaging")
 class BadInputIT {
@@ -69,7 +69,7 @@ class BadInputIT {
     refused(cluster.spikeAs(nobody, "secret", "put", "denied/by/all", "a=b"), DENIED, "Unauthorized");
     assertThat(
         Spike.run(cluster.environment(), "operator", "log", "--kind", "AccessDenied", "-f", "json").orFail().out())
-        .as("on record").contains(nobody);
+        .as("recorded denials").contains(nobody);
     refused(run(cluster, "secret", "get", "denied/by/all"), NOT_FOUND, "not found");
   }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Requests as no client of ours sends them: each gets SPIKE's status and error code, and changes nothing. */
+/** Malformed HTTP requests: each gets SPIKE's status and error code, and changes nothing. */
 @ExtendWith(SharedCluster.class)
 class BadRequestIT {
 
@@ -60,7 +60,7 @@ class BadRequestIT {
     assertThat(answer.version()).isEqualTo(answer.request().version().orElseThrow());
   }
 
-  /** Plain HTTP over the client's identity. */
+  /** A raw HTTP client with the SPIKE client's identity. */
   private record Http(HttpClient client, URI node) {
 
     Http(ProcessCluster.Client client, HttpClient.Version version, URI node) {

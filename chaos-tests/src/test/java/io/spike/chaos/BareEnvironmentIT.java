@@ -15,12 +15,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The command as cron, a service manager or a container calls it: no UTF-8 locale, or nothing set but the path to programs. */
+/** The CLI as cron, a service manager or a container runs it: without a UTF-8 locale, and with little more than PATH. */
 @ExtendWith(SharedCluster.class)
 @Tag("packaging")
 class BareEnvironmentIT {
 
-  /** Escapes stand for characters, since this JVM may have no locale for them either. Says where a value changed. */
+  /** Prints where a value changed. Uses escapes, because this JVM may lack a UTF-8 locale too. */
   private static final String VALUES = """
       set -eu
       place=$'w\\303\\266rk' file=$'d\\303\\244tei' back=$'zur\\303\\274ck'
@@ -49,11 +49,11 @@ class BareEnvironmentIT {
     assertThat(said(cluster, "JDK_JAVA_OPTIONS=-Dany=thing", script)).isEqualTo("none -Dany=thing\n");
   }
 
-  /** As where {@code sudo -u} took somebody whose home the other user may not enter. */
+  /** Resembles {@code sudo -u} in a directory that the target user cannot access. */
   @Test
   void commandRunsInDeletedWorkingDirectory(ProcessCluster cluster) throws Exception {
     assertThat(said(cluster, "LC_ALL=C", "mkdir gone && cd gone && rmdir ../gone && \"$0\" version"))
-        .as("behind what the shells say of it").contains("\nSPIKE v");
+        .as("output after the shells' warnings").contains("\nSPIKE v");
   }
 
   private static String said(ProcessCluster cluster, String variable, String script)

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Bytes turn on the disk of a node that is down; it is started, and nobody does anything else. */
+/** A node whose files were corrupted while it was stopped recovers without an operator. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
 @Tag("nightly")
 class DamageIT {
@@ -49,7 +49,7 @@ class DamageIT {
             file -> file.toString().endsWith(".sst"), data.resolve("store"));
         assertThat(data.resolve("store.damaged")).isDirectory();
         Evidence.keep(
-            "bytes turned on the disk of %s, in its Raft log, then in its store: it served again by itself after"
+            "bits flipped in the Raft log and then the store of %s: it recovered after"
                 + " %d ms and %d ms, %d puts acknowledged meanwhile, none lost",
             name, log.toMillis(), store.toMillis(),
             load.count());

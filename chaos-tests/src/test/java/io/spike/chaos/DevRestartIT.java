@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code spike dev} over a stop, and over an end that nobody asked for. */
+/** Restarts {@code spike dev} after a clean stop and after a crash. */
 @Tag("nightly")
 class DevRestartIT {
 
@@ -33,9 +33,9 @@ class DevRestartIT {
         ProcessCluster.Client client = cluster.client();
         SecretValues values = SecretValues.of(Map.of("value", "kept"))) {
       client.spike().put("dev/restart", values);
-      // The end comes at once after that of the old root key.
+      // Stop the cluster right after the old root key is retired.
       client.spike().rotate(RotateRequest.root(true));
-      await("that the old root key is gone").atMost(END)
+      await("the rotation to finish").atMost(END)
           .until(() -> Objects.requireNonNull(client.spike().cluster().rootKey()).rotation() == null);
     }
     List<Long> children;
@@ -46,7 +46,7 @@ class DevRestartIT {
           .map(Map.Entry::getValue).toList();
       assertThat(children).hasSize(2);
       cluster.killAll();
-      await("that no process outlives it").atMost(END)
+      await("all child processes to exit").atMost(END)
           .until(() -> children.stream().noneMatch(pid -> ProcessHandle.of(pid).isPresent()));
     }
     try (ProcessCluster cluster = start()) {
@@ -67,13 +67,13 @@ class DevRestartIT {
     return ProcessCluster.start(directory.resolve("cluster"), "--nodes", "1", "--keepers", "1");
   }
 
-  /** As a node does that finds its files or its replication broken. */
+  /** Simulates a node that exits because its files or its replication are broken. */
   private static void endsByItself(ProcessCluster cluster) throws Exception {
     Long before = cluster.processes().get(NODE);
     cluster.signal(NODE, "KILL");
-    await("that it is started again").atMost(START)
+    await("the node to restart").atMost(START)
         .until(() -> !Set.of(before, 0L).contains(cluster.processes().get(NODE)));
-    await("that it serves").atMost(START).ignoreExceptions().untilAsserted(() -> isThere(cluster));
+    await("the node to serve").atMost(START).ignoreExceptions().untilAsserted(() -> isThere(cluster));
   }
 
   private static void isThere(ProcessCluster cluster) throws Exception {

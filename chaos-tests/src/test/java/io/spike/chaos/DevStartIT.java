@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("packaging")
 class DevStartIT {
 
-  /** The first that is asked whether it leads. */
+  /** The first node that {@code spike dev} probes to find the leader. */
   private static final String NODE = "nexus-1";
   private static final int FAILED = 2;
 
@@ -44,7 +44,7 @@ class DevStartIT {
     }
   }
 
-  /** Somebody else may be another development cluster. */
+  /** The foreign server could belong to another development cluster. */
   @Test
   void foreignServerOnPortIsNotMistakenForNode(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {

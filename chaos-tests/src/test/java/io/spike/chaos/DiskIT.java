@@ -33,14 +33,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 class DiskIT {
 
-  /** CI sets it: there the test must not be passed over. */
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final int WRITES_WITHOUT_IT = 100;
   /** Small, so that a node needs a new file, hence space, soon. */
   private static final String SEGMENT = "SPIKE_NEXUS_RAFT_SEGMENT_BYTES=65536";
   private static final int FAILED = 2;
   private static final int READS = 300;
-  /** Less than the log needs to make room again. */
+  /** Shorter than the time until the log accepts records and frees the journal. */
   private static final Duration SOON = Duration.ofMillis(300);
 
   @TempDir
@@ -89,7 +88,7 @@ class DiskIT {
     return Objects.requireNonNull(disks.get(name), name);
   }
 
-  /** Its process ends by itself, the others go on, and once there is space it comes back and has it all. */
+  /** The node exits and the others keep serving. With space again, it restarts and catches up. */
   private void fill(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load, String name, String role)
       throws Exception {
     long before = System.nanoTime();
@@ -111,8 +110,8 @@ class DiskIT {
     try (ProcessCluster.Client alone = cluster.client(name)) {
       load.verify(alone.spike());
     }
-    Evidence.keep("the disk of the %s was full: %d puts acknowledged so far, all there once, on that node too; longest"
-        + " time without an acknowledged put %d ms; on the full disk it said: %s", role, load.count(), gap.toMillis(),
+    Evidence.keep("the disk of the %s was full: %d puts acknowledged so far, each stored once, also on that node; longest"
+        + " time without an acknowledged put %d ms; error on the full disk: %s", role, load.count(), gap.toMillis(),
         full.err().strip());
   }
 
@@ -126,10 +125,10 @@ class DiskIT {
     disk(name).makeWritable();
     cluster.start(name);
     Health.awaitWhole(client.spike());
-    Evidence.keep("on a read-only disk it said: %s", refused.err().strip());
+    Evidence.keep("error on a read-only disk: %s", refused.err().strip());
   }
 
-  /** The journal's disk has a single page, which a few answers fill until the log has them. */
+  /** The journal's disk has a single page, which a few records fill until they reach the log. */
   @Test
   void fullJournalRejectsReadsAndLosesNoRecord() throws Exception {
     requireDisks();
@@ -167,7 +166,7 @@ class DiskIT {
         return recorded.containsAll(answered);
       });
       assertThat(recorded).doesNotHaveDuplicates();
-      Evidence.keep("%d reads on a journal of 4096 bytes: %d answered, each on record once, %d refused", READS,
+      Evidence.keep("%d reads on a journal of 4096 bytes: %d served, each recorded once, %d refused", READS,
           answered.size(), refused);
     }
   }

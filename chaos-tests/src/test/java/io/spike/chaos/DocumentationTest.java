@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Links of the pages lead somewhere, and classes that they name are there. */
+/** Checks the manual's links, and the alerts and classes that it names. */
 class DocumentationTest {
 
   private static final Path ROOT = Path.of("..");
-  /** A page or nothing, then a heading or nothing; what has a scheme is somebody else's. */
+  /** An optional page and an optional anchor. Links with a scheme are external, and are not matched. */
   private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
   private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w+)`");
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
@@ -69,12 +69,12 @@ class DocumentationTest {
     return pages;
   }
 
-  /** Without its examples, which may hold anything. */
+  /** The page without its code blocks. */
   private static String prose(Path page) throws IOException {
     return Files.readString(page).replaceAll("(?ms)^```.*?^```", "");
   }
 
-  /** As the anchors that a page is shown with. */
+  /** The anchors that GitHub generates for the page's headings. */
   private static Set<String> headings(Path page) throws IOException {
     return prose(page).lines().filter(line -> line.startsWith("#"))
         .map(line -> line.replaceFirst("^#+ ", "").toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "")

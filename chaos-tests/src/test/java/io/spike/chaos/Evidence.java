@@ -9,19 +9,18 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a test saw, for people: printed, and added to {@code target/evidence.txt}, which the nightly script keeps. */
+/** Prints a test's observations, and appends them to {@code target/evidence.txt} for the nightly report. */
 final class Evidence {
 
   private static final Path FILE = Path.of("target", "evidence.txt");
 
-  /** Lines of each log. */
   private static final int TOLD = 60;
 
   private Evidence() {}
 
   /**
-   * Keeps what the processes of a cluster have said, for a test that fails: in files, and their ends on standard output, which is all
-   * that is left of a build elsewhere.
+   * Saves a cluster's logs after a test failure. Also prints their last lines, because standard output is all
+   * that remains of a CI build.
    *
    * @param cluster its data directory
    */
@@ -37,7 +36,6 @@ final class Evidence {
     }
   }
 
-  /** Keeps one line. */
   static synchronized void keep(String format, Object... values) {
     String line = format.formatted(values);
     System.out.println(line);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first secret of the README, typed into a shell beside the cluster's directory with nothing set up. */
+/** Runs the README's commands without configuration, in the parent of the cluster's directory. */
 @ExtendWith(SharedCluster.class)
 class FirstSecretIT {
 
@@ -120,7 +120,7 @@ class FirstSecretIT {
     assertThat(cluster.spikeAs(shop, "secret", "get", path).status()).isEqualTo(DENIED);
   }
 
-  /** A Nexus of ours speaks SPIKE's interface as a source, too; what comes from here is here. */
+  /** Nexus serves SPIKE's API, so the cluster can be its own import source. */
   @Test
   @Tag("packaging")
   void importFromSameClusterChangesNothing(ProcessCluster cluster) {
@@ -130,7 +130,7 @@ class FirstSecretIT {
         "--path-pattern", "^first/import$", "--permissions", "read");
     String before = details("first/import");
     String address = cluster.environment().getOrDefault("SPIKE_ADDR", "").split(",", 2)[0];
-    // Other tests delete versions, which are told as not carried.
+    // Other tests delete versions, which the report lists as not imported.
     String report = Spike.in(home, "", "operator", "import", "--from", address, "-f", "json").out();
     assertThat(report).contains("\"complete\": true", "\"carried\": 0").doesNotContain("first/import")
         .doesNotContain("\"carried\": 1");
@@ -139,7 +139,7 @@ class FirstSecretIT {
     assertThat(details("first/import")).isEqualTo(before);
   }
 
-  /** But for the last read, which the import is. */
+  /** Omits the time of the last read, which the import changes. */
   private String details(String path) {
     return run("secret", "metadata", "get", path).lines().filter(line -> !line.startsWith("Last Read"))
         .collect(Collectors.joining("\n"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster of one node grows to five, and then each of its nodes is restarted, while somebody writes all the time: no call fails. */
+/** Grows a cluster from one node to five and restarts each node, under continuous writes. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
 @Tag("faults")
 class GrowthIT {
@@ -44,7 +44,7 @@ class GrowthIT {
         .allMatch(node -> node.seal() == SealState.UNSEALED && node.lag() >= 0 && node.lag() < 100);
   }
 
-  /** Restarts a node; how often the leader changed meanwhile. */
+  /** Restarts a node, and returns the number of elections meanwhile. */
   private static long restart(ProcessCluster cluster, SpikeClient client, String name) {
     long term = client.cluster().term();
     cluster.stop(name);
@@ -71,9 +71,9 @@ class GrowthIT {
         for (String name : names) {
           long changed = restart(cluster, spike, name);
           changes.append(' ').append(name).append('=').append(changed);
-          assertThat(changed).as("changes of the leader while %s was restarted", name).isLessThanOrEqualTo(1);
+          assertThat(changed).as("leader changes while %s was restarted", name).isLessThanOrEqualTo(1);
         }
-        Evidence.keep("growth to %d nodes: %d puts; restart of all: %d puts, %d failed; changes of the leader:%s",
+        Evidence.keep("growth to %d nodes: %d puts; restart of all: %d puts, %d failed; leader changes:%s",
             NODES, grown, load.count() - grown, load.failures().size(), changes);
       }
       assertThat(load.failures()).isEmpty();

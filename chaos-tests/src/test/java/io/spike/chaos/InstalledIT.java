@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code spike package} makes works where there is neither a JDK nor this source tree; at night with its AOT caches. */
+/** The packages work without a JDK or the source tree. The nightly run includes their AOT caches. */
 @Tag("nightly")
 class InstalledIT {
 
@@ -19,7 +19,7 @@ class InstalledIT {
     Prerequisites.requireCommand("dpkg-deb", "dpkg-deb", "--version");
     String caches = Scale.NIGHTLY ? "" : "no";
     Spike.run(Map.of("SPIKE_PACKAGE_CACHES", caches), "package", directory.toString()).orFail();
-    // The local repository of the Maven that runs this: what the build needed is not fetched again.
+    // Reuse this build's local Maven repository, so that nothing is downloaded again.
     Map<String, String> environment = Map.of("MAVEN_REPOSITORY", System.getProperty("localRepository", ""),
         "SPIKE_PACKAGE_CACHES", caches);
     String out = Spike.script(environment, "deploy/check.sh", directory.toString()).orFail().out();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What reaches the disk is ciphertext: data, Raft logs and operational logs. */
+/** No plaintext reaches the disk: not in the store, the Raft log or the operational logs. */
 @ExtendWith(SharedCluster.class)
 @Tag("faults")
 class Invariant01CiphertextOnlyIT {
@@ -40,14 +40,14 @@ class Invariant01CiphertextOnlyIT {
       client.spike().put(path, values);
       client.spike().get(path);
       client.spike().delete(path, List.of());
-      // A caller without rights asks for it too: a refusal is logged.
+      // An unauthorized caller requests it too, so that a denial is recorded.
       cluster.spikeAs("spiffe://spike.ist/workload/nobody", "secret", "get", path);
-      // Read back from its Raft log by a node that starts.
+      // A restarted node replays it from its Raft log.
       name = cluster.kill("leader");
       cluster.start(name);
       Health.awaitWhole(client.spike());
     }
-    // As it stops in order, a node writes what it had in memory alone to tables.
+    // A graceful stop flushes the node's memtables to SST files.
     cluster.stop(name);
     int files;
     try {
@@ -66,7 +66,7 @@ class Invariant01CiphertextOnlyIT {
       Health.awaitWhole(client.spike());
     }
     assertThat(files).isGreaterThan(10);
-    assertThat(cluster.saidOnStandardError()).as("not read, it would be searched in vain").isNotEmpty()
+    assertThat(cluster.saidOnStandardError()).as("standard error, which must have content to search").isNotEmpty()
         .doesNotContain(path, key, value);
   }
 
@@ -88,7 +88,7 @@ class Invariant01CiphertextOnlyIT {
     }
   }
 
-  /** Looks at every file; running nodes delete and rename some, and then all are looked at anew. Gives their number. */
+  /** Visits every file and returns their number. Starts over if a running node deletes or renames one. */
   private static int search(Path directory, BiConsumer<Path, byte[]> look) throws IOException {
     while (true) {
       try (Stream<Path> all = Files.walk(directory)) {
@@ -107,7 +107,7 @@ class Invariant01CiphertextOnlyIT {
     }
   }
 
-  /** As it is, in hex, and in base64 at each of the three alignments, without the characters that neighbours decide. */
+  /** UTF-8, hex, UTF-16, and Base64 at all three alignments, without characters that depend on adjacent bytes. */
   private static List<byte[]> forms(String canary) {
     byte[] bytes = canary.getBytes(StandardCharsets.UTF_8);
     List<byte[]> forms = new ArrayList<>();

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** kill -9 of all Nexus processes at once: nobody has to do anything but start them. */
+/** After kill -9 of all Nexus processes, starting them is enough to recover. */
 @ExtendWith(SharedCluster.class)
 @Tag("faults")
 class Invariant09NoHumanIT {
 
   private static final List<String> NODES = List.of("nexus-1", "nexus-2", "nexus-3");
-  /** Else the load would hold up the nodes that start. */
+  /** Without a pause, the load would slow down the starting nodes. */
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   @Test
@@ -36,7 +36,7 @@ class Invariant09NoHumanIT {
       Health.awaitWhole(client.spike());
       assertThat(load.count()).isGreaterThan(600);
       load.verify();
-      Evidence.keep("all Nexus nodes killed and started: %d puts acknowledged, all there once, unsealed by itself;"
+      Evidence.keep("all Nexus nodes killed and started: %d puts acknowledged, each stored once, unsealed automatically;"
           + " %d ms without an acknowledgement", load.count(), load.longestGap(Long.MIN_VALUE).toMillis());
     }
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rotations of the root key and of a tenant's on real processes: nobody is refused meanwhile, and whoever dies, nobody has to unseal. */
+/** Root and tenant key rotations on real processes fail no request, and need no manual unseal after a crash. */
 @ExtendWith(SharedCluster.class)
 @Tag("nightly")
 class KeyRotationIT {
@@ -41,7 +41,7 @@ class KeyRotationIT {
   private static final int TENANTS = 1000;
   private static final String ENCRYPTED_ANEW = "PayloadsResealed";
   private static final String RETIRED = "TenantKeyRetired";
-  /** One entry encrypts 256 KiB anew. */
+  /** One entry re-encrypts 256 KiB. */
   private static final int LARGE = 40_000;
   private static final int LARGE_SECRETS = 40;
   private static final Duration POLL = Duration.ofMillis(10);
@@ -56,7 +56,7 @@ class KeyRotationIT {
     }
   }
 
-  /** Minutes, so in the nightly run alone; RootRotationTest of nexus loses nodes and Keepers at the same steps in one process. */
+  /** Takes minutes, so it runs only nightly. The nexus module tests the same steps in one process. */
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true")
   void clusterUnsealsAfterKillAtEveryRotationStep() throws Exception {
@@ -84,7 +84,7 @@ class KeyRotationIT {
         for (int i = 0; i < rotations; i++) {
           client.rotate(RotateRequest.root(true));
           awaitClosed(client);
-          // Refused until everything is encrypted anew that the one before left.
+          // Refused until the previous rotation's re-encryption is complete.
           await().atMost(TIMEOUT).until(() -> rotatesTenant(client));
         }
         long written = puts.count();
@@ -99,7 +99,7 @@ class KeyRotationIT {
     puts.verify();
   }
 
-  /** A Keeper that is asleep holds the rotation up where the others have their new shard and it has its old one alone. */
+  /** A paused Keeper stalls the rotation: the others have their new shards, and it has only its old one. */
   private void atEveryStep(ProcessCluster cluster, SpikeClient client) throws Exception {
     cluster.signal("keeper-3", "STOP");
     client.rotate(RotateRequest.root(false));
@@ -116,11 +116,11 @@ class KeyRotationIT {
     cluster.spikeAs(RECOVER, "operator", "recover", "--dir", directory.resolve("shards").toString()).orFail();
     awaitClosed(client);
     killAndStart(cluster, client, "keeper-3");
-    Evidence.keep("all Nexus nodes and a Keeper killed at every step of a rotation of the root key: unsealed by itself"
+    Evidence.keep("all Nexus nodes and a Keeper killed at every step of a root key rotation: unsealed automatically"
         + " each time");
   }
 
-  /** So many tenants that their keys take several entries, some of which are there when all nodes end. */
+  /** Rewrapping this many tenants' keys takes several entries, so the nodes are killed midway. */
   private static void whileKeysAreWrappedAnew(ProcessCluster cluster, SpikeClient client) {
     try (SecretValues values = SecretValues.of(Map.of("k", "v"))) {
       for (int i = 0; i < TENANTS; i++) {
@@ -136,11 +136,11 @@ class KeyRotationIT {
         }
       }
     }
-    Evidence.keep("the same while the keys of %d tenants are wrapped anew: unsealed by itself, all of them readable",
+    Evidence.keep("the same while the keys of %d tenants are rewrapped: unsealed automatically, all of them readable",
         TENANTS);
   }
 
-  /** Each rotation leaves entries of these kinds, several of the second one; all nodes end when the first of a kind is there. */
+  /** For each kind of entry that a rotation writes, kills all nodes once the first such entry appears. */
   private static void atEveryStepOfATenants(ProcessCluster cluster, SpikeClient client) {
     try (SecretValues values = SecretValues.of(Map.of("k", "v".repeat(LARGE)))) {
       for (int i = 0; i < LARGE_SECRETS; i++) {
@@ -162,7 +162,7 @@ class KeyRotationIT {
           assertThat(read).isEqualTo(values);
         }
       }
-      Evidence.keep("the same at every step of a rotation of a tenant's key; so much was encrypted anew then: %s",
+      Evidence.keep("the same at every step of a tenant key rotation; re-encryption entries at each kill: %s",
           steps);
     }
   }
@@ -176,7 +176,7 @@ class KeyRotationIT {
     StringBuilder steps = new StringBuilder();
     int tenantRotations = 0;
     for (int i = 0; i < KILLS; i++) {
-      // What the load wrote since is encrypted anew meanwhile.
+      // The load's writes are re-encrypted during the root key rotation.
       tenantRotations += rotatesTenant(client) ? 1 : 0;
       client.rotate(RotateRequest.root(true));
       long until = System.nanoTime() + random.nextLong(1_500_000_000L);
@@ -187,7 +187,7 @@ class KeyRotationIT {
       awaitClosed(client);
     }
     await().atMost(TIMEOUT).until(() -> rotatesTenant(client));
-    Evidence.keep("the same %d times at random moments, a tenant's key rotated beside %d of them: %s", KILLS,
+    Evidence.keep("the same %d times at random moments, %d of them during a tenant key rotation: %s", KILLS,
         tenantRotations, steps);
   }
 
@@ -221,7 +221,7 @@ class KeyRotationIT {
     return Optional.ofNullable(cluster.rootKey()).map(RootKeyStatus::rotation).orElse("");
   }
 
-  /** How often a Keeper said that it took a shard beside what it held. */
+  /** How many times a Keeper has logged that it stored a shard. */
   private static long taken(ProcessCluster cluster, String keeper) throws Exception {
     return cluster.log(keeper).lines().filter(line -> line.contains("stored a shard from")).count();
   }

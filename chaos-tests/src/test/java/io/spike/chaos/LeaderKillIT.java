@@ -41,7 +41,7 @@ class LeaderKillIT {
     }
   }
 
-  /** Kills it, waits until writes go on, starts it again and waits until it is unsealed and has caught up. */
+  /** Kills the leader, waits for writes to resume, restarts it, and waits until it has caught up. */
   private static Duration killLeader(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load) {
     Health.awaitWhole(client.spike());
     await().atMost(RECOVERY).until(() -> load.count() > 0);
@@ -57,7 +57,7 @@ class LeaderKillIT {
 
   private static void report(PutLoad load, List<Duration> gaps) {
     List<Long> sorted = gaps.stream().map(Duration::toMillis).sorted().toList();
-    Evidence.keep("leader killed %d times under load: %d puts acknowledged, all there once; ms until the next"
+    Evidence.keep("leader killed %d times under load: %d puts acknowledged, each stored once; ms until the next"
         + " acknowledged write: median %d, longest %d, each %s", gaps.size(), load.count(),
         sorted.get(sorted.size() / 2), sorted.getLast(), gaps.stream().map(Duration::toMillis).toList());
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The measuring tools work, from one command each; what they measure is for the nightly run. */
+/** Smoke tests of the benchmark commands. They do not check the measured figures. */
 @ExtendWith(SharedCluster.class)
 @Tag("nightly")
 class MeasurementIT {
@@ -70,7 +70,7 @@ class MeasurementIT {
         directory);
   }
 
-  /** On a slow machine puts may fail meanwhile, which are told beside it. */
+  /** Ignores the exit code, because puts may fail on a slow machine. */
   private static void measurePause(List<String> scenario, String key, String title, ProcessCluster cluster,
       Path directory)
       throws IOException {
@@ -100,7 +100,7 @@ class MeasurementIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "wants a quiet machine: part of scripts/nightly.sh")
+  @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "needs an idle machine: part of scripts/nightly.sh")
   void coldStartStaysWithinLimit(ProcessCluster cluster) {
     Spike.Result result = Spike.script(cluster.environment(), "scripts/cold-start.sh", "20").orFail();
     assertThat(result.out()).containsPattern("median of 20 [0-9]+ ms; empty main: [0-9]+ ms");

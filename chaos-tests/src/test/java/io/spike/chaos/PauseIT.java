@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A leader that stands still (SIGSTOP), is succeeded, and wakes up. */
+/** A leader is paused with SIGSTOP, replaced, and resumed. */
 @ExtendWith(SharedCluster.class)
 @Tag("nightly")
 class PauseIT {
@@ -51,12 +51,12 @@ class PauseIT {
       assertThat(load.failures()).isEmpty();
       load.verify();
       Evidence.keep(
-          "leader paused and woken %d times under load: %d puts acknowledged, all there once, no stale answer",
+          "leader paused and resumed %d times under load: %d puts acknowledged, each stored once, no stale read",
           Scale.PAUSES, load.count());
     }
   }
 
-  /** Beyond the twenty minutes that the log remembers requests for, nothing but their expiry keeps old proposals out. */
+  /** After the twenty-minute request window, only their expiry keeps old proposals from being applied. */
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.pause-seconds", matches = "[1-9].*")
   void proposalsExpireDuringPauseBeyondRequestWindow() throws Exception {
@@ -95,7 +95,7 @@ class PauseIT {
         there += found.isPresent() ? 1 : 0;
       }
       Evidence.keep(
-          "leader asleep for %d s with puts under way: %d of %d sent before are there, none landed afterwards",
+          "leader paused for %d s with puts in flight: %d of %d were applied before it resumed, none afterwards",
           Scale.PAUSE_SECONDS, there, sent.get());
     }
   }
@@ -104,7 +104,7 @@ class PauseIT {
     try (SecretValues values = SecretValues.of(Map.of("value", "v"))) {
       alone.spike().put(path, values);
     } catch (SpikeException _) {
-      // What became of it is looked at in the end.
+      // The test checks the outcome at the end.
     }
   }
 
@@ -131,7 +131,7 @@ class PauseIT {
         client.spike().put("chaos/paused", values);
       }
       cluster.signal(leader, "CONT");
-      // Its first answers after waking: the new value, or that it cannot tell.
+      // Right after it resumes, it must return the new value or an error.
       long end = System.nanoTime() + FIRST_ANSWERS.toNanos();
       do {
         assertThat(read(alone)).isIn(value, "unavailable");

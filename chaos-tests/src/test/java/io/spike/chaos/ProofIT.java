@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** The demonstration of examples/proof.sh, on real processes. */
-@EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "the tests of nexus and cli prove it in one process: part of scripts/nightly.sh")
+/** Runs examples/proof.sh on real processes. */
+@EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "the tests of nexus and cli cover it in-process: part of scripts/nightly.sh")
 @Tag("faults")
 class ProofIT {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SPIKE's quick start and its recipes, one after the other as its documents tell them, workloads by {@code dev as}. */
+/** Follows Go SPIKE's quick start and recipes in their documented order. Workloads run through {@code dev as}. */
 @ExtendWith(SharedCluster.class)
 @Tag("packaging")
 class QuickStartIT {
@@ -70,14 +70,14 @@ class QuickStartIT {
     assertThat(Files.readAllBytes(blob)).hasSizeGreaterThan((int) Files.size(plain));
   }
 
-  /** Keepers hold their shards in memory alone. */
+  /** Keepers hold their shards only in memory, so this loses the root key. */
   private static void loseEverything(ProcessCluster cluster) {
     KEEPERS.forEach(cluster::kill);
     NODES.forEach(cluster::kill);
     cluster.start(KEEPERS);
     cluster.start(NODES);
     assertThat(cluster.spikeAs(WORKLOAD, "secret", "get", SECRET, "--timeout", "5s").status())
-        .as("nobody has the root key").isNotZero();
+        .as("a read without the root key").isNotZero();
   }
 
   private static Spike.Result restore(ProcessCluster cluster, Path shards, int index) {

@@ -13,15 +13,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node writes to its log while others are away: that they are, and no more, however long it lasts. */
+/** A node logs that its peers are unreachable, and then stays quiet for the rest of the outage. */
 @Tag("faults")
 class QuietLogIT {
 
-  /** Until all that notices it has said so; Ratis calls a follower slow after ten seconds. */
+  /** Long enough for every component to log the outage; Ratis reports a slow follower after ten seconds. */
   private static final Duration NOTICED = Duration.ofSeconds(15);
   private static final Duration LATER = Duration.ofSeconds(15);
   private static final int FEW = 8;
-  /** What a busy machine makes a node say besides: pauses, and another leader for want of time. */
+  /** Messages that a busy machine causes: pauses, and leader changes after timeouts. */
   private static final Pattern BUSY = Pattern
       .compile("JvmPauseMonitor|^GC pool|: leader is |Lost leadership|caughtUp=");
 
@@ -35,7 +35,7 @@ class QuietLogIT {
     }
   }
 
-  /** What the first node says when these are stopped; it says nothing later. */
+  /** Stops these processes, returns what nexus-1 logs about it, and checks that it logs nothing later. */
   private static List<String> saidWithout(ProcessCluster cluster, String... others) throws Exception {
     int before = said(cluster).size();
     for (String other : others) {

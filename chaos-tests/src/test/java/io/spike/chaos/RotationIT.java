@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Identities that live for ten seconds. */
-@EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "the tests of raft, nexus and client prove it in one process: part of scripts/nightly.sh")
+/** Runs a cluster whose SVIDs live for ten seconds. */
+@EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "the tests of raft, nexus and client cover it in-process: part of scripts/nightly.sh")
 @Tag("faults")
 class RotationIT {
 

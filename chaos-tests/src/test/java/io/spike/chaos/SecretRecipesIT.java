@@ -17,16 +17,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The recipes of docs/secrets.md, typed into one shell: each prints what the page says. */
+/** Runs the recipes of docs/secrets.md in one shell, and compares their output with the page. */
 @ExtendWith(SharedCluster.class)
 @Tag("nightly")
 class SecretRecipesIT {
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\\n(.*?)^```");
-  /** Stands before what a command prints. */
+  /** Precedes each command's output. */
   private static final String MARK = "\u0001";
 
-  /** A command of several lines perhaps, and the lines that it prints; {@code ...} in them is any text. */
+  /** A command, which may span lines, and its expected output, in which {@code ...} matches any text. */
   private record Step(String command, String output) {}
 
   @Test

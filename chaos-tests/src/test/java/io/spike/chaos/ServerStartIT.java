@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A server that cannot start: it says why in one sentence that names the offender, and changes nothing. */
+/** A server that cannot start prints a one-line error that names the cause, and changes no file. */
 @ExtendWith(SharedCluster.class)
 @Tag("packaging")
 class ServerStartIT {
@@ -30,7 +30,7 @@ class ServerStartIT {
   private static final String NEXUS = "spike nexus: ";
   private static final String KEEPER = "spike keeper: ";
   private static final String NO_SOCKET = "unix:///no/such/socket";
-  /** What the log may not hold besides: the sentence says it all. */
+  /** Stack traces and further errors, which must not precede the final line. */
   private static final String TROUBLE = "\\tat .*|Caused by: .*|spike .*";
   private static final int USAGE = 1;
   private static final int FAILED = 2;
@@ -107,7 +107,7 @@ class ServerStartIT {
     assertThat(lines.subList(0, lines.size() - 1)).as(result.err()).noneMatch(line -> line.matches(TROUBLE));
   }
 
-  /** Of every file below, RocksDB's own diary left out. */
+  /** The hash of every file in the directory, except RocksDB's info logs. */
   private static Map<String, String> hashes(Path data) throws Exception {
     Map<String, String> hashes = new TreeMap<>();
     try (Stream<Path> files = Files.walk(data)) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two tenants in one deployment, by the commands of SPIKE's guide to multi-tenancy word for word, on real processes. */
+/** Sets up two tenants on real processes, with the exact commands of Go SPIKE's multi-tenancy guide. */
 @Tag("nightly")
 class SharedTenantsIT {
 
@@ -23,7 +23,7 @@ class SharedTenantsIT {
         "denied   tenant/pepsi/admin operator recover\n",
         "denied   tenant/pepsi/admin operator restore\n");
     String[] checks = out.split("ID +CATEGORY", -1);
-    assertThat(checks).as("one on a sound set-up, one on a broken one").hasSize(3);
+    assertThat(checks).as("one check of a correct setup and one of a broken setup").hasSize(3);
     assertThat(checks[1]).contains("pass").doesNotContain("fail");
     assertThat(checks[2].lines().skip(1).limit(7).map(line -> line.replaceAll(" +", " "))).containsExactly(
         "policy-crosses-tenants isolation 1 fail everybody",

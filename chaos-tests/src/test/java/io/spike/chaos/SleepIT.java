@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All processes stand still for longer than any identity lives, as on a laptop that sleeps. */
+/** Pauses all processes for longer than an SVID's lifetime, as on a suspended laptop. */
 @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
 @Tag("faults")
 class SleepIT {

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that was away for longer than the others keep their Raft log. */
+/** A node misses more entries than its peers retain in their Raft logs. */
 @Tag("nightly")
 class SnapshotCatchUpIT {
 
   private static final int CALLERS = 64;
   private static final Duration LIMIT = Duration.ofMinutes(20);
-  /** What one write is in the Raft log, at least. */
+  /** The minimum size of one write in the Raft log. */
   private static final int MIN_BYTES = 256;
 
   @TempDir
@@ -48,7 +48,7 @@ class SnapshotCatchUpIT {
       try (ProcessCluster.Client alone = cluster.client(away)) {
         load.verify(alone.spike());
       }
-      Evidence.keep("%s was away for %d writes, came back by a snapshot and served after %d ms", away, load.count(),
+      Evidence.keep("%s missed %d writes, installed a snapshot and served after %d ms", away, load.count(),
           back.toMillis());
     }
   }

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** A tenant that goes back to an earlier moment and moves to another cluster, by the commands of docs/tenant-moves.md, on real processes. */
-@EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "the tests of nexus and cli prove it in one process: part of scripts/nightly.sh")
+/** Rolls a tenant back and moves it to another cluster, with the commands of docs/tenant-moves.md. */
+@EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "the tests of nexus and cli cover it in-process: part of scripts/nightly.sh")
 @Tag("faults")
 class TenantMoveIT {
 

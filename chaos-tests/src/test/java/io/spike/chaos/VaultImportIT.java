@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** {@code spike operator import --from-vault}, from a server that speaks that interface: this cluster itself. */
+/** {@code spike operator import --from-vault}, with the cluster's own Vault API as the source. */
 @ExtendWith(SharedCluster.class)
 @Tag("clients")
 class VaultImportIT {
@@ -38,7 +38,7 @@ class VaultImportIT {
     Spike.run(environment, "secret", "delete", "tenants/leaves" + SECRET, "--versions", "2").orFail();
 
     assertThat(moved(environment, "--dry-run")).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1");
-    assertThat(Spike.run(environment, "secret", "get", "tenants/comes" + SECRET).status()).as("a rehearsal")
+    assertThat(Spike.run(environment, "secret", "get", "tenants/comes" + SECRET).status()).as("after a dry run")
         .isNotZero();
     assertThat(moved(environment)).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1")
         .contains("itisdeletedinthesource");
@@ -71,14 +71,14 @@ class VaultImportIT {
     Spike.run(environment, "secret", "delete", "tenants/ended/old", "--versions", "3").orFail();
     String old = "tenants/comes/old";
     assertThat(moved(environment, "--dry-run")).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1");
-    assertThat(Spike.run(environment, "secret", "metadata", "get", old).status()).as("a rehearsal").isNotZero();
+    assertThat(Spike.run(environment, "secret", "metadata", "get", old).status()).as("after a dry run").isNotZero();
     assertThat(moved(environment)).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1")
         .contains("itismarkedasdestroyedinthiscluster");
     assertThat(moved(environment)).contains("\"carried\":0,\"alreadyThere\":2,\"notCarried\":1");
     assertThat(Spike.run(environment, "secret", "get", old, "--version", "2").orFail().out()).contains("v: 2");
     Spike.run(environment, "secret", "put", old, "v=4").orFail();
     assertThat(Spike.run(environment, "secret", "get", old, "--version", "4").orFail().out()).contains("v: 4");
-    assertThat(moved(environment)).as("what was written here stays").contains("\"carried\":0,\"alreadyThere\":2");
+    assertThat(moved(environment)).as("an import after a local write").contains("\"carried\":0,\"alreadyThere\":2");
   }
 
   @Test
@@ -97,7 +97,7 @@ class VaultImportIT {
     assertThat(vault(cluster, "comes", "")).contains("\"max_versions\":50", "\"custom_metadata\":null");
   }
 
-  /** The metadata of {@code terms} in a tenant, after it was changed by {@code json} where that is not empty. */
+  /** Reads the metadata of the secret {@code terms} through the Vault API, or updates it if {@code json} is not empty. */
   private static String vault(ProcessCluster cluster, String tenant, String json) throws Exception {
     try (ProcessCluster.Client caller = cluster.client();
         HttpClient http = HttpClient.newBuilder()

@@ -127,7 +127,7 @@ class VaultServerImportIT {
         + policy + "','certificate':'" + certificate.replace("\r", "").replace("\n", "\\n") + "'" + more + "}");
   }
 
-  /** A single quote stands for a double one. */
+  /** Single quotes in {@code json} are converted to double quotes. */
   private void write(String path, String json) throws Exception {
     HttpResponse<String> response = http.send(HttpRequest.newBuilder(URI.create(address + "/v1/" + path))
         .header("X-Vault-Token", "root").POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'))).build(),

@@ -1,4 +1,4 @@
-/** Black box tests: real processes started by {@code ./spike}, asked through public clients. */
+/** Black-box tests: real processes, started by {@code ./spike} and accessed through public clients. */
 @NullMarked
 package io.spike.chaos;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** Callers in a loop of gets of one secret. Thread-safe. */
+/** Concurrent callers that read one secret in a loop. Thread-safe. */
 public final class GetLoad implements AutoCloseable {
 
   private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
@@ -31,17 +31,17 @@ public final class GetLoad implements AutoCloseable {
     return load;
   }
 
-  /** How many gets were answered so far. */
+  /** The number of completed gets. */
   public long count() {
     return done.get();
   }
 
-  /** What the others said. */
+  /** The error messages of failed gets. */
   public List<String> failures() {
     return List.copyOf(failures);
   }
 
-  /** Lets the gets under way end and starts no more. */
+  /** Stops the callers, and waits for gets in flight. */
   @Override
   public void close() {
     stopping = true;
@@ -52,7 +52,7 @@ public final class GetLoad implements AutoCloseable {
     while (!stopping) {
       try (SecretValues values = client.get(path)) {
         if (values == null)
-          failures.add(path + " is there without values");
+          failures.add(path + " has no values");
         done.incrementAndGet();
       } catch (SpikeException e) {
         failures.add(String.valueOf(e.getMessage()));

@@ -20,9 +20,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Callers in a loop of puts, each put to a path of its own, so that one that took effect twice shows as a version 2.
- * Remembers what was acknowledged and when. The client repeats a put under one request id until its deadline, as every
- * user's does. Thread-safe.
+ * Concurrent callers that write in a loop. Each put has a unique path, so a duplicate shows as version 2.
+ * Records which puts were acknowledged and when. The client retries a put with the same request ID until its deadline,
+ * as in production. Thread-safe.
  */
 public final class PutLoad implements AutoCloseable {
 
@@ -50,8 +50,8 @@ public final class PutLoad implements AutoCloseable {
   /**
    * Starts the callers.
    *
-   * @param prefix of all paths, used by no other load
-   * @param pause that each caller makes after each put
+   * @param prefix the prefix of all paths, which no other load may use
+   * @param pause how long each caller waits after a put
    */
   public static PutLoad start(SpikeClient client, String prefix, int callers, Duration pause) {
     PutLoad load = new PutLoad(client, prefix, pause);
@@ -66,7 +66,7 @@ public final class PutLoad implements AutoCloseable {
     return done.get();
   }
 
-  /** What the puts that were not acknowledged said. */
+  /** The error messages of failed puts. */
   public List<String> failures() {
     return List.copyOf(failures);
   }
@@ -83,19 +83,19 @@ public final class PutLoad implements AutoCloseable {
     return Duration.ofNanos(longest);
   }
 
-  /** Lets the puts under way end and starts no more. */
+  /** Stops the callers, and waits for puts in flight. */
   @Override
   public void close() {
     stopping = true;
     callers.close();
   }
 
-  /** Every acknowledged put is there with its value, and took effect once. Call it after {@link #close}. */
+  /** Asserts that every acknowledged put is stored exactly once. Call it after {@link #close}. */
   public void verify() throws InterruptedException {
     verify(client);
   }
 
-  /** The same, asked through another client. */
+  /** Like {@link #verify()}, but reads through another client. */
   public void verify(SpikeClient asked) throws InterruptedException {
     List<Future<?>> checks = new ArrayList<>();
     try (ExecutorService checkers = Executors.newFixedThreadPool(CHECKERS, Thread.ofVirtual().factory())) {

@@ -1,4 +1,4 @@
-/** What clients do while a cluster is mistreated, and the check afterwards that nothing acknowledged was lost or doubled. */
+/** Client load during faults, and checks that no acknowledged write was lost or duplicated. */
 @NullMarked
 package io.spike.chaos.load;
 
