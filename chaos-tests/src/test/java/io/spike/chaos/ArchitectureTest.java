@@ -11,7 +11,7 @@ class ArchitectureTest {
 
   /** The CLI's classes are on the class path only to order the build. */
   @ArchTest
-  static final ArchRule ONLY_PROCESSES_AND_PUBLIC_CLIENTS = noClasses().should().dependOnClassesThat()
+  static final ArchRule USES_NO_SERVER_OR_CLI_CLASSES = noClasses().should().dependOnClassesThat()
       .resideInAnyPackage("io.spike.cli..", "io.spike.nexus..", "io.spike.raft..", "io.spike.store..",
           "io.spike.keeper..", "io.spike.server..", "io.spike.bench..");
 }

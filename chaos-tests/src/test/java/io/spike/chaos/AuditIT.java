@@ -43,7 +43,7 @@ class AuditIT {
   private static final String PATH = "tenants/" + TENANT + "/read/";
   private static final int CALLERS = 8;
   private static final Duration PAUSE = Duration.ofMillis(100);
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Test
   void leakExampleSucceeds() {
@@ -54,8 +54,8 @@ class AuditIT {
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
   void acknowledgedRequestsAreRecordedOnceDespiteNodeKills(ProcessCluster cluster) throws Exception {
     Queue<String> written = new ConcurrentLinkedQueue<>();
-    Queue<String> answered = new ConcurrentLinkedQueue<>();
-    AtomicBoolean ended = new AtomicBoolean();
+    Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
+    AtomicBoolean stopped = new AtomicBoolean();
     String workload = "spiffe://" + cluster.environment().get("SPIKE_TRUST_ROOT") + "/tenant/" + TENANT + "/app";
     Process identity = Spike.command("dev", "as", "--data", cluster.directory().toString(), workload, "--",
         "sh", "-c", "echo $SPIFFE_ENDPOINT_SOCKET; exec cat").start();
@@ -68,45 +68,45 @@ class AuditIT {
       List<Thread> callers = new ArrayList<>();
       for (int i = 0; i < CALLERS; i++) {
         int caller = i;
-        callers.add(Thread.ofVirtual().start(() -> use(spike, caller, written, answered, ended)));
+        callers.add(Thread.ofVirtual().start(() -> writeAndRead(spike, caller, written, acknowledged, stopped)));
       }
-      callers.add(Thread.ofVirtual().start(() -> encryptAndBeDenied(app.spike(), answered, ended)));
+      callers.add(Thread.ofVirtual().start(() -> encryptAndBeDenied(app.spike(), acknowledged, stopped)));
       for (int i = 0; i < Scale.AUDIT_KILLS; i++) {
         String node = "nexus-" + (i % 3 + 1);
         cluster.kill(node);
         int before = written.size();
-        await().atMost(LIMIT).until(() -> written.size() > before + CALLERS);
+        await().atMost(TIMEOUT).until(() -> written.size() > before + CALLERS);
         cluster.start(node);
-        Health.awaitWhole(spike);
+        Health.awaitHealthy(spike);
       }
-      ended.set(true);
+      stopped.set(true);
       for (Thread caller : callers) {
         caller.join();
       }
 
-      Map<String, Long> answers = new HashMap<>();
+      Map<String, Long> recordCounts = new HashMap<>();
       // A killed node's journal reaches the log soon after the node is unsealed.
-      await().atMost(LIMIT).until(() -> {
-        answers.clear();
+      await().atMost(TIMEOUT).until(() -> {
+        recordCounts.clear();
         for (String operation : List.of("secret get", "secret metadata", "secret names", "cipher encrypt")) {
-          records(spike, operation, "done", answers);
+          countRecords(spike, operation, "done", recordCounts);
         }
-        records(spike, "secret get", "denied", answers);
-        return answers.keySet().stream().map(answer -> answer.split(" ")[0]).collect(Collectors.toSet())
-            .containsAll(answered);
+        countRecords(spike, "secret get", "denied", recordCounts);
+        return recordCounts.keySet().stream().map(key -> key.split(" ")[0]).collect(Collectors.toSet())
+            .containsAll(acknowledged);
       });
-      assertThat(answers.values()).as("records per request and node").containsOnly(1L);
-      assertThat(answered.stream().map(id -> id.split("-")[0]).distinct()).as("kinds of acknowledged requests")
+      assertThat(recordCounts.values()).as("records per request and node").containsOnly(1L);
+      assertThat(acknowledged.stream().map(id -> id.split("-")[0]).distinct()).as("kinds of acknowledged requests")
           .containsExactlyInAnyOrder("get", "details", "names", "encrypt", "denied");
       Map<String, Long> writes = new HashMap<>();
-      records(spike, "secret put", "done", writes);
+      countRecords(spike, "secret put", "done", writes);
       assertThat(writes.keySet()).containsAll(written);
       assertThat(writes.values()).as("records per write").containsOnly(1L);
-      Evidence.keep(
+      Evidence.report(
           "nodes killed in turn, %d times in all, under reads, lists, cipher calls, denials and writes: %d writes and %d"
               + " other requests acknowledged, each recorded once; %d more records of requests whose response was lost",
           Scale.AUDIT_KILLS, written.size(),
-          answered.size(), answers.size() - answered.size());
+          acknowledged.size(), recordCounts.size() - acknowledged.size());
     } finally {
       identity.destroy();
     }
@@ -115,7 +115,7 @@ class AuditIT {
   /** A client with the identity of {@code workload}, which is valid while that process runs. */
   private static ProcessCluster.Client client(ProcessCluster cluster, Process workload) throws IOException {
     Map<String, String> environment = cluster.environment();
-    SvidSource identity = WorkloadSvidSource.open(workload.inputReader().readLine(), LIMIT, _ -> true);
+    SvidSource identity = WorkloadSvidSource.open(workload.inputReader().readLine(), TIMEOUT, _ -> true);
     SpiffeId nexus = new SpiffeId(Objects.requireNonNull(environment.get("SPIKE_TRUST_ROOT")), "/spike/nexus");
     List<String> addresses = List.of(Objects.requireNonNull(environment.get("SPIKE_ADDR")).split(","));
     return new ProcessCluster.Client(identity,
@@ -123,7 +123,7 @@ class AuditIT {
   }
 
   /** Adds the number of records to {@code counts}: by path for writes, otherwise by request and node. */
-  private static void records(SpikeClient spike, String operation, String outcome, Map<String, Long> counts) {
+  private static void countRecords(SpikeClient spike, String operation, String outcome, Map<String, Long> counts) {
     // Cipher requests have no secret path.
     boolean cipher = operation.startsWith("cipher");
     spike.audit().query(
@@ -134,23 +134,23 @@ class AuditIT {
   }
 
   /** Each write has a unique path, and each other request a unique ID. */
-  private static void use(SpikeClient spike, int caller, Queue<String> written, Queue<String> answered,
-      AtomicBoolean ended) {
-    for (int i = 0; !ended.get(); i++) {
+  private static void writeAndRead(SpikeClient spike, int caller, Queue<String> written, Queue<String> acknowledged,
+      AtomicBoolean stopped) {
+    for (int i = 0; !stopped.get(); i++) {
       String id = caller + "-" + i;
       try {
         put(spike, PATH + id);
         written.add(PATH + id);
         SecretValues values = spike.with(spike.options().withRequestId("get-" + id)).get(PATH + id);
-        answered.add("get-" + id);
+        acknowledged.add("get-" + id);
         if (values != null) {
           values.close();
         }
         spike.with(spike.options().withRequestId("details-" + id)).details(PATH + id);
-        answered.add("details-" + id);
+        acknowledged.add("details-" + id);
         // Each path is listed once, so that no records are aggregated.
         spike.with(spike.options().withRequestId("names-" + id)).names(ListNamesRequest.below(PATH + id, true));
-        answered.add("names-" + id);
+        acknowledged.add("names-" + id);
         Thread.sleep(PAUSE);
       } catch (SpikeException e) {
         // An unacknowledged request may or may not be recorded.
@@ -162,15 +162,15 @@ class AuditIT {
   }
 
   /** At most ten times a second, because further denials are aggregated. */
-  private static void encryptAndBeDenied(SpikeClient app, Queue<String> answered, AtomicBoolean ended) {
-    for (int i = 0; !ended.get(); i++) {
+  private static void encryptAndBeDenied(SpikeClient app, Queue<String> acknowledged, AtomicBoolean stopped) {
+    for (int i = 0; !stopped.get(); i++) {
       try {
         app.with(app.options().withRequestId("encrypt-" + i)).encrypt(new byte[1]);
-        answered.add("encrypt-" + i);
+        acknowledged.add("encrypt-" + i);
         app.with(app.options().withRequestId("denied-" + i)).get(PATH + "first");
       } catch (SpikeException e) {
         if (e.kind() == SpikeException.Kind.DENIED) {
-          answered.add(e.requestId());
+          acknowledged.add(e.requestId());
         }
       }
       try {

@@ -49,7 +49,7 @@ class AwkwardValuesIT {
       Map.entry("AT", "@name")));
   private static final String LONG = "LONG";
   /** The longest possible value: with its key and the JSON syntax, the version is exactly 1 MiB. */
-  private static final String LONGEST = "x".repeat(Limits.MAX_VALUE_BYTES - "{'LONG':''}".length());
+  private static final String MAX_VALUE = "x".repeat(Limits.MAX_VALUE_BYTES - "{'LONG':''}".length());
 
   @TempDir
   private Path directory = Path.of("");
@@ -62,17 +62,17 @@ class AwkwardValuesIT {
     for (Map.Entry<String, String> each : AWKWARD.entrySet()) {
       Files.writeString(directory.resolve(each.getKey()), each.getValue());
     }
-    Files.writeString(directory.resolve(LONG), LONGEST);
+    Files.writeString(directory.resolve(LONG), MAX_VALUE);
   }
 
   private String spike(String... words) {
     return Spike.in(home, "", words).orFail().out();
   }
 
-  private void same(String way, Map<String, String> wanted, Map<String, String> got) {
-    assertThat(got.keySet()).as(way).isEqualTo(wanted.keySet());
-    wanted.forEach((name, value) -> {
-      assertThat(value.equals(got.get(name))).as("%s of %s", way, name).isTrue();
+  private void assertSameValues(String description, Map<String, String> expected, Map<String, String> actual) {
+    assertThat(actual.keySet()).as(description).isEqualTo(expected.keySet());
+    expected.forEach((name, value) -> {
+      assertThat(value.equals(actual.get(name))).as("%s of %s", description, name).isTrue();
       compared++;
     });
   }
@@ -80,14 +80,14 @@ class AwkwardValuesIT {
   @Test
   void valuesRoundTripThroughEveryInputAndOutput(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
-      goIn(client);
-      comeOut();
-      theLongestValueFits(client);
+      checkInputs(client);
+      checkOutputs();
+      checkSizeLimit(client);
     }
-    Evidence.keep("%d values round-tripped through a cluster unchanged", compared);
+    Evidence.report("%d values round-tripped through a cluster unchanged", compared);
   }
 
-  private void goIn(ProcessCluster.Client client) throws IOException {
+  private void checkInputs(ProcessCluster.Client client) throws IOException {
     Path env = Files.writeString(directory.resolve(".env"), envFile());
     write("put", (name, value) -> name + "=" + value, "--literal");
     write("patch", (name, value) -> name + "=" + value, "--literal");
@@ -100,7 +100,7 @@ class AwkwardValuesIT {
     }
     for (String path : List.of("awkward/--literal/put", "awkward/--literal/patch", "awkward/--raw/put",
         "awkward/env/put", "awkward/env/patch", "awkward/client")) {
-      same(path, AWKWARD, read(client, path));
+      assertSameValues(path, AWKWARD, read(client, path));
     }
   }
 
@@ -119,16 +119,16 @@ class AwkwardValuesIT {
     return text.toString();
   }
 
-  private void comeOut() throws Exception {
+  private void checkOutputs() throws Exception {
     try (RawJson text = RawJson.parse(spike("secret", "get", "awkward/client", "-f", "json").getBytes(UTF_8));
         SecretValues json = Objects.requireNonNull(ValuesJson.decode(text.bytes()))) {
-      same("get -f json", AWKWARD, json.toMap());
+      assertSameValues("get -f json", AWKWARD, json.toMap());
     }
-    same("run", AWKWARD, variables(spike("run", "awkward/client", "--", "env", "-0")));
+    assertSameValues("run", AWKWARD, variables(spike("run", "awkward/client", "--", "env", "-0")));
     Path script = directory.resolve("all.sh");
     spike("secret", "get", "awkward/client", "-f", "env", "-o", script.toString());
     Process shell = new ProcessBuilder("sh", "-c", "set -a; . \"$0\"; exec env -0", script.toString()).start();
-    same("get -f env", AWKWARD, variables(new String(shell.getInputStream().readAllBytes(), UTF_8)));
+    assertSameValues("get -f env", AWKWARD, variables(new String(shell.getInputStream().readAllBytes(), UTF_8)));
   }
 
   private static Map<String, String> variables(String environment) {
@@ -141,15 +141,15 @@ class AwkwardValuesIT {
     return found;
   }
 
-  private void theLongestValueFits(ProcessCluster.Client client) throws IOException {
-    Map<String, String> longest = Map.of(LONG, LONGEST);
+  private void checkSizeLimit(ProcessCluster.Client client) throws IOException {
+    Map<String, String> longest = Map.of(LONG, MAX_VALUE);
     String file = LONG + "=@" + directory.resolve(LONG);
     spike("secret", "put", "awkward/long", file);
-    same("1 MiB", longest, read(client, "awkward/long"));
+    assertSameValues("1 MiB", longest, read(client, "awkward/long"));
     Path out = directory.resolve("out");
     spike("secret", "get", "awkward/long", LONG, "-o", out.toString());
-    same("1 MiB, get -o", longest, Map.of(LONG, Files.readString(out)));
-    Files.writeString(directory.resolve(LONG), LONGEST + "x");
+    assertSameValues("1 MiB, get -o", longest, Map.of(LONG, Files.readString(out)));
+    Files.writeString(directory.resolve(LONG), MAX_VALUE + "x");
     assertThat(Spike.in(home, "", "secret", "put", "awkward/long", file).err())
         .contains("values must be at most 1048576 bytes of JSON");
   }

@@ -25,14 +25,14 @@ class BadInputIT {
 
   @Test
   void usageErrorsNameInvalidArgument(ProcessCluster cluster) {
-    refused(run(cluster, "secret", "get", "a", "--bogus"), USAGE, "--bogus");
-    refused(run(cluster, "secrets"), USAGE, "secrets");
-    refused(run(cluster, "secret", "get", "bad\tpath"), USAGE, "control characters");
-    refused(run(cluster, "secret", "put", "a", "novalue"), USAGE, "argument 1");
-    refused(run(cluster, "secret", "put", "a", "k=@/no/such/file"), USAGE, "/no/such/file");
-    refused(run(cluster, "secret", "get", "a", "--version", "x"), USAGE, "x");
-    refused(run(cluster, "dev", "--nodes", "0"), USAGE, "--nodes");
-    refused(run(cluster, "bench", "write", "--bogus"), USAGE, "--bogus");
+    assertFails(run(cluster, "secret", "get", "a", "--bogus"), USAGE, "--bogus");
+    assertFails(run(cluster, "secrets"), USAGE, "secrets");
+    assertFails(run(cluster, "secret", "get", "bad\tpath"), USAGE, "control characters");
+    assertFails(run(cluster, "secret", "put", "a", "novalue"), USAGE, "argument 1");
+    assertFails(run(cluster, "secret", "put", "a", "k=@/no/such/file"), USAGE, "/no/such/file");
+    assertFails(run(cluster, "secret", "get", "a", "--version", "x"), USAGE, "x");
+    assertFails(run(cluster, "dev", "--nodes", "0"), USAGE, "--nodes");
+    assertFails(run(cluster, "bench", "write", "--bogus"), USAGE, "--bogus");
   }
 
   @Test
@@ -44,33 +44,33 @@ class BadInputIT {
 
   @Test
   void missingSecretOrProcessIsReported(ProcessCluster cluster) {
-    refused(run(cluster, "secret", "get", "no/such/secret"), NOT_FOUND, "not found");
-    refused(run(cluster, "dev", "kill", "nexus-9", "--data", cluster.directory().toString()), UNAVAILABLE, "nexus-9");
+    assertFails(run(cluster, "secret", "get", "no/such/secret"), NOT_FOUND, "not found");
+    assertFails(run(cluster, "dev", "kill", "nexus-9", "--data", cluster.directory().toString()), UNAVAILABLE, "nexus-9");
   }
 
   @Test
   void missingSocketErrorNamesPath(ProcessCluster cluster) {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("SPIFFE_ENDPOINT_SOCKET", "unix:///no/such/socket");
-    refused(Spike.run(environment, "secret", "list", "--timeout", "2s"), UNAVAILABLE, "/no/such/socket");
+    assertFails(Spike.run(environment, "secret", "list", "--timeout", "2s"), UNAVAILABLE, "/no/such/socket");
   }
 
   @Test
   void wrongTrustRootIsRejected(ProcessCluster cluster) {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("SPIKE_TRUST_ROOT_NEXUS", "other.example");
-    refused(Spike.run(environment, "secret", "list", "--timeout", "5s"), UNAVAILABLE, "spiffe://spike.ist/spike/nexus");
+    assertFails(Spike.run(environment, "secret", "list", "--timeout", "5s"), UNAVAILABLE, "spiffe://spike.ist/spike/nexus");
   }
 
   @Test
   void callerWithoutPermissionIsDenied(ProcessCluster cluster) {
     String nobody = "spiffe://spike.ist/workload/nobody-" + UUID.randomUUID();
-    refused(cluster.spikeAs(nobody, "secret", "list"), DENIED, "Unauthorized");
-    refused(cluster.spikeAs(nobody, "secret", "put", "denied/by/all", "a=b"), DENIED, "Unauthorized");
+    assertFails(cluster.spikeAs(nobody, "secret", "list"), DENIED, "Unauthorized");
+    assertFails(cluster.spikeAs(nobody, "secret", "put", "denied/by/all", "a=b"), DENIED, "Unauthorized");
     assertThat(
         Spike.run(cluster.environment(), "operator", "log", "--kind", "AccessDenied", "-f", "json").orFail().out())
         .as("recorded denials").contains(nobody);
-    refused(run(cluster, "secret", "get", "denied/by/all"), NOT_FOUND, "not found");
+    assertFails(run(cluster, "secret", "get", "denied/by/all"), NOT_FOUND, "not found");
   }
 
   private static Spike.Result run(ProcessCluster cluster, String... arguments) {
@@ -78,9 +78,9 @@ class BadInputIT {
     return Spike.in(home, "", arguments);
   }
 
-  private static void refused(Spike.Result result, int status, String offender) {
+  private static void assertFails(Spike.Result result, int status, String expectedMessage) {
     assertThat(result.status()).as(result.err()).isEqualTo(status);
-    assertThat(result.err()).contains(offender);
+    assertThat(result.err()).contains(expectedMessage);
     assertThat(result.err().strip().lines()).as(result.err()).hasSizeLessThanOrEqualTo(2);
     assertThat(result.out()).isEmpty();
   }

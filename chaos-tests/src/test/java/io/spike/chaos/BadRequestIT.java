@@ -33,13 +33,13 @@ class BadRequestIT {
       Http http = new Http(client, version,
           URI.create(client.spike().cluster().nodes().getFirst().address()));
       var before = client.spike().list();
-      unrouted(http.send("POST", "/v1/nowhere", "{}"), "POST /v1/nowhere");
-      unrouted(http.send("PUT", SECRETS, "{}"), "PUT " + SECRETS);
-      unrouted(http.send("POST", SECRETS + "?action=bogus", "{}"), "POST " + SECRETS + "?action=bogus");
-      refused(http.send("POST", SECRETS, "{\"path\":\"bad/json\",\"values\":{\"a\":\"b\"}"), 400, BAD_REQUEST);
-      refused(http.send("POST", SECRETS, "{\"path\":\"bad/json\",\"values\":{\"a\":1}}"), 400, BAD_REQUEST);
-      refused(http.send("POST", SECRETS, ""), 400, BAD_REQUEST);
-      refused(http.send("POST", SECRETS, "{\"path\":\"bad\\tpath\",\"values\":{\"a\":\"b\"}}"), 400, BAD_REQUEST);
+      assertNoRoute(http.send("POST", "/v1/nowhere", "{}"), "POST /v1/nowhere");
+      assertNoRoute(http.send("PUT", SECRETS, "{}"), "PUT " + SECRETS);
+      assertNoRoute(http.send("POST", SECRETS + "?action=bogus", "{}"), "POST " + SECRETS + "?action=bogus");
+      assertRejected(http.send("POST", SECRETS, "{\"path\":\"bad/json\",\"values\":{\"a\":\"b\"}"), 400, BAD_REQUEST);
+      assertRejected(http.send("POST", SECRETS, "{\"path\":\"bad/json\",\"values\":{\"a\":1}}"), 400, BAD_REQUEST);
+      assertRejected(http.send("POST", SECRETS, ""), 400, BAD_REQUEST);
+      assertRejected(http.send("POST", SECRETS, "{\"path\":\"bad\\tpath\",\"values\":{\"a\":\"b\"}}"), 400, BAD_REQUEST);
       String huge = "{\"path\":\"bad/size\",\"values\":{\"a\":\"" + "x".repeat(MORE_THAN_THE_LIMIT) + "\"}}";
       HttpResponse<String> tooLarge = http.send("POST", SECRETS, huge);
       assertThat(tooLarge.statusCode()).isIn(400, 413);
@@ -48,16 +48,16 @@ class BadRequestIT {
     }
   }
 
-  private static void unrouted(HttpResponse<String> answer, String offender) {
-    refused(answer, 400, BAD_REQUEST);
-    assertThat(answer.headers().firstValue(Headers.MESSAGE))
-        .hasValueSatisfying(it -> assertThat(it).contains(offender));
+  private static void assertNoRoute(HttpResponse<String> response, String route) {
+    assertRejected(response, 400, BAD_REQUEST);
+    assertThat(response.headers().firstValue(Headers.MESSAGE))
+        .hasValueSatisfying(it -> assertThat(it).contains(route));
   }
 
-  private static void refused(HttpResponse<String> answer, int status, String code) {
-    assertThat(answer.statusCode()).as(answer.request().uri() + " " + answer.body()).isEqualTo(status);
-    assertThat(answer.body()).contains(code);
-    assertThat(answer.version()).isEqualTo(answer.request().version().orElseThrow());
+  private static void assertRejected(HttpResponse<String> response, int status, String code) {
+    assertThat(response.statusCode()).as(response.request().uri() + " " + response.body()).isEqualTo(status);
+    assertThat(response.body()).contains(code);
+    assertThat(response.version()).isEqualTo(response.request().version().orElseThrow());
   }
 
   /** A raw HTTP client with the SPIKE client's identity. */

@@ -38,25 +38,25 @@ class BareEnvironmentIT {
   @ParameterizedTest
   @ValueSource(strings = {"LC_ALL=C", "JAVA_TOOL_OPTIONS=-Dany=thing"})
   void nonAsciiValuesAndFileNamesArePreserved(String variable, ProcessCluster cluster) throws Exception {
-    assertThat(said(cluster, variable, VALUES)).isEqualTo("OK\n");
+    assertThat(runScript(cluster, variable, VALUES)).isEqualTo("OK\n");
   }
 
   @Test
   void devAsPreservesCallerEnvironment(ProcessCluster cluster) throws Exception {
     String script = "\"$0\" dev --data .spike as spiffe://spike.ist/workload/shop -- sh -c"
         + " 'echo \"${LC_ALL-none} ${JDK_JAVA_OPTIONS-none}\"'";
-    assertThat(said(cluster, "LC_ALL=C", script)).isEqualTo("C none\n");
-    assertThat(said(cluster, "JDK_JAVA_OPTIONS=-Dany=thing", script)).isEqualTo("none -Dany=thing\n");
+    assertThat(runScript(cluster, "LC_ALL=C", script)).isEqualTo("C none\n");
+    assertThat(runScript(cluster, "JDK_JAVA_OPTIONS=-Dany=thing", script)).isEqualTo("none -Dany=thing\n");
   }
 
   /** Resembles {@code sudo -u} in a directory that the target user cannot access. */
   @Test
   void commandRunsInDeletedWorkingDirectory(ProcessCluster cluster) throws Exception {
-    assertThat(said(cluster, "LC_ALL=C", "mkdir gone && cd gone && rmdir ../gone && \"$0\" version"))
+    assertThat(runScript(cluster, "LC_ALL=C", "mkdir gone && cd gone && rmdir ../gone && \"$0\" version"))
         .as("output after the shells' warnings").contains("\nSPIKE v");
   }
 
-  private static String said(ProcessCluster cluster, String variable, String script)
+  private static String runScript(ProcessCluster cluster, String variable, String script)
       throws IOException, InterruptedException {
     ProcessBuilder shell = new ProcessBuilder(
         List.of("bash", "-c", script, Spike.root().resolve("spike").toString()))
@@ -68,8 +68,8 @@ class BareEnvironmentIT {
     shell.environment().put(nameAndValue[0], nameAndValue[1]);
     Process process = shell.start();
     process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.waitFor()).as(said).isZero();
-    return said;
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return output;
   }
 }

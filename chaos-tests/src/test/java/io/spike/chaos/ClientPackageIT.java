@@ -27,10 +27,10 @@ class ClientPackageIT {
       throws Exception {
     Spike.run(Map.of(), "package", "--client", directory.toString()).orFail();
     Path archive = list(directory).getFirst();
-    Path place = Files.createDirectory(directory.resolve("a place"));
-    assertThat(new ProcessBuilder("tar", "-C", place.toString(), "-xzf", archive.toString()).start().waitFor())
+    Path destination = Files.createDirectory(directory.resolve("a place"));
+    assertThat(new ProcessBuilder("tar", "-C", destination.toString(), "-xzf", archive.toString()).start().waitFor())
         .isZero();
-    Path home = list(place).getFirst();
+    Path home = list(destination).getFirst();
     assertThat(list(home.resolve("lib"))).map(jar -> jar.getFileName().toString()).isNotEmpty()
         .noneMatch(name -> name.matches(".*(nexus|keeper|store|raft|dev|rocksdb|netty|jetty|linux).*"));
     // Selects the code that runs on other systems.

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DamageIT {
 
   private static final int CALLERS = 4;
-  private static final int EVERY = 512;
+  private static final int FLIP_INTERVAL_BYTES = 512;
 
   @TempDir
   private Path directory = Path.of("");
@@ -33,22 +33,22 @@ class DamageIT {
   void nodeRepairsCorruptFilesAtStartup() throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"));
         ProcessCluster.Client client = cluster.client()) {
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
       PutLoad load = PutLoad.start(client.spike(), "chaos/damage/", CALLERS, Duration.ofMillis(150));
       try (load) {
         await().atMost(Duration.ofSeconds(60)).until(() -> load.count() > 200);
         String name = Health.follower(client.spike());
         Path data = cluster.directory().resolve(name);
 
-        Duration log = comesBack(cluster, client, load, name, "is rejoining with an empty store as generation 1",
+        Duration log = corruptAndRecover(cluster, client, load, name, "is rejoining with an empty store as generation 1",
             file -> file.getFileName().toString().startsWith("log_"), data.resolve("raft"));
         assertThat(data.resolve("raft.replaced")).isDirectory();
         assertThat(data.resolve("raft").resolve("owner")).content().contains("generation 1");
 
-        Duration store = comesBack(cluster, client, load, name, "rebuilding the store from",
+        Duration store = corruptAndRecover(cluster, client, load, name, "rebuilding the store from",
             file -> file.toString().endsWith(".sst"), data.resolve("store"));
         assertThat(data.resolve("store.damaged")).isDirectory();
-        Evidence.keep(
+        Evidence.report(
             "bits flipped in the Raft log and then the store of %s: it recovered after"
                 + " %d ms and %d ms, %d puts acknowledged meanwhile, none lost",
             name, log.toMillis(), store.toMillis(),
@@ -59,38 +59,38 @@ class DamageIT {
     }
   }
 
-  private static Duration comesBack(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load, String name,
-      String says,
-      Predicate<Path> damaged, Path below) throws Exception {
+  private static Duration corruptAndRecover(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load, String name,
+      String expectedLog,
+      Predicate<Path> damaged, Path root) throws Exception {
     cluster.stop(name);
-    List<Path> files = files(below, damaged);
+    List<Path> files = files(root, damaged);
     assertThat(files).isNotEmpty();
     for (Path file : files) {
-      turn(file);
+      flipBits(file);
     }
     int logged = cluster.log(name).length();
     long from = System.nanoTime();
     cluster.start(name);
-    Health.awaitWhole(client.spike());
-    Duration back = Duration.ofNanos(System.nanoTime() - from);
-    assertThat(cluster.log(name).substring(logged)).contains(says);
+    Health.awaitHealthy(client.spike());
+    Duration recovery = Duration.ofNanos(System.nanoTime() - from);
+    assertThat(cluster.log(name).substring(logged)).contains(expectedLog);
     long before = load.count();
     await().atMost(Duration.ofSeconds(60)).until(() -> load.count() > before + 50);
-    try (ProcessCluster.Client alone = cluster.client(name)) {
-      load.verify(alone.spike());
+    try (ProcessCluster.Client singleNode = cluster.client(name)) {
+      load.verify(singleNode.spike());
     }
-    return back;
+    return recovery;
   }
 
-  private static List<Path> files(Path below, Predicate<Path> wanted) throws IOException {
-    try (Stream<Path> all = Files.walk(below)) {
-      return all.filter(Files::isRegularFile).filter(wanted).toList();
+  private static List<Path> files(Path root, Predicate<Path> filter) throws IOException {
+    try (Stream<Path> all = Files.walk(root)) {
+      return all.filter(Files::isRegularFile).filter(filter).toList();
     }
   }
 
-  private static void turn(Path file) throws IOException {
+  private static void flipBits(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
-    for (int at = 20; at < bytes.length; at += EVERY) {
+    for (int at = 20; at < bytes.length; at += FLIP_INTERVAL_BYTES) {
       bytes[at] ^= 0x10;
     }
     Files.write(file, bytes);

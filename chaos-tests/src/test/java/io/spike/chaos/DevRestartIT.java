@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 class DevRestartIT {
 
-  private static final Duration END = Duration.ofSeconds(20);
-  private static final Duration START = Duration.ofMinutes(1);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
   private static final String NODE = "nexus-1";
 
   @TempDir
@@ -35,22 +35,22 @@ class DevRestartIT {
       client.spike().put("dev/restart", values);
       // Stop the cluster right after the old root key is retired.
       client.spike().rotate(RotateRequest.root(true));
-      await("the rotation to finish").atMost(END)
+      await("the rotation to finish").atMost(STOP_TIMEOUT)
           .until(() -> Objects.requireNonNull(client.spike().cluster().rootKey()).rotation() == null);
     }
     List<Long> children;
     try (ProcessCluster cluster = start()) {
-      isThere(cluster);
-      endsByItself(cluster);
+      assertSecretIsKept(cluster);
+      killNodeAndAwaitRestart(cluster);
       children = cluster.processes().entrySet().stream().filter(process -> !process.getKey().equals("dev"))
           .map(Map.Entry::getValue).toList();
       assertThat(children).hasSize(2);
       cluster.killAll();
-      await("all child processes to exit").atMost(END)
+      await("all child processes to exit").atMost(STOP_TIMEOUT)
           .until(() -> children.stream().noneMatch(pid -> ProcessHandle.of(pid).isPresent()));
     }
     try (ProcessCluster cluster = start()) {
-      isThere(cluster);
+      assertSecretIsKept(cluster);
     }
   }
 
@@ -68,15 +68,15 @@ class DevRestartIT {
   }
 
   /** Simulates a node that exits because its files or its replication are broken. */
-  private static void endsByItself(ProcessCluster cluster) throws Exception {
+  private static void killNodeAndAwaitRestart(ProcessCluster cluster) throws Exception {
     Long before = cluster.processes().get(NODE);
     cluster.signal(NODE, "KILL");
-    await("the node to restart").atMost(START)
+    await("the node to restart").atMost(START_TIMEOUT)
         .until(() -> !Set.of(before, 0L).contains(cluster.processes().get(NODE)));
-    await("the node to serve").atMost(START).ignoreExceptions().untilAsserted(() -> isThere(cluster));
+    await("the node to serve").atMost(START_TIMEOUT).ignoreExceptions().untilAsserted(() -> assertSecretIsKept(cluster));
   }
 
-  private static void isThere(ProcessCluster cluster) throws Exception {
+  private static void assertSecretIsKept(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client();
         SecretValues found = Objects.requireNonNull(client.spike().get("dev/restart", 0))) {
       assertThat(found.toMap()).isEqualTo(Map.of("value", "kept"));

@@ -48,10 +48,10 @@ class DevStartIT {
   @Test
   void foreignServerOnPortIsNotMistakenForNode(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
       String port = Objects.requireNonNull(cluster.environmentOf(NODE).get("SPIKE_NEXUS_HEALTH_PORT"));
       cluster.stop(NODE);
-      HttpServer other = leaderAt(Integer.parseInt(port));
+      HttpServer other = startFakeLeader(Integer.parseInt(port));
       try {
         Spike.Result start = cluster.spike("dev", "start", NODE);
         assertThat(start.status()).as(start.err()).isEqualTo(FAILED);
@@ -62,7 +62,7 @@ class DevStartIT {
         other.stop(0);
       }
       cluster.start(NODE);
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
     }
   }
 
@@ -87,14 +87,14 @@ class DevStartIT {
     assertThat(new String(as.start().getInputStream().readAllBytes(), UTF_8)).contains(id).doesNotContain("superuser");
   }
 
-  private static HttpServer leaderAt(int port) throws IOException {
-    byte[] answer = ClusterCodecs.HEALTH_ANSWER
+  private static HttpServer startFakeLeader(int port) throws IOException {
+    byte[] body = ClusterCodecs.HEALTH_ANSWER
         .encode(new HealthAnswer(true, false, NodeRole.LEADER, NODE, null, "other"));
     HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     server.createContext(Routes.HEALTH, exchange -> {
       try (exchange) {
-        exchange.sendResponseHeaders(200, answer.length);
-        exchange.getResponseBody().write(answer);
+        exchange.sendResponseHeaders(200, body.length);
+        exchange.getResponseBody().write(body);
       }
     });
     server.start();

@@ -33,14 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 class DiskIT {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
-  private static final int WRITES_WITHOUT_IT = 100;
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final int WRITES_DURING_OUTAGE = 100;
   /** Small, so that a node needs a new file, hence space, soon. */
   private static final String SEGMENT = "SPIKE_NEXUS_RAFT_SEGMENT_BYTES=65536";
   private static final int FAILED = 2;
   private static final int READS = 300;
   /** Shorter than the time until the log accepts records and frees the journal. */
-  private static final Duration SOON = Duration.ofMillis(300);
+  private static final Duration READ_DEADLINE = Duration.ofMillis(300);
 
   @TempDir
   private Path directory = Path.of("");
@@ -48,8 +48,8 @@ class DiskIT {
   private final Map<String, Disk> disks = new TreeMap<>();
 
   private void requireDisks() throws Exception {
-    Optional<String> obstacle = Disk.obstacle(directory);
-    Prerequisites.require(obstacle.isEmpty(), "mounting (" + obstacle.orElse("") + ")");
+    Optional<String> error = Disk.mountError(directory);
+    Prerequisites.require(error.isEmpty(), "mounting (" + error.orElse("") + ")");
   }
 
   @Test
@@ -59,13 +59,13 @@ class DiskIT {
     ProcessCluster.start(home, "--set", SEGMENT).close();
     try {
       for (int i = 1; i <= 3; i++) {
-        disks.put("nexus-" + i, Disk.under(home.resolve("nexus-" + i)));
+        disks.put("nexus-" + i, Disk.mountAt(home.resolve("nexus-" + i)));
       }
       try (ProcessCluster cluster = ProcessCluster.start(home, "--set", SEGMENT);
           ProcessCluster.Client client = cluster.client()) {
         PutLoad load = PutLoad.start(client.spike(), "chaos/disk/", 4, Duration.ofMillis(50));
         try (load) {
-          Health.awaitWhole(client.spike());
+          Health.awaitHealthy(client.spike());
           fill(cluster, client, load, Health.follower(client.spike()), "follower");
           fill(cluster, client, load, leader(client), "leader");
         }
@@ -93,9 +93,9 @@ class DiskIT {
       throws Exception {
     long before = System.nanoTime();
     disk(name).fill();
-    await().atMost(LIMIT).until(() -> cluster.log(name).contains("No space left on device"));
+    await().atMost(TIMEOUT).until(() -> cluster.log(name).contains("No space left on device"));
     long acknowledged = load.count();
-    await().atMost(LIMIT).until(() -> load.count() > acknowledged + WRITES_WITHOUT_IT);
+    await().atMost(TIMEOUT).until(() -> load.count() > acknowledged + WRITES_DURING_OUTAGE);
     Duration gap = load.longestGap(before);
     assertThat(cluster.log(name)).contains("could not be written; exiting with code 75")
         .contains(cluster.directory().resolve(name).toString());
@@ -106,11 +106,11 @@ class DiskIT {
 
     disk(name).makeRoom();
     cluster.start(name);
-    Health.awaitWhole(client.spike());
-    try (ProcessCluster.Client alone = cluster.client(name)) {
-      load.verify(alone.spike());
+    Health.awaitHealthy(client.spike());
+    try (ProcessCluster.Client singleNode = cluster.client(name)) {
+      load.verify(singleNode.spike());
     }
-    Evidence.keep("the disk of the %s was full: %d puts acknowledged so far, each stored once, also on that node; longest"
+    Evidence.report("the disk of the %s was full: %d puts acknowledged so far, each stored once, also on that node; longest"
         + " time without an acknowledged put %d ms; error on the full disk: %s", role, load.count(), gap.toMillis(),
         full.err().strip());
   }
@@ -124,8 +124,8 @@ class DiskIT {
         .hasLineCount(1);
     disk(name).makeWritable();
     cluster.start(name);
-    Health.awaitWhole(client.spike());
-    Evidence.keep("error on a read-only disk: %s", refused.err().strip());
+    Health.awaitHealthy(client.spike());
+    Evidence.report("error on a read-only disk: %s", refused.err().strip());
   }
 
   /** The journal's disk has a single page, which a few records fill until they reach the log. */
@@ -135,7 +135,7 @@ class DiskIT {
     String path = "tenants/disk/secret";
     Path home = directory.resolve("journal-cluster");
     ProcessCluster.start(home, "--nodes", "1").close();
-    try (Disk disk = Disk.under(home.resolve("nexus-1").resolve("journal"));
+    try (Disk disk = Disk.mountAt(home.resolve("nexus-1").resolve("journal"));
         ProcessCluster cluster = ProcessCluster.start(home);
         ProcessCluster.Client client = cluster.client()) {
       SpikeClient spike = client.spike();
@@ -144,13 +144,13 @@ class DiskIT {
       }
       spike.audit().recording("disk", "full");
       disk.fill();
-      List<String> answered = new ArrayList<>();
+      List<String> served = new ArrayList<>();
       int refused = 0;
       for (int i = 0; i < READS; i++) {
-        CallOptions once = spike.options().withRequestId("disk-" + i).withDeadline(SOON);
+        CallOptions once = spike.options().withRequestId("disk-" + i).withDeadline(READ_DEADLINE);
         try (SecretValues values = spike.with(once).get(path)) {
           assertThat(values).isNotNull();
-          answered.add("disk-" + i);
+          served.add("disk-" + i);
         } catch (SpikeException e) {
           assertThat(e.reason()).as(e.getMessage()).isEqualTo(Reason.OVERLOADED);
           refused++;
@@ -159,15 +159,15 @@ class DiskIT {
       disk.makeRoom();
       assertThat(cluster.log("nexus-1")).contains("cannot accept records", "No space left on device");
       List<String> recorded = new ArrayList<>();
-      await().atMost(LIMIT).until(() -> {
+      await().atMost(TIMEOUT).until(() -> {
         recorded.clear();
         spike.audit().query(new AuditQuery("disk", "", path, "", "secret get", "done", "", "", "", null, null, 0, 0, "",
             0, ""), record -> recorded.add(record.request()));
-        return recorded.containsAll(answered);
+        return recorded.containsAll(served);
       });
       assertThat(recorded).doesNotHaveDuplicates();
-      Evidence.keep("%d reads on a journal of 4096 bytes: %d served, each recorded once, %d refused", READS,
-          answered.size(), refused);
+      Evidence.report("%d reads on a journal of 4096 bytes: %d served, each recorded once, %d refused", READS,
+          served.size(), refused);
     }
   }
 }

@@ -32,8 +32,8 @@ class DocumentationTest {
       Matcher link = LINK.matcher(prose(page));
       while (link.find()) {
         Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize();
-        boolean there = Files.exists(target) && (link.group(2) == null || headings(target).contains(link.group(2)));
-        if (!there) {
+        boolean resolves = Files.exists(target) && (link.group(2) == null || headings(target).contains(link.group(2)));
+        if (!resolves) {
           broken.add(page + ": " + link.group().substring(1));
         }
         followed++;

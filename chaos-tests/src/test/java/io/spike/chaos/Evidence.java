@@ -14,7 +14,7 @@ final class Evidence {
 
   private static final Path FILE = Path.of("target", "evidence.txt");
 
-  private static final int TOLD = 60;
+  private static final int TAIL_LINES = 60;
 
   private Evidence() {}
 
@@ -24,19 +24,19 @@ final class Evidence {
    *
    * @param cluster its data directory
    */
-  static void keepLogs(Class<?> test, Path cluster) throws IOException {
+  static void saveLogs(Class<?> test, Path cluster) throws IOException {
     Path kept = Files.createDirectories(Path.of("target", "logs", test.getSimpleName()).toAbsolutePath());
     try (Stream<Path> logs = Files.list(cluster.resolve("logs"))) {
       for (Path log : logs.sorted().toList()) {
         Files.copy(log, kept.resolve(log.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         List<String> lines = log.toString().endsWith(".log") ? Files.readAllLines(log) : List.of();
         System.out.println("---- " + kept.resolve(log.getFileName()));
-        lines.subList(Math.max(0, lines.size() - TOLD), lines.size()).forEach(System.out::println);
+        lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()).forEach(System.out::println);
       }
     }
   }
 
-  static synchronized void keep(String format, Object... values) {
+  static synchronized void report(String format, Object... values) {
     String line = format.formatted(values);
     System.out.println(line);
     try {

@@ -25,7 +25,7 @@ class FirstSecretIT {
   private Path home = Path.of("");
 
   @BeforeEach
-  void openAShell(ProcessCluster cluster) {
+  void findWorkingDirectory(ProcessCluster cluster) {
     home = cluster.directory().resolveSibling("");
   }
 

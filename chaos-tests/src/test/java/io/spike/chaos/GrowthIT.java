@@ -39,7 +39,7 @@ class GrowthIT {
         .findFirst().orElse("");
   }
 
-  private static boolean isWhole(ClusterAnswer cluster) {
+  private static boolean isHealthy(ClusterAnswer cluster) {
     return cluster.leader() != null && cluster.nodes().stream()
         .allMatch(node -> node.seal() == SealState.UNSEALED && node.lag() >= 0 && node.lag() < 100);
   }
@@ -49,7 +49,7 @@ class GrowthIT {
     long term = client.cluster().term();
     cluster.stop(name);
     cluster.start(name);
-    await(name + " is back").atMost(TIMEOUT).until(() -> isWhole(client.cluster()));
+    await(name + " is back").atMost(TIMEOUT).until(() -> isHealthy(client.cluster()));
     return client.cluster().term() - term;
   }
 
@@ -63,7 +63,7 @@ class GrowthIT {
         for (int i = 2; i <= NODES; i++) {
           add(cluster, spike, "nexus-" + i);
         }
-        await("all serve").atMost(TIMEOUT).until(() -> isWhole(spike.cluster()));
+        await("all serve").atMost(TIMEOUT).until(() -> isHealthy(spike.cluster()));
         long grown = load.count();
         List<String> names = spike.cluster().nodes().stream().map(ClusterNode::name).toList();
         assertThat(names).hasSize(NODES);
@@ -73,13 +73,13 @@ class GrowthIT {
           changes.append(' ').append(name).append('=').append(changed);
           assertThat(changed).as("leader changes while %s was restarted", name).isLessThanOrEqualTo(1);
         }
-        Evidence.keep("growth to %d nodes: %d puts; restart of all: %d puts, %d failed; leader changes:%s",
+        Evidence.report("growth to %d nodes: %d puts; restart of all: %d puts, %d failed; leader changes:%s",
             NODES, grown, load.count() - grown, load.failures().size(), changes);
       }
       assertThat(load.failures()).isEmpty();
       load.verify();
     } catch (Exception | AssertionError e) {
-      Evidence.keepLogs(GrowthIT.class, directory.resolve("cluster"));
+      Evidence.saveLogs(GrowthIT.class, directory.resolve("cluster"));
       throw e;
     }
   }

@@ -45,7 +45,7 @@ class Invariant01CiphertextOnlyIT {
       // A restarted node replays it from its Raft log.
       name = cluster.kill("leader");
       cluster.start(name);
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
     }
     // A graceful stop flushes the node's memtables to SST files.
     cluster.stop(name);
@@ -63,10 +63,10 @@ class Invariant01CiphertextOnlyIT {
       cluster.start(name);
     }
     try (ProcessCluster.Client client = cluster.client()) {
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
     }
     assertThat(files).isGreaterThan(10);
-    assertThat(cluster.saidOnStandardError()).as("standard error, which must have content to search").isNotEmpty()
+    assertThat(cluster.errorOutput()).as("standard error, which must have content to search").isNotEmpty()
         .doesNotContain(path, key, value);
   }
 
@@ -89,12 +89,12 @@ class Invariant01CiphertextOnlyIT {
   }
 
   /** Visits every file and returns their number. Starts over if a running node deletes or renames one. */
-  private static int search(Path directory, BiConsumer<Path, byte[]> look) throws IOException {
+  private static int search(Path directory, BiConsumer<Path, byte[]> visitor) throws IOException {
     while (true) {
       try (Stream<Path> all = Files.walk(directory)) {
         List<Path> files = all.filter(Files::isRegularFile).toList();
         for (Path file : files) {
-          look.accept(file, Files.readAllBytes(file));
+          visitor.accept(file, Files.readAllBytes(file));
         }
         return files.size();
       } catch (NoSuchFileException _) {
@@ -116,20 +116,20 @@ class Invariant01CiphertextOnlyIT {
     forms.add(canary.getBytes(StandardCharsets.UTF_16LE));
     for (int skip = 0; skip < 3; skip++) {
       int length = (bytes.length - skip) / 3 * 3;
-      byte[] part = new byte[length];
-      System.arraycopy(bytes, skip, part, 0, length);
-      forms.add(Base64.getEncoder().encode(part));
+      byte[] chunk = new byte[length];
+      System.arraycopy(bytes, skip, chunk, 0, length);
+      forms.add(Base64.getEncoder().encode(chunk));
     }
     return forms;
   }
 
-  private static int indexOf(byte[] content, byte[] wanted) {
-    for (int at = 0; at <= content.length - wanted.length; at++) {
+  private static int indexOf(byte[] content, byte[] needle) {
+    for (int at = 0; at <= content.length - needle.length; at++) {
       int same = 0;
-      while (same < wanted.length && content[at + same] == wanted[same]) {
+      while (same < needle.length && content[at + same] == needle[same]) {
         same++;
       }
-      if (same == wanted.length)
+      if (same == needle.length)
         return at;
     }
     return -1;

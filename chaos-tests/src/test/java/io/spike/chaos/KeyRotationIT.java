@@ -39,7 +39,7 @@ class KeyRotationIT {
   private static final String WAITS = "waiting for 'spike operator recover'";
   private static final String REWRAPS = "rewrapping the keys of";
   private static final int TENANTS = 1000;
-  private static final String ENCRYPTED_ANEW = "PayloadsResealed";
+  private static final String REENCRYPTED = "PayloadsResealed";
   private static final String RETIRED = "TenantKeyRetired";
   /** One entry re-encrypts 256 KiB. */
   private static final int LARGE = 40_000;
@@ -52,7 +52,7 @@ class KeyRotationIT {
   @Test
   void rotationUnderLoadFailsNoRequest(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
-      underLoad(client.spike());
+      rotateUnderLoad(client.spike());
     }
   }
 
@@ -64,16 +64,16 @@ class KeyRotationIT {
         ProcessCluster.Client client = cluster.client()) {
       PutLoad load = PutLoad.start(client.spike(), "chaos/root-killed/", 2, Duration.ofMillis(100));
       try (load) {
-        atEveryStep(cluster, client.spike());
-        whileKeysAreWrappedAnew(cluster, client.spike());
-        atEveryStepOfATenants(cluster, client.spike());
-        anyTime(cluster, client.spike());
+        killAtEveryRootRotationStep(cluster, client.spike());
+        killDuringRewrap(cluster, client.spike());
+        killAtEveryTenantRotationStep(cluster, client.spike());
+        killAtRandomTimes(cluster, client.spike());
       }
       load.verify();
     }
   }
 
-  private static void underLoad(SpikeClient client) throws Exception {
+  private static void rotateUnderLoad(SpikeClient client) throws Exception {
     int rotations = Scale.NIGHTLY ? 20 : 2;
     PutLoad puts = PutLoad.start(client, "chaos/root/", 8, Duration.ofMillis(5));
     try (puts) {
@@ -85,14 +85,14 @@ class KeyRotationIT {
           client.rotate(RotateRequest.root(true));
           awaitClosed(client);
           // Refused until the previous rotation's re-encryption is complete.
-          await().atMost(TIMEOUT).until(() -> rotatesTenant(client));
+          await().atMost(TIMEOUT).until(() -> tryRotateTenantKey(client));
         }
         long written = puts.count();
         await().atMost(TIMEOUT).until(() -> puts.count() > written + 50);
       }
       assertThat(puts.failures()).isEmpty();
       assertThat(gets.failures()).isEmpty();
-      Evidence.keep("root key and a tenant's key rotated %d times each under load: %d puts and %d gets, none failed;"
+      Evidence.report("root key and a tenant's key rotated %d times each under load: %d puts and %d gets, none failed;"
           + " longest time without an acknowledged put %d ms", rotations, puts.count(), gets.count(),
           puts.longestGap(before).toMillis());
     }
@@ -100,11 +100,11 @@ class KeyRotationIT {
   }
 
   /** A paused Keeper stalls the rotation: the others have their new shards, and it has only its old one. */
-  private void atEveryStep(ProcessCluster cluster, SpikeClient client) throws Exception {
+  private void killAtEveryRootRotationStep(ProcessCluster cluster, SpikeClient client) throws Exception {
     cluster.signal("keeper-3", "STOP");
     client.rotate(RotateRequest.root(false));
-    await().atMost(TIMEOUT).until(() -> taken(cluster, "keeper-1") == taken(cluster, "keeper-2")
-        && taken(cluster, "keeper-1") > taken(cluster, "keeper-3"));
+    await().atMost(TIMEOUT).until(() -> storedShardCount(cluster, "keeper-1") == storedShardCount(cluster, "keeper-2")
+        && storedShardCount(cluster, "keeper-1") > storedShardCount(cluster, "keeper-3"));
     assertThat(rotation(client)).contains("distributing new shards to the Keepers");
     NODES.forEach(cluster::kill);
     cluster.kill("keeper-1");
@@ -116,12 +116,12 @@ class KeyRotationIT {
     cluster.spikeAs(RECOVER, "operator", "recover", "--dir", directory.resolve("shards").toString()).orFail();
     awaitClosed(client);
     killAndStart(cluster, client, "keeper-3");
-    Evidence.keep("all Nexus nodes and a Keeper killed at every step of a root key rotation: unsealed automatically"
+    Evidence.report("all Nexus nodes and a Keeper killed at every step of a root key rotation: unsealed automatically"
         + " each time");
   }
 
   /** Rewrapping this many tenants' keys takes several entries, so the nodes are killed midway. */
-  private static void whileKeysAreWrappedAnew(ProcessCluster cluster, SpikeClient client) {
+  private static void killDuringRewrap(ProcessCluster cluster, SpikeClient client) {
     try (SecretValues values = SecretValues.of(Map.of("k", "v"))) {
       for (int i = 0; i < TENANTS; i++) {
         client.put("tenants/rewrapped-" + i + "/a", values);
@@ -136,33 +136,33 @@ class KeyRotationIT {
         }
       }
     }
-    Evidence.keep("the same while the keys of %d tenants are rewrapped: unsealed automatically, all of them readable",
+    Evidence.report("the same while the keys of %d tenants are rewrapped: unsealed automatically, all of them readable",
         TENANTS);
   }
 
   /** For each kind of entry that a rotation writes, kills all nodes once the first such entry appears. */
-  private static void atEveryStepOfATenants(ProcessCluster cluster, SpikeClient client) {
+  private static void killAtEveryTenantRotationStep(ProcessCluster cluster, SpikeClient client) {
     try (SecretValues values = SecretValues.of(Map.of("k", "v".repeat(LARGE)))) {
       for (int i = 0; i < LARGE_SECRETS; i++) {
         client.put("tenants/rotated/" + i, values);
       }
       StringBuilder steps = new StringBuilder();
-      for (String step : List.of("TenantKeyRotated", ENCRYPTED_ANEW, RETIRED)) {
+      for (String step : List.of("TenantKeyRotated", REENCRYPTED, RETIRED)) {
         long from = client.log(1, 1, "").newest() + 1;
         client.rotate(RotateRequest.tenant("rotated"));
         await().atMost(TIMEOUT).pollInterval(POLL).until(() -> entries(client, from, step) > 0);
-        int before = entries(client, from, ENCRYPTED_ANEW);
+        int before = entries(client, from, REENCRYPTED);
         killAndStart(cluster, client, "keeper-1");
         await().atMost(TIMEOUT).until(() -> entries(client, from, RETIRED) == 1);
         steps.append(steps.isEmpty() ? "" : ", ").append(before).append(" of ")
-            .append(entries(client, from, ENCRYPTED_ANEW));
+            .append(entries(client, from, REENCRYPTED));
       }
       for (int i = 0; i < LARGE_SECRETS; i++) {
         try (SecretValues read = client.get("tenants/rotated/" + i)) {
           assertThat(read).isEqualTo(values);
         }
       }
-      Evidence.keep("the same at every step of a tenant key rotation; re-encryption entries at each kill: %s",
+      Evidence.report("the same at every step of a tenant key rotation; re-encryption entries at each kill: %s",
           steps);
     }
   }
@@ -171,13 +171,13 @@ class KeyRotationIT {
     return client.log(from, 0, kind).entries().size();
   }
 
-  private static void anyTime(ProcessCluster cluster, SpikeClient client) {
+  private static void killAtRandomTimes(ProcessCluster cluster, SpikeClient client) {
     Random random = new Random(7);
     StringBuilder steps = new StringBuilder();
     int tenantRotations = 0;
     for (int i = 0; i < KILLS; i++) {
       // The load's writes are re-encrypted during the root key rotation.
-      tenantRotations += rotatesTenant(client) ? 1 : 0;
+      tenantRotations += tryRotateTenantKey(client) ? 1 : 0;
       client.rotate(RotateRequest.root(true));
       long until = System.nanoTime() + random.nextLong(1_500_000_000L);
       await().atMost(TIMEOUT).until(() -> System.nanoTime() >= until);
@@ -186,8 +186,8 @@ class KeyRotationIT {
       killAndStart(cluster, client, "keeper-" + (1 + i % 3));
       awaitClosed(client);
     }
-    await().atMost(TIMEOUT).until(() -> rotatesTenant(client));
-    Evidence.keep("the same %d times at random moments, %d of them during a tenant key rotation: %s", KILLS,
+    await().atMost(TIMEOUT).until(() -> tryRotateTenantKey(client));
+    Evidence.report("the same %d times at random moments, %d of them during a tenant key rotation: %s", KILLS,
         tenantRotations, steps);
   }
 
@@ -200,10 +200,10 @@ class KeyRotationIT {
 
   private static void startAll(ProcessCluster cluster, SpikeClient client) {
     NODES.forEach(cluster::start);
-    Health.awaitWhole(client);
+    Health.awaitHealthy(client);
   }
 
-  private static boolean rotatesTenant(SpikeClient client) {
+  private static boolean tryRotateTenantKey(SpikeClient client) {
     try {
       return client.rotate(RotateRequest.tenant("")).epoch() > 1;
     } catch (SpikeException e) {
@@ -222,7 +222,7 @@ class KeyRotationIT {
   }
 
   /** How many times a Keeper has logged that it stored a shard. */
-  private static long taken(ProcessCluster cluster, String keeper) throws Exception {
+  private static long storedShardCount(ProcessCluster cluster, String keeper) throws Exception {
     return cluster.log(keeper).lines().filter(line -> line.contains("stored a shard from")).count();
   }
 }

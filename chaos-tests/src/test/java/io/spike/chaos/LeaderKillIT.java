@@ -43,7 +43,7 @@ class LeaderKillIT {
 
   /** Kills the leader, waits for writes to resume, restarts it, and waits until it has caught up. */
   private static Duration killLeader(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load) {
-    Health.awaitWhole(client.spike());
+    Health.awaitHealthy(client.spike());
     await().atMost(RECOVERY).until(() -> load.count() > 0);
     long before = System.nanoTime();
     String killed = cluster.kill("leader");
@@ -51,13 +51,13 @@ class LeaderKillIT {
     await().atMost(RECOVERY).until(() -> load.count() > acknowledged + WRITES_AFTER);
     Duration gap = load.longestGap(before);
     cluster.start(killed);
-    Health.awaitWhole(client.spike());
+    Health.awaitHealthy(client.spike());
     return gap;
   }
 
   private static void report(PutLoad load, List<Duration> gaps) {
     List<Long> sorted = gaps.stream().map(Duration::toMillis).sorted().toList();
-    Evidence.keep("leader killed %d times under load: %d puts acknowledged, each stored once; ms until the next"
+    Evidence.report("leader killed %d times under load: %d puts acknowledged, each stored once; ms until the next"
         + " acknowledged write: median %d, longest %d, each %s", gaps.size(), load.count(),
         sorted.get(sorted.size() / 2), sorted.getLast(), gaps.stream().map(Duration::toMillis).toList());
   }

@@ -34,7 +34,7 @@ class PauseIT {
   private static final Duration RECOVERY = Duration.ofSeconds(30);
   private static final int WRITES_WHILE_PAUSED = 100;
   private static final int WRITERS = 8;
-  private static final Duration FIRST_ANSWERS = Duration.ofSeconds(2);
+  private static final Duration READ_AFTER_RESUME = Duration.ofSeconds(2);
 
   @TempDir
   private Path directory = Path.of("");
@@ -50,7 +50,7 @@ class PauseIT {
       }
       assertThat(load.failures()).isEmpty();
       load.verify();
-      Evidence.keep(
+      Evidence.report(
           "leader paused and resumed %d times under load: %d puts acknowledged, each stored once, no stale read",
           Scale.PAUSES, load.count());
     }
@@ -62,16 +62,16 @@ class PauseIT {
   void proposalsExpireDuringPauseBeyondRequestWindow() throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"));
         ProcessCluster.Client client = cluster.client()) {
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
       String leader = Objects.requireNonNull(client.spike().cluster().leader());
       AtomicBoolean asleep = new AtomicBoolean();
       AtomicInteger sent = new AtomicInteger();
-      try (ProcessCluster.Client alone = cluster.client(leader);
+      try (ProcessCluster.Client singleNode = cluster.client(leader);
           ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
         for (int i = 0; i < WRITERS; i++) {
           writers.execute(() -> {
             while (!asleep.get()) {
-              putOnce(alone, "chaos/asleep/" + sent.incrementAndGet());
+              putOnce(singleNode, "chaos/asleep/" + sent.incrementAndGet());
             }
           });
         }
@@ -86,23 +86,23 @@ class PauseIT {
       Thread.sleep(RECOVERY);
       load.close();
       load.verify();
-      Health.awaitWhole(client.spike());
-      int there = 0;
+      Health.awaitHealthy(client.spike());
+      int applied = 0;
       for (int i = 1; i <= sent.get(); i++) {
         Optional<SecretMetadataAnswer> found = metadata(client, "chaos/asleep/" + i);
-        assertThat(found.stream().flatMap(answer -> answer.versions().values().stream()))
+        assertThat(found.stream().flatMap(response -> response.versions().values().stream()))
             .as("versions of put %d", i).hasSizeLessThan(2).allMatch(version -> version.createdTime().isBefore(woken));
-        there += found.isPresent() ? 1 : 0;
+        applied += found.isPresent() ? 1 : 0;
       }
-      Evidence.keep(
+      Evidence.report(
           "leader paused for %d s with puts in flight: %d of %d were applied before it resumed, none afterwards",
-          Scale.PAUSE_SECONDS, there, sent.get());
+          Scale.PAUSE_SECONDS, applied, sent.get());
     }
   }
 
-  private static void putOnce(ProcessCluster.Client alone, String path) {
+  private static void putOnce(ProcessCluster.Client singleNode, String path) {
     try (SecretValues values = SecretValues.of(Map.of("value", "v"))) {
-      alone.spike().put(path, values);
+      singleNode.spike().put(path, values);
     } catch (SpikeException _) {
       // The test checks the outcome at the end.
     }
@@ -121,9 +121,9 @@ class PauseIT {
 
   private static void pauseLeader(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load, String value)
       throws Exception {
-    Health.awaitWhole(client.spike());
+    Health.awaitHealthy(client.spike());
     String leader = Objects.requireNonNull(client.spike().cluster().leader());
-    try (ProcessCluster.Client alone = cluster.client(leader)) {
+    try (ProcessCluster.Client singleNode = cluster.client(leader)) {
       cluster.signal(leader, "STOP");
       long before = load.count();
       await().atMost(RECOVERY).until(() -> load.count() > before + WRITES_WHILE_PAUSED);
@@ -132,15 +132,15 @@ class PauseIT {
       }
       cluster.signal(leader, "CONT");
       // Right after it resumes, it must return the new value or an error.
-      long end = System.nanoTime() + FIRST_ANSWERS.toNanos();
+      long end = System.nanoTime() + READ_AFTER_RESUME.toNanos();
       do {
-        assertThat(read(alone)).isIn(value, "unavailable");
+        assertThat(read(singleNode)).isIn(value, "unavailable");
       } while (System.nanoTime() < end);
     }
   }
 
-  private static String read(ProcessCluster.Client alone) {
-    try (SecretValues found = alone.spike().get("chaos/paused")) {
+  private static String read(ProcessCluster.Client singleNode) {
+    try (SecretValues found = singleNode.spike().get("chaos/paused")) {
       return found == null ? "absent" : String.valueOf(found.text("value"));
     } catch (SpikeException _) {
       return "unavailable";

@@ -47,12 +47,12 @@ class QuickStartIT {
     Path shards = directory.resolve("shards");
     cluster.spikeAs(RECOVER, "operator", "recover", "--dir", shards.toString()).orFail();
     assertThat(shards).isDirectoryContaining("glob:**spike.recovery.1.txt");
-    loseEverything(cluster);
+    restartAllServers(cluster);
     assertThat(restore(cluster, shards, 1).out()).contains("Shards remaining:  1");
     assertThat(restore(cluster, shards, 3).out()).contains("restored");
     await().atMost(RECOVERY).untilAsserted(() -> assertThat(get(cluster).orFail().out()).contains("s3cret"));
     try (ProcessCluster.Client client = cluster.client()) {
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
     }
   }
 
@@ -71,7 +71,7 @@ class QuickStartIT {
   }
 
   /** Keepers hold their shards only in memory, so this loses the root key. */
-  private static void loseEverything(ProcessCluster cluster) {
+  private static void restartAllServers(ProcessCluster cluster) {
     KEEPERS.forEach(cluster::kill);
     NODES.forEach(cluster::kill);
     cluster.start(KEEPERS);

@@ -29,26 +29,26 @@ class QuietLogIT {
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "waits for a minute: part of scripts/nightly.sh")
   void unreachablePeersAreNotLoggedRepeatedly(@TempDir Path directory) throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"))) {
-      assertThat(saidWithout(cluster, "keeper-3", "nexus-3")).as("with a majority").hasSizeLessThan(FEW);
-      assertThat(saidWithout(cluster, "nexus-2")).as("alone").hasSizeLessThan(FEW)
+      assertThat(logAfterStopping(cluster, "keeper-3", "nexus-3")).as("with a majority").hasSizeLessThan(FEW);
+      assertThat(logAfterStopping(cluster, "nexus-2")).as("alone").hasSizeLessThan(FEW)
           .filteredOn(line -> line.contains("no leader for an extended period")).hasSize(1);
     }
   }
 
   /** Stops these processes, returns what nexus-1 logs about it, and checks that it logs nothing later. */
-  private static List<String> saidWithout(ProcessCluster cluster, String... others) throws Exception {
-    int before = said(cluster).size();
+  private static List<String> logAfterStopping(ProcessCluster cluster, String... others) throws Exception {
+    int before = logLines(cluster).size();
     for (String other : others) {
       cluster.stop(other);
     }
     Thread.sleep(NOTICED);
-    List<String> noticed = said(cluster).stream().skip(before).toList();
+    List<String> noticed = logLines(cluster).stream().skip(before).toList();
     Thread.sleep(LATER);
-    assertThat(said(cluster).stream().skip(before + noticed.size())).as("later").isEmpty();
+    assertThat(logLines(cluster).stream().skip(before + noticed.size())).as("later").isEmpty();
     return noticed;
   }
 
-  private static List<String> said(ProcessCluster cluster) throws IOException {
+  private static List<String> logLines(ProcessCluster cluster) throws IOException {
     return cluster.log("nexus-1").lines().filter(line -> !BUSY.matcher(line).find()).toList();
   }
 }

@@ -34,7 +34,7 @@ class RotationIT {
         SecretValues values = SecretValues.of(Map.of("value", "read while identities rotate"))) {
       client.spike().put("chaos/rotation", values);
       Map<String, Long> processes = cluster.processes();
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
       long term = client.spike().cluster().term();
       BigInteger serial = client.identity().current().chain().getFirst().getSerialNumber();
       PutLoad puts = PutLoad.start(client.spike(), "chaos/rotation/", 8, PAUSE);
@@ -50,7 +50,7 @@ class RotationIT {
       assertThat(cluster.processes()).isEqualTo(processes).hasSizeGreaterThanOrEqualTo(6);
       assertThat(client.identity().current().chain().getFirst().getSerialNumber()).isNotEqualTo(serial);
       puts.verify();
-      Evidence.keep("identities of 10 s for %d s: %d puts and %d gets, none failed; longest time without an"
+      Evidence.report("identities of 10 s for %d s: %d puts and %d gets, none failed; longest time without an"
           + " acknowledged put %d ms; elections meanwhile: %d", Scale.ROTATION_SECONDS, puts.count(), gets.count(),
           puts.longestGap(Long.MIN_VALUE).toMillis(), client.spike().cluster().term() - term);
     }

@@ -37,9 +37,9 @@ class SecretRecipesIT {
     String[] printed = run(home, steps).split(MARK, -1);
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
-      String wanted = Pattern.quote(step.output).replace("...", "\\E[^\\n]*\\Q");
+      String expected = Pattern.quote(step.output).replace("...", "\\E[^\\n]*\\Q");
       assertThat(i + 1 < printed.length ? printed[i + 1] : "nothing: the shell has ended").as(step.command)
-          .matches(wanted);
+          .matches(expected);
     }
   }
 

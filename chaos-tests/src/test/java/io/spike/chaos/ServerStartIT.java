@@ -31,33 +31,33 @@ class ServerStartIT {
   private static final String KEEPER = "spike keeper: ";
   private static final String NO_SOCKET = "unix:///no/such/socket";
   /** Stack traces and further errors, which must not precede the final line. */
-  private static final String TROUBLE = "\\tat .*|Caused by: .*|spike .*";
+  private static final String EXTRA_ERROR = "\\tat .*|Caused by: .*|spike .*";
   private static final int USAGE = 1;
   private static final int FAILED = 2;
 
   @Test
   void startupFailureReportsCause(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
       Map<String, String> environment = cluster.environmentOf(NODE);
       Map<String, String> other = cluster.environmentOf("nexus-1");
       Path data = cluster.directory().resolve(NODE);
       cluster.stop(NODE);
-      mistakes(environment, cluster.environmentOf("keeper-1"));
-      takenPorts(cluster, environment, other);
+      checkInvalidSettings(environment, cluster.environmentOf("keeper-1"));
+      checkPortsInUse(cluster, environment, other);
       Map<String, String> before = hashes(data);
-      refused(nexus(cluster, with(environment, "SPIKE_NEXUS_CLUSTER", UUID.randomUUID().toString())), FAILED, NEXUS,
+      assertStartFails(nexus(cluster, with(environment, "SPIKE_NEXUS_CLUSTER", UUID.randomUUID().toString())), FAILED, NEXUS,
           data.toString());
       assertThat(hashes(data)).isEqualTo(before);
       cluster.start(NODE);
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
     }
   }
 
   @Test
   void secondBootstrapReportsNoChange(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
       String id = client.spike().cluster().clusterId();
       Spike.Result again = cluster.spikeAs("spiffe://spike.ist/spike/bootstrap",
           with(cluster.environmentOf(NODE), "SPIKE_BANNER_ENABLED", "false"), "bootstrap");
@@ -69,23 +69,23 @@ class ServerStartIT {
     }
   }
 
-  private static void mistakes(Map<String, String> nexus, Map<String, String> keeper) {
-    refused(Spike.run(nexus, "nexus", "--bogus"), USAGE, NEXUS, "--bogus");
-    refused(Spike.run(with(nexus, "SPIKE_NEXUS_BOGUS", "1"), "nexus"), USAGE, NEXUS, "SPIKE_NEXUS_BOGUS");
-    refused(Spike.run(nexus, "nexus", "--socket", NO_SOCKET, "--identity-timeout", "1s"), FAILED, NEXUS,
+  private static void checkInvalidSettings(Map<String, String> nexus, Map<String, String> keeper) {
+    assertStartFails(Spike.run(nexus, "nexus", "--bogus"), USAGE, NEXUS, "--bogus");
+    assertStartFails(Spike.run(with(nexus, "SPIKE_NEXUS_BOGUS", "1"), "nexus"), USAGE, NEXUS, "SPIKE_NEXUS_BOGUS");
+    assertStartFails(Spike.run(nexus, "nexus", "--socket", NO_SOCKET, "--identity-timeout", "1s"), FAILED, NEXUS,
         "/no/such/socket");
-    refused(Spike.run(with(keeper, "SPIKE_KEEPER_BOGUS", "1"), "keeper"), USAGE, KEEPER, "SPIKE_KEEPER_BOGUS");
-    refused(Spike.run(keeper, "keeper", "--socket", NO_SOCKET, "--identity-timeout", "1s"), FAILED, KEEPER,
+    assertStartFails(Spike.run(with(keeper, "SPIKE_KEEPER_BOGUS", "1"), "keeper"), USAGE, KEEPER, "SPIKE_KEEPER_BOGUS");
+    assertStartFails(Spike.run(keeper, "keeper", "--socket", NO_SOCKET, "--identity-timeout", "1s"), FAILED, KEEPER,
         "/no/such/socket");
   }
 
-  private static void takenPorts(ProcessCluster cluster, Map<String, String> environment, Map<String, String> other) {
+  private static void checkPortsInUse(ProcessCluster cluster, Map<String, String> environment, Map<String, String> other) {
     for (String variable : List.of("SPIKE_NEXUS_TLS_PORT", "SPIKE_NEXUS_HEALTH_PORT")) {
       String taken = Objects.requireNonNull(other.get(variable));
-      refused(nexus(cluster, with(environment, variable, taken)), FAILED, NEXUS, taken);
+      assertStartFails(nexus(cluster, with(environment, variable, taken)), FAILED, NEXUS, taken);
     }
     String taken = Objects.requireNonNull(other.get("SPIKE_NEXUS_HEALTH_PORT"));
-    refused(cluster.spikeAs("spiffe://spike.ist/spike/keeper/keeper-9", environment, "keeper", "--listen",
+    assertStartFails(cluster.spikeAs("spiffe://spike.ist/spike/keeper/keeper-9", environment, "keeper", "--listen",
         "127.0.0.1:0", "--health", taken), FAILED, KEEPER, taken);
   }
 
@@ -99,12 +99,12 @@ class ServerStartIT {
     return changed;
   }
 
-  private static void refused(Spike.Result result, int status, String program, String offender) {
+  private static void assertStartFails(Spike.Result result, int status, String program, String cause) {
     List<String> lines = result.err().lines().toList();
     assertThat(result.status()).as(result.err()).isEqualTo(status);
     assertThat(result.out()).isEmpty();
-    assertThat(lines.getLast()).as(result.err()).startsWith(program).contains(offender).doesNotContain("..");
-    assertThat(lines.subList(0, lines.size() - 1)).as(result.err()).noneMatch(line -> line.matches(TROUBLE));
+    assertThat(lines.getLast()).as(result.err()).startsWith(program).contains(cause).doesNotContain("..");
+    assertThat(lines.subList(0, lines.size() - 1)).as(result.err()).noneMatch(line -> line.matches(EXTRA_ERROR));
   }
 
   /** The hash of every file in the directory, except RocksDB's info logs. */

@@ -33,7 +33,7 @@ class SleepIT {
           ProcessCluster.Client client = cluster.client()) {
         await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> client.spike().put(PATH, values));
       }
-      Evidence.keep("all processes asleep for %d s: the first write after %d ms", ASLEEP.toSeconds(),
+      Evidence.report("all processes asleep for %d s: the first write after %d ms", ASLEEP.toSeconds(),
           Duration.ofNanos(System.nanoTime() - woken).toMillis());
       for (String node : new String[]{"nexus-1", "nexus-2", "nexus-3"}) {
         try (ProcessCluster.Client client = cluster.client(node)) {
@@ -46,7 +46,7 @@ class SleepIT {
       }
       assertThat(cluster.processes()).isEqualTo(before);
     } catch (Exception | AssertionError e) {
-      Evidence.keepLogs(SleepIT.class, directory.resolve("cluster"));
+      Evidence.saveLogs(SleepIT.class, directory.resolve("cluster"));
       throw e;
     }
   }

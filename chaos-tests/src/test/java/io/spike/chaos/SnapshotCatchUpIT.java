@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SnapshotCatchUpIT {
 
   private static final int CALLERS = 64;
-  private static final Duration LIMIT = Duration.ofMinutes(20);
+  private static final Duration TIMEOUT = Duration.ofMinutes(20);
   /** The minimum size of one write in the Raft log. */
   private static final int MIN_BYTES = 256;
 
@@ -32,24 +32,24 @@ class SnapshotCatchUpIT {
             "SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES=20",
             "--set", "SPIKE_NEXUS_RAFT_KEPT_ENTRIES=5", "--set", "SPIKE_NEXUS_RAFT_SEGMENT_BYTES=" + segment);
         ProcessCluster.Client client = cluster.client()) {
-      Health.awaitWhole(client.spike());
-      String away = cluster.kill(Health.follower(client.spike()));
-      int logged = cluster.log(away).length();
+      Health.awaitHealthy(client.spike());
+      String lagging = cluster.kill(Health.follower(client.spike()));
+      int logged = cluster.log(lagging).length();
       PutLoad load = PutLoad.start(client.spike(), "chaos/missed/", CALLERS, Duration.ZERO);
       try (load) {
-        await().atMost(LIMIT).until(() -> load.count() >= Scale.MISSED_WRITES);
+        await().atMost(TIMEOUT).until(() -> load.count() >= Scale.MISSED_WRITES);
       }
       long from = System.nanoTime();
-      cluster.start(away);
-      Health.awaitWhole(client.spike());
-      Duration back = Duration.ofNanos(System.nanoTime() - from);
-      assertThat(cluster.log(away).substring(logged)).contains("installed snapshot");
+      cluster.start(lagging);
+      Health.awaitHealthy(client.spike());
+      Duration catchUp = Duration.ofNanos(System.nanoTime() - from);
+      assertThat(cluster.log(lagging).substring(logged)).contains("installed snapshot");
       assertThat(load.failures()).isEmpty();
-      try (ProcessCluster.Client alone = cluster.client(away)) {
-        load.verify(alone.spike());
+      try (ProcessCluster.Client singleNode = cluster.client(lagging)) {
+        load.verify(singleNode.spike());
       }
-      Evidence.keep("%s missed %d writes, installed a snapshot and served after %d ms", away, load.count(),
-          back.toMillis());
+      Evidence.report("%s missed %d writes, installed a snapshot and served after %d ms", lagging, load.count(),
+          catchUp.toMillis());
     }
   }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class VaultImportIT {
 
   private static final String SECRET = "/db/creds of 100%";
-  private static final int NOT_ALL = 5;
+  private static final int INCOMPLETE = 5;
 
   @Test
   void importKeepsVersionNumbersAndIsIdempotent(ProcessCluster cluster) throws Exception {
@@ -37,13 +37,13 @@ class VaultImportIT {
     }
     Spike.run(environment, "secret", "delete", "tenants/leaves" + SECRET, "--versions", "2").orFail();
 
-    assertThat(moved(environment, "--dry-run")).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1");
+    assertThat(importPartially(environment, "--dry-run")).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1");
     assertThat(Spike.run(environment, "secret", "get", "tenants/comes" + SECRET).status()).as("after a dry run")
         .isNotZero();
-    assertThat(moved(environment)).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1")
+    assertThat(importPartially(environment)).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1")
         .contains("itisdeletedinthesource");
     assertThat(Spike.run(environment, "secret", "get", "tenants/comes" + SECRET).orFail().out()).contains("v: 3");
-    assertThat(moved(environment)).contains("\"carried\":0,\"alreadyThere\":2,\"notCarried\":1");
+    assertThat(importPartially(environment)).contains("\"carried\":0,\"alreadyThere\":2,\"notCarried\":1");
   }
 
   @Test
@@ -70,15 +70,15 @@ class VaultImportIT {
     }
     Spike.run(environment, "secret", "delete", "tenants/ended/old", "--versions", "3").orFail();
     String old = "tenants/comes/old";
-    assertThat(moved(environment, "--dry-run")).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1");
+    assertThat(importPartially(environment, "--dry-run")).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1");
     assertThat(Spike.run(environment, "secret", "metadata", "get", old).status()).as("after a dry run").isNotZero();
-    assertThat(moved(environment)).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1")
+    assertThat(importPartially(environment)).contains("\"carried\":2,\"alreadyThere\":0,\"notCarried\":1")
         .contains("itismarkedasdestroyedinthiscluster");
-    assertThat(moved(environment)).contains("\"carried\":0,\"alreadyThere\":2,\"notCarried\":1");
+    assertThat(importPartially(environment)).contains("\"carried\":0,\"alreadyThere\":2,\"notCarried\":1");
     assertThat(Spike.run(environment, "secret", "get", old, "--version", "2").orFail().out()).contains("v: 2");
     Spike.run(environment, "secret", "put", old, "v=4").orFail();
     assertThat(Spike.run(environment, "secret", "get", old, "--version", "4").orFail().out()).contains("v: 4");
-    assertThat(moved(environment)).as("an import after a local write").contains("\"carried\":0,\"alreadyThere\":2");
+    assertThat(importPartially(environment)).as("an import after a local write").contains("\"carried\":0,\"alreadyThere\":2");
   }
 
   @Test
@@ -92,8 +92,8 @@ class VaultImportIT {
     run(environment).orFail();
 
     vault(cluster, "comes", "{\"max_versions\":50,\"custom_metadata\":null}");
-    assertThat(moved(environment, "--dry-run")).contains("custom_metadata,max_versions=12;thisclusterhasdifferent");
-    assertThat(moved(environment)).contains("custom_metadata,max_versions=12;thisclusterhasdifferent");
+    assertThat(importPartially(environment, "--dry-run")).contains("custom_metadata,max_versions=12;thisclusterhasdifferent");
+    assertThat(importPartially(environment)).contains("custom_metadata,max_versions=12;thisclusterhasdifferent");
     assertThat(vault(cluster, "comes", "")).contains("\"max_versions\":50", "\"custom_metadata\":null");
   }
 
@@ -105,17 +105,17 @@ class VaultImportIT {
             .sslParameters(Tls.parameters()).build()) {
       URI node = URI.create(caller.spike().cluster().nodes().getFirst().address());
       HttpRequest.Builder request = HttpRequest.newBuilder(node.resolve("/v1/" + tenant + "/secret/metadata/terms"));
-      HttpResponse<String> answer = http.send(
+      HttpResponse<String> response = http.send(
           (json.isEmpty() ? request : request.POST(HttpRequest.BodyPublishers.ofString(json))).build(),
           HttpResponse.BodyHandlers.ofString());
-      assertThat(answer.statusCode()).as(answer.body()).isEqualTo(json.isEmpty() ? 200 : 204);
-      return answer.body();
+      assertThat(response.statusCode()).as(response.body()).isEqualTo(json.isEmpty() ? 200 : 204);
+      return response.body();
     }
   }
 
-  private static String moved(Map<String, String> environment, String... more) {
+  private static String importPartially(Map<String, String> environment, String... more) {
     Spike.Result result = run(environment, more);
-    assertThat(result.status()).as(result.err()).isEqualTo(NOT_ALL);
+    assertThat(result.status()).as(result.err()).isEqualTo(INCOMPLETE);
     return result.out().replaceAll("\\s", "");
   }
 

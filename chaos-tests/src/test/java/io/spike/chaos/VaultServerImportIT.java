@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class VaultServerImportIT {
 
   private static final int SECRETS = 30;
-  private static final int NOT_ALL = 5;
+  private static final int INCOMPLETE = 5;
 
   private final HttpClient http = HttpClient.newHttpClient();
   private String address = "";
@@ -68,7 +68,7 @@ class VaultServerImportIT {
         environment.putAll(Map.of("VAULT_TOKEN", "root", "VAULT_CACERT", ""));
         Spike.Result result = Spike.run(environment, "operator", "import", "--from-vault", address, "--to-tenant",
             "from-vault", "-f", "json");
-        assertThat(result.status()).as(result.err()).isEqualTo(NOT_ALL);
+        assertThat(result.status()).as(result.err()).isEqualTo(INCOMPLETE);
         try (ProcessCluster.Client client = cluster.client()) {
           assertThat(IntStream.range(1, SECRETS))
               .allMatch(i -> client.spike().get("tenants/from-vault/web/" + i) != null);

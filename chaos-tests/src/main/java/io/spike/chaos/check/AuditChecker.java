@@ -55,11 +55,11 @@ public final class AuditChecker implements Checker {
     history.byKey(Workload.REGISTER).forEach((key, operations) -> {
       List<Operation> reads = operations.stream().filter(operation -> operation.is(Action.READ)).toList();
       if (key.startsWith(Recording.FOLDED.prefix())) {
-        long least = reads.stream().filter(mustBeRecorded).count();
-        long most = reads.stream().filter(read -> read.is(Outcome.OK) || read.is(Outcome.UNKNOWN)).count();
+        long min = reads.stream().filter(mustBeRecorded).count();
+        long max = reads.stream().filter(read -> read.is(Outcome.OK) || read.is(Outcome.UNKNOWN)).count();
         long recorded = byKey.getOrDefault(key, 0L);
-        if (recorded < least || recorded > most) {
-          violations.add("%s was read %d to %d times, but its records count %d".formatted(key, least, most, recorded));
+        if (recorded < min || recorded > max) {
+          violations.add("%s was read %d to %d times, but its records count %d".formatted(key, min, max, recorded));
         }
         return;
       }

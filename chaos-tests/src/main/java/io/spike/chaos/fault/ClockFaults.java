@@ -14,7 +14,7 @@ final class ClockFaults {
 
   static void jump(Step step, Server node, int direction) throws IOException, InterruptedException {
     Duration offset = Duration.ofSeconds(direction * (1L << step.random().nextInt(1, MAX_EXPONENT + 1)));
-    step.note("%+d s".formatted(offset.toSeconds()));
+    step.addDetail("%+d s".formatted(offset.toSeconds()));
     node.setClockOffset(offset);
     step.hold();
     Duration observed = Duration.between(Instant.now(), step.environment().monitor().clock(node));

@@ -46,7 +46,7 @@ final class DiskFaults {
       files = files(data, DAMAGEABLE.get((first + i) % DAMAGEABLE.size()));
     }
     Path file = files.get(step.random().nextInt(files.size()));
-    step.note(data.relativize(file) + " at byte " + flipBit(file, step.random().nextDouble()));
+    step.addDetail(data.relativize(file) + " at byte " + flipBit(file, step.random().nextDouble()));
     step.cluster().start(node);
   }
 

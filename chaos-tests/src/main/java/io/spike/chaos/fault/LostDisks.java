@@ -50,7 +50,7 @@ final class LostDisks {
         () -> DurabilityChecker.acknowledgedWrites(step.environment().recorder().history()) >= MIN_WRITES);
     step.outage();
     LostDisks fault = new LostDisks(step);
-    step.note("lost " + fault.lost);
+    step.addDetail("lost " + fault.lost);
     if (fault.survivors.isEmpty()) {
       fault.loseAll();
     } else if (fault.survivors.size() < fault.lost.size()) {
@@ -142,7 +142,7 @@ final class LostDisks {
   }
 
   private void start(List<Server> nodes) throws IOException, InterruptedException {
-    step.note("start " + nodes);
+    step.addDetail("start " + nodes);
     cluster.start(nodes);
     Parallel.forEach(nodes, node -> {
       Await.until(node + " is listening", () -> step.environment().monitor().responds(node) || !node.isRunning());
@@ -161,7 +161,7 @@ final class LostDisks {
     try {
       Shell.run(step.environment().launcher(), "operator", "raft", "recover", "--data-dir", node.disk().data(), file);
     } catch (IOException e) {
-      step.note(String.valueOf(e.getMessage()));
+      step.addDetail(String.valueOf(e.getMessage()));
       return 0;
     }
     return Restores.position(step, file).sequence();

@@ -41,7 +41,7 @@ final class Maintenance {
   static void replaceMember(Step step) throws IOException, InterruptedException {
     Server old = step.leaderOrFollower();
     Server added = step.cluster().addNode();
-    step.note(added.name());
+    step.addDetail(added.name());
     step.cluster().start(added);
     change(step, "add", added, "voter");
     old.setMayExit(true);

@@ -53,14 +53,14 @@ final class NetworkFaults {
 
   static void lose(Step step) throws IOException, InterruptedException {
     int percent = step.random().nextInt(5, 26);
-    step.note(percent + "%");
+    step.addDetail(percent + "%");
     step.cluster().network().lose(step.cluster().nodes(), percent);
     holdAndHeal(step);
   }
 
   static void delay(Step step) throws IOException, InterruptedException {
     Duration mean = Duration.ofMillis(step.random().nextInt(20, 200));
-    step.note(mean.toMillis() + " ms");
+    step.addDetail(mean.toMillis() + " ms");
     PacketDelay delay = new PacketDelay(step.cluster().nodes(), mean, step.random().nextLong());
     step.hold();
     Step.requireEffect(delay.stop() > 0, "no packet was delayed");

@@ -80,11 +80,11 @@ final class Step {
   }
 
   private Server target(Server server) {
-    note(server.name());
+    addDetail(server.name());
     return server;
   }
 
-  void note(String detail) {
+  void addDetail(String detail) {
     targets.add(detail);
   }
 

@@ -160,13 +160,13 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
             option + " must be one of " + Arrays.toString(choices) + ", not '" + name + "'"));
   }
 
-  private static <N extends Number> N number(String option, String text, Function<String, N> parse, Number least,
-      Number most) {
+  private static <N extends Number> N number(String option, String text, Function<String, N> parse, Number min,
+      Number max) {
     String problem = "%s must be a %s from %s to %s, not '%s'".formatted(option,
-        least instanceof Double ? "number" : "whole number", least, most, text);
+        min instanceof Double ? "number" : "whole number", min, max, text);
     try {
       N number = parse.apply(text);
-      if (number.doubleValue() >= least.doubleValue() && number.doubleValue() <= most.doubleValue()) {
+      if (number.doubleValue() >= min.doubleValue() && number.doubleValue() <= max.doubleValue()) {
         return number;
       }
       throw new IllegalArgumentException(problem);

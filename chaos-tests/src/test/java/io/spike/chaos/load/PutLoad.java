@@ -96,11 +96,11 @@ public final class PutLoad implements AutoCloseable {
   }
 
   /** Like {@link #verify()}, but reads through another client. */
-  public void verify(SpikeClient asked) throws InterruptedException {
+  public void verify(SpikeClient reader) throws InterruptedException {
     List<Future<?>> checks = new ArrayList<>();
     try (ExecutorService checkers = Executors.newFixedThreadPool(CHECKERS, Thread.ofVirtual().factory())) {
       for (Acknowledged put : acknowledged) {
-        checks.add(checkers.submit(() -> verify(asked, put.path)));
+        checks.add(checkers.submit(() -> verify(reader, put.path)));
       }
     }
     for (Future<?> check : checks) {
@@ -112,11 +112,11 @@ public final class PutLoad implements AutoCloseable {
     }
   }
 
-  private static void verify(SpikeClient asked, String path) {
-    try (SecretValues values = asked.get(path)) {
+  private static void verify(SpikeClient reader, String path) {
+    try (SecretValues values = reader.get(path)) {
       assertThat(values).as(path).isNotNull().extracting(found -> found.text(NAME)).isEqualTo(valueOf(path));
     }
-    SecretMetadataAnswer metadata = asked.metadata(path, 0);
+    SecretMetadataAnswer metadata = reader.metadata(path, 0);
     assertThat(metadata.versions().keySet()).as("versions of %s", path).containsExactly(1L);
   }
 

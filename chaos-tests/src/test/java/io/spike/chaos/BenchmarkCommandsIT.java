@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Smoke tests of the benchmark commands. They do not check the measured figures. */
 @ExtendWith(SharedCluster.class)
 @Tag("nightly")
-class MeasurementIT {
+class BenchmarkCommandsIT {
 
   @ParameterizedTest
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "more of the same: part of scripts/nightly.sh")
@@ -82,7 +82,7 @@ class MeasurementIT {
     assertThat(result.out()).as(result.err()).contains(title + ", 1 of 1 times measured");
     assertThat(Files.readString(json)).contains("\"what\":\"" + key + "\",\"inFlight\":8,\"completed\":1,");
     try (ProcessCluster.Client client = cluster.client()) {
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
     }
   }
 
@@ -104,6 +104,6 @@ class MeasurementIT {
   void coldStartStaysWithinLimit(ProcessCluster cluster) {
     Spike.Result result = Spike.script(cluster.environment(), "scripts/cold-start.sh", "20").orFail();
     assertThat(result.out()).containsPattern("median of 20 [0-9]+ ms; empty main: [0-9]+ ms");
-    Evidence.keep("%s", result.out().strip());
+    Evidence.report("%s", result.out().strip());
   }
 }

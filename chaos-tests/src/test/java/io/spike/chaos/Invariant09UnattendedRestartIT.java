@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** After kill -9 of all Nexus processes, starting them is enough to recover. */
 @ExtendWith(SharedCluster.class)
 @Tag("faults")
-class Invariant09NoHumanIT {
+class Invariant09UnattendedRestartIT {
 
   private static final List<String> NODES = List.of("nexus-1", "nexus-2", "nexus-3");
   /** Without a pause, the load would slow down the starting nodes. */
@@ -33,10 +33,10 @@ class Invariant09NoHumanIT {
         long before = load.count();
         await().atMost(Duration.ofSeconds(60)).until(() -> load.count() > before + 100);
       }
-      Health.awaitWhole(client.spike());
+      Health.awaitHealthy(client.spike());
       assertThat(load.count()).isGreaterThan(600);
       load.verify();
-      Evidence.keep("all Nexus nodes killed and started: %d puts acknowledged, each stored once, unsealed automatically;"
+      Evidence.report("all Nexus nodes killed and started: %d puts acknowledged, each stored once, unsealed automatically;"
           + " %d ms without an acknowledgement", load.count(), load.longestGap(Long.MIN_VALUE).toMillis());
     }
   }
