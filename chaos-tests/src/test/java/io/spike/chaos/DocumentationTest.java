@@ -1,5 +1,6 @@
 package io.spike.chaos;
 
+import static io.spike.chaos.SourceTree.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,13 +13,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the manual's links, and the alerts and classes that it names. */
 class DocumentationTest {
 
-  private static final Path ROOT = Path.of("..");
   /** An optional page and an optional anchor. Links with a scheme are external, and are not matched. */
   private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
   private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w+)`");
@@ -28,7 +27,7 @@ class DocumentationTest {
   void linksAndAnchorsResolve() throws IOException {
     List<String> broken = new ArrayList<>();
     int followed = 0;
-    for (Path page : pages()) {
+    for (Path page : SourceTree.filesEndingWith(".md")) {
       Matcher link = LINK.matcher(prose(page));
       while (link.find()) {
         Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize();
@@ -59,16 +58,6 @@ class DocumentationTest {
     assertThat(classes()).containsAll(named);
   }
 
-  private static List<Path> pages() throws IOException {
-    List<Path> pages = new ArrayList<>();
-    for (String directory : List.of("", "docs", "docs/adr", "docs/contributing", "examples")) {
-      try (Stream<Path> files = Files.list(ROOT.resolve(directory))) {
-        files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
-      }
-    }
-    return pages;
-  }
-
   /** The page without its code blocks. */
   private static String prose(Path page) throws IOException {
     return Files.readString(page).replaceAll("(?ms)^```.*?^```", "");
@@ -83,8 +72,7 @@ class DocumentationTest {
   }
 
   private static Set<String> classes() throws IOException {
-    try (Stream<Path> files = Files.find(ROOT, 20, (file, _) -> file.toString().endsWith(".java"))) {
-      return files.map(file -> String.valueOf(file.getFileName()).replace(".java", "")).collect(Collectors.toSet());
-    }
+    return SourceTree.filesEndingWith(".java").stream()
+        .map(file -> String.valueOf(file.getFileName()).replace(".java", "")).collect(Collectors.toSet());
   }
 }

@@ -7,67 +7,109 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Main code and the manual avoid nonstandard terms; CONTRIBUTING.md lists the standard ones. */
+/** Code, tests and Markdown files avoid nonstandard terms; CONTRIBUTING.md lists the standard ones. */
 class VocabularyTest {
 
-  private static final Path ROOT = Path.of("..");
-  private static final String WORDS = "wish|wishes|duty|duties|heir|heirs|anew|patience|for good|stranger|judged";
-  private static final Pattern NONSTANDARD = Pattern.compile("(?i)\\b(" + WORDS + ")\\b");
-  /** An operation name that is part of proofs, and a released flag. Neither can change. */
-  private static final List<String> ALLOWED = List.of("payloads encrypted anew", "--patience");
+  private static final Pattern NONSTANDARD = Pattern.compile("\\b(?:wish|wishes|duty|duties|heirs?|anew|patience"
+      + "|for good|strangers?|judge[sd]?|unopenable|believe[sd]?)\\b");
+  /** An operation name that is part of proofs, a released flag and the ID of a tenancy check. None can change. */
+  private static final List<String> ALLOWED = List.of("payloads encrypted anew", "--patience",
+      "issuer-open-to-strangers");
+  /** These files list the nonstandard terms. */
+  private static final Set<String> EXEMPT = Set.of("CONTRIBUTING.md", "VocabularyTest.java");
+  private static final Pattern WORD_BOUNDARY = Pattern
+      .compile("_+|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|(?<=[A-Za-z])(?=\\d)|(?<=\\d)(?=[A-Za-z])");
+  private static final Pattern SNAKE_CASE_METHOD = Pattern.compile("\\bvoid (\\w*_\\w*)\\(");
 
   @Test
   void mainCodeUsesStandardTerms() throws IOException {
-    List<Path> sources = new ArrayList<>();
-    for (Path module : list(ROOT)) {
-      Path main = module.resolve("src/main/java");
-      if (Files.isDirectory(main)) {
-        try (Stream<Path> files = Files.walk(main)) {
-          files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
-        }
-      }
-    }
-    assertThat(sources).hasSizeGreaterThan(100);
-    assertThat(nonstandardTerms(sources)).isEmpty();
+    assertThat(findAll(javaSources("main"), VocabularyTest::nonstandardTerms)).isEmpty();
   }
 
   @Test
-  void theManualUsesStandardTerms() throws IOException {
-    List<Path> pages = new ArrayList<>(list(ROOT.resolve("docs")));
-    pages.addAll(list(ROOT.resolve("docs/contributing")));
-    // The CLI reference is generated from main code, which the other test checks.
-    pages.removeIf(page -> !page.toString().endsWith(".md") || page.endsWith("cli.md"));
-    pages.add(ROOT.resolve("README.md"));
-    assertThat(pages).hasSizeGreaterThan(10);
-    assertThat(nonstandardTerms(pages)).isEmpty();
+  void testsAndFixturesUseStandardTerms() throws IOException {
+    assertThat(findAll(javaSources("test", "fixtures"), VocabularyTest::nonstandardTerms)).isEmpty();
   }
 
-  private static List<String> nonstandardTerms(List<Path> files) throws IOException {
+  @Test
+  void markdownUsesStandardTerms() throws IOException {
+    List<Path> pages = SourceTree.filesEndingWith(".md");
+    assertThat(pages).hasSizeGreaterThan(50);
+    assertThat(findAll(pages, VocabularyTest::nonstandardTerms)).isEmpty();
+  }
+
+  @Test
+  void testMethodNamesAreCamelCase() throws IOException {
+    assertThat(findAll(javaSources("test", "fixtures"), VocabularyTest::snakeCaseMethods)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Writer.Judge, judge", "isMetByAWish(), wish", "ENCRYPTED_ANEW, anew", "a_stranger_calls, stranger",
+      "TLSPatience, patience", "goneForGood, for good", "heir2, heir", "// Nobody believes it., believes"})
+  void findsTermsInProseCamelCaseAndSnakeCase(String line, String term) {
+    assertThat(nonstandardTerms(line)).containsExactly(term);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"theirs", "THEIR_KEY", "createANewKey", "waitForGoodbye", "--patience 5s"})
+  void ignoresOtherWordsAndReleasedNames(String line) {
+    assertThat(nonstandardTerms(line)).isEmpty();
+  }
+
+  @Test
+  void findsOnlySnakeCaseMethods() {
+    assertThat(snakeCaseMethods("void put_is_rejected() {")).containsExactly("put_is_rejected");
+    assertThat(snakeCaseMethods("void putIsRejected(int _) { run(MAX_SIZE); }")).isEmpty();
+  }
+
+  private static List<String> nonstandardTerms(String line) {
+    String text = line;
+    for (String phrase : ALLOWED) {
+      text = text.replace(phrase, "");
+    }
+    String words = WORD_BOUNDARY.matcher(text).replaceAll(" ").toLowerCase(Locale.ROOT);
+    return NONSTANDARD.matcher(words).results().map(term -> term.group()).toList();
+  }
+
+  private static List<String> snakeCaseMethods(String line) {
+    return SNAKE_CASE_METHOD.matcher(line).results().map(method -> method.group(1)).toList();
+  }
+
+  /** Applies {@code finder} to every line, and prefixes each finding with its file and line number. */
+  private static List<String> findAll(List<Path> files, Function<String, List<String>> finder) throws IOException {
     List<String> found = new ArrayList<>();
     for (Path file : files) {
+      if (EXEMPT.contains(String.valueOf(file.getFileName()))) {
+        continue;
+      }
       List<String> lines = Files.readAllLines(file);
       for (int i = 0; i < lines.size(); i++) {
-        String line = lines.get(i);
-        for (String phrase : ALLOWED) {
-          line = line.replace(phrase, "");
-        }
-        Matcher term = NONSTANDARD.matcher(line);
-        while (term.find()) {
-          found.add(file + ":" + (i + 1) + ": " + term.group());
+        for (String finding : finder.apply(lines.get(i))) {
+          found.add(file + ":" + (i + 1) + ": " + finding);
         }
       }
     }
     return found;
   }
 
-  private static List<Path> list(Path directory) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.toList();
+  private static List<Path> javaSources(String... sourceSets) throws IOException {
+    List<Path> all = SourceTree.filesEndingWith(".java");
+    List<Path> sources = new ArrayList<>();
+    for (String sourceSet : sourceSets) {
+      List<Path> matching = all.stream().filter(file -> file.toString().contains("/src/" + sourceSet + "/")).toList();
+      assertThat(matching).as("sources in src/%s", sourceSet).isNotEmpty();
+      sources.addAll(matching);
     }
+    assertThat(sources).hasSizeGreaterThan(100);
+    return sources;
   }
 }
