@@ -21,9 +21,9 @@ class VocabularyTest {
 
   private static final Pattern NONSTANDARD = Pattern.compile("\\b(?:wish|wishes|duty|duties|heirs?|anew|patience"
       + "|for good|strangers?|judge[sd]?|unopenable|believe[sd]?)\\b");
-  /** An operation name that is part of proofs, a released flag and the ID of a tenancy check. None can change. */
+  /** An operation name that is part of proofs, a released flag, and a rule name that API clients match. */
   private static final List<String> ALLOWED = List.of("payloads encrypted anew", "--patience",
-      "issuer-open-to-strangers");
+      "open-to-strangers", "OPEN_TO_STRANGERS");
   /** These files list the nonstandard terms. */
   private static final Set<String> EXEMPT = Set.of("CONTRIBUTING.md", "VocabularyTest.java");
   private static final Pattern WORD_BOUNDARY = Pattern
